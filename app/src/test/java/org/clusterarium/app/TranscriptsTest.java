@@ -95,7 +95,7 @@ class TranscriptsTest {
                         .as("%s never ends", driver.run().waitsFor())
                         .isLessThan(begin + TIMEOUT_MICROS);
                 lab.runFor(driver.advance() ? 1 : TICK_MICROS);
-                writes.consider(lab.latest(), lab.timeline());
+                writes.startIfDue(lab.latest(), lab.timeline());
             }
             List<String> lines = new ArrayList<>();
             driver.run().typed().forEach(typed -> typed.output().lines().forEach(line -> lines.add("> " + line)));

@@ -26,8 +26,8 @@ public final class Catalogue {
     public static List<Picture> pictures() {
         FleetScene fleet = new FleetScene();
         return Stream.of(
-                        twoLooks("fleet", fleet),
-                        everyLook("cluster", fleet.page("search")),
+                        twoVariants("fleet", fleet),
+                        allVariants("cluster", fleet.page("search")),
                         List.of(
                                 new Picture(
                                         "cluster-1920",
@@ -50,29 +50,29 @@ public final class Catalogue {
                                         FleetScene.afterFailover(new LabOptions(10, 30, 1, 7000, 5_000)),
                                         Theme.DARK,
                                         Locale.ENGLISH)),
-                        everyLook("lab-healthy", Scenes.HEALTHY),
-                        everyLook("host-killed", Scenes.HOST_KILLED),
-                        everyLook("promotion", Scenes.PROMOTION),
-                        twoLooks("election", Scenes.ELECTION),
-                        twoLooks("sentinels-election", SentinelScenes.ELECTION),
-                        twoLooks("slot-map", Scenes.SLOT_MAP),
-                        twoLooks("chaos-panel", Scenes.CHAOS),
-                        twoLooks("timeline", Scenes.TIMELINE),
-                        twoLooks("charts", Scenes.CHARTS),
-                        twoLooks("history", new HistoryScene()),
-                        twoLooks("connect", Scenes.CONNECT),
-                        twoLooks("staged-plan", OperationScenes.STAGED),
-                        twoLooks("running-reshard", OperationScenes.RUNNING),
-                        twoLooks("remove-node", OperationScenes.REMOVE_NODE),
-                        twoLooks("doctor", OperationScenes.DOCTOR),
-                        everyLook("sentinels", SentinelScenes.FAILED_OVER),
-                        twoLooks("sentinels-disagree", SentinelScenes.DISAGREEING),
-                        twoLooks("new-lab", SentinelScenes.NEW_LAB),
-                        twoLooks("what-if", LearningScenes.FORECAST),
-                        twoLooks("events", LearningScenes.EVENTS),
-                        twoLooks("experiment", LearningScenes.EXPERIMENT),
-                        twoLooks("presentation", LearningScenes.PRESENTATION),
-                        twoLooks("lesson", LearningScenes.LESSON))
+                        allVariants("lab-healthy", Scenes.HEALTHY),
+                        allVariants("host-killed", Scenes.HOST_KILLED),
+                        allVariants("promotion", Scenes.PROMOTION),
+                        twoVariants("election", Scenes.ELECTION),
+                        twoVariants("sentinels-election", SentinelScenes.ELECTION),
+                        twoVariants("slot-map", Scenes.SLOT_MAP),
+                        twoVariants("chaos-panel", Scenes.CHAOS),
+                        twoVariants("timeline", Scenes.TIMELINE),
+                        twoVariants("charts", Scenes.CHARTS),
+                        twoVariants("history", new HistoryScene()),
+                        twoVariants("connect", Scenes.CONNECT),
+                        twoVariants("staged-plan", OperationScenes.STAGED),
+                        twoVariants("running-reshard", OperationScenes.RUNNING),
+                        twoVariants("remove-node", OperationScenes.REMOVE_NODE),
+                        twoVariants("doctor", OperationScenes.DOCTOR),
+                        allVariants("sentinels", SentinelScenes.FAILED_OVER),
+                        twoVariants("sentinels-disagree", SentinelScenes.DISAGREEING),
+                        twoVariants("new-lab", SentinelScenes.NEW_LAB),
+                        twoVariants("what-if", LearningScenes.FORECAST),
+                        twoVariants("events", LearningScenes.EVENTS),
+                        twoVariants("experiment", LearningScenes.EXPERIMENT),
+                        twoVariants("presentation", LearningScenes.PRESENTATION),
+                        twoVariants("lesson", LearningScenes.LESSON))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -85,14 +85,14 @@ public final class Catalogue {
     }
 
     /** Two variants of a picture: dark in English, light in Chinese. */
-    private static List<Picture> twoLooks(String name, Scene scene) {
+    private static List<Picture> twoVariants(String name, Scene scene) {
         return List.of(
                 Picture.of(name, scene, Theme.DARK, Locale.ENGLISH),
                 Picture.of(name + "-light-zh", scene, Theme.LIGHT, Locale.SIMPLIFIED_CHINESE));
     }
 
     /** Dark and light, English and Chinese; the plain name is that of dark and English. */
-    private static List<Picture> everyLook(String name, Scene scene) {
+    private static List<Picture> allVariants(String name, Scene scene) {
         return List.of(
                 Picture.of(name, scene, Theme.DARK, Locale.ENGLISH),
                 Picture.of(name + "-light", scene, Theme.LIGHT, Locale.ENGLISH),

@@ -37,30 +37,30 @@ final class FaintTexts {
      */
     static List<String> in(Parent root, WritableImage image) {
         FaintTexts texts = new FaintTexts(image);
-        texts.look(root, 1, new BoundingBox(0, 0, image.getWidth(), image.getHeight()));
+        texts.scan(root, 1, new BoundingBox(0, 0, image.getWidth(), image.getHeight()));
         return texts.found;
     }
 
-    private void look(Node node, double opacity, Bounds window) {
+    private void scan(Node node, double opacity, Bounds window) {
         double visible = opacity * node.getOpacity();
         if (!node.isVisible() || node.isDisabled() || visible == 0) {
             return;
         }
-        if (isShade(node)) {
+        if (isDialogBackdrop(node)) {
             // what was found so far is behind a dialog, and not to be read now
             found.clear();
         }
         Bounds shown = node.getClip() == null
                 ? window
-                : common(window, node.localToScene(node.getClip().getBoundsInParent()));
+                : intersection(window, node.localToScene(node.getClip().getBoundsInParent()));
         if (node instanceof Text text && hasWords(text.getText()) && text.getFill() instanceof Color fill) {
             check(text, fill, visible, shown);
         } else if (node instanceof Parent parent) {
-            parent.getChildrenUnmodifiable().forEach(child -> look(child, visible, shown));
+            parent.getChildrenUnmodifiable().forEach(child -> scan(child, visible, shown));
         }
     }
 
-    private boolean isShade(Node node) {
+    private boolean isDialogBackdrop(Node node) {
         return node instanceof Region region
                 && region.getWidth() >= image.getWidth()
                 && region.getBackground() != null
@@ -70,7 +70,7 @@ final class FaintTexts {
                                 && colour.getOpacity() < 1);
     }
 
-    private static Bounds common(Bounds one, Bounds other) {
+    private static Bounds intersection(Bounds one, Bounds other) {
         double x = Math.max(one.getMinX(), other.getMinX());
         double y = Math.max(one.getMinY(), other.getMinY());
         return new BoundingBox(
@@ -87,13 +87,13 @@ final class FaintTexts {
     }
 
     private void check(Text text, Color fill, double opacity, Bounds window) {
-        Map<Color, Integer> behind = colours(common(window, text.localToScene(text.getBoundsInLocal())));
+        Map<Color, Integer> behind = colours(intersection(window, text.localToScene(text.getBoundsInLocal())));
         behind.entrySet().stream().max(Map.Entry.comparingByValue()).ifPresent(most -> {
             Color background = most.getKey();
             Color seen = background.interpolate(
                     Color.color(fill.getRed(), fill.getGreen(), fill.getBlue()), fill.getOpacity() * opacity);
             double contrast = Contrast.of(seen, background);
-            double wanted = text.getFont().getSize() >= LARGE ? Contrast.OF_MARKS : Contrast.OF_TEXT;
+            double wanted = text.getFont().getSize() >= LARGE ? Contrast.MIN_FOR_MARKS : Contrast.MIN_FOR_TEXT;
             if (contrast < wanted) {
                 found.add("%.1f : 1 \"%s\" %s on %s".formatted(contrast, text.getText(), seen, background));
             }

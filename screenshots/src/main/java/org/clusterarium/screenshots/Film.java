@@ -53,7 +53,7 @@ final class Film {
     private static final int LAST_CENTIS = 400;
 
     private static final int MAX_FRAMES = 600;
-    private static final int WAY_FRAMES = 5;
+    private static final int MOUSE_MOVE_FRAMES = 5;
 
     private final VirtualLab lab;
     private final Painter painter;
@@ -84,7 +84,7 @@ final class Film {
     }
 
     private void play() {
-        until(() -> says("#health-state", "Healthy"));
+        until(() -> labelStartsWith("#health-state", "Healthy"));
         frames.clear();
         hold(12);
         moveTo(inPicture(picture -> picture.placeOf(4_700)));
@@ -95,20 +95,20 @@ final class Film {
         act(() -> mouse.mouseRelease(MouseButton.PRIMARY));
         hold(10);
         click("#operation-apply");
-        until(() -> says("#operation-phase", "DONE"));
+        until(() -> labelStartsWith("#operation-phase", "DONE"));
         click("#operation-close");
         click("#picture-kill-host02");
         until(() -> lab.happened(TraceEvent.Promoted.class));
         hold(18);
         click("#heal-all");
-        until(() -> says("#health-state", "Healthy")
-                && says("#operation-phase", "DONE")
+        until(() -> labelStartsWith("#health-state", "Healthy")
+                && labelStartsWith("#operation-phase", "DONE")
                 && Completeness.isWhole(lab.latest()));
         click("#operation-close");
         hold(12);
     }
 
-    private boolean says(String selector, String word) {
+    private boolean labelStartsWith(String selector, String word) {
         return painter.ask(view -> view.lookup(selector) instanceof Labeled label
                 && label.getText().startsWith(word));
     }
@@ -130,8 +130,8 @@ final class Film {
 
     private void moveTo(Point2D target) {
         Point2D from = pointer;
-        for (int step = 1; step <= WAY_FRAMES; step++) {
-            pointer = from.interpolate(target, step / (double) WAY_FRAMES);
+        for (int step = 1; step <= MOUSE_MOVE_FRAMES; step++) {
+            pointer = from.interpolate(target, step / (double) MOUSE_MOVE_FRAMES);
             act(() -> mouse.mouseMove(pointer));
         }
     }

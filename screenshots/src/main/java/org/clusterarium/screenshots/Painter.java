@@ -23,7 +23,7 @@ final class Painter implements AutoCloseable {
     /** The timeout of one step; a machine with much else to do takes long for the first window. */
     private static final long TIMEOUT_SECONDS = 120;
     /** The window counts as still after this many equal pictures in a row, one per JavaFX pulse. */
-    private static final int STILL = 3;
+    private static final int STILL_FRAMES = 3;
 
     private static final int MAX_PULSES = 200;
     /** The window surveys a deployment only after a while. Pictures are taken after this time, so that they show the results. */
@@ -111,14 +111,14 @@ final class Painter implements AutoCloseable {
     WritableImage still() {
         WritableImage last = onFx(this::draw);
         int equal = 1;
-        for (int pulse = 0; pulse < MAX_PULSES && equal < STILL; pulse++) {
+        for (int pulse = 0; pulse < MAX_PULSES && equal < STILL_FRAMES; pulse++) {
             awaitPlanning();
             boolean isReady = onFx(() -> picture.scene().isReady(view.viewModel()));
             WritableImage next = nextPulse();
             equal = isReady && Arrays.equals(pixels(last), pixels(next)) ? equal + 1 : 1;
             last = next;
         }
-        if (equal < STILL) {
+        if (equal < STILL_FRAMES) {
             throw new IllegalStateException("Something moves for ever in " + picture.name());
         }
         return last;

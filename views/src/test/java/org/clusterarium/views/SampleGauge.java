@@ -36,7 +36,7 @@ public final class SampleGauge implements SlotGauge {
     }
 
     @Override
-    public SlotReadings look(Measure measure) {
+    public SlotReadings poll(Measure measure) {
         looks.add(measure);
         return readings;
     }

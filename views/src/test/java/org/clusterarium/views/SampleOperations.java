@@ -264,7 +264,7 @@ public final class SampleOperations implements Operations, Inspection {
     @Override
     public CompletionStage<KeyInventory> keySpace(KeyOrigin origin, ReadingProgress progress) {
         asked.add(origin.toString());
-        progress.reached(new ReadingProgress.Place("10.0.0.1:6379", 1, 3, 5_000_000));
+        progress.reached(new ReadingProgress.ReadPosition("10.0.0.1:6379", 1, 3, 5_000_000));
         return holding
                 ? new CompletableFuture<>()
                 : keys.map(CompletableFuture::completedStage)
@@ -473,7 +473,7 @@ public final class SampleOperations implements Operations, Inspection {
     }
 
     @Override
-    public CompletionStage<Void> leave(String id) {
+    public CompletionStage<Void> abandon(String id) {
         asked.add("leave " + id);
         if (refusal.isPresent()) {
             return failed();

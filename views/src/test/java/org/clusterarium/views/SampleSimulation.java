@@ -106,7 +106,7 @@ public final class SampleSimulation implements Deployment, SimulationClock {
     }
 
     @Override
-    public void toNextTurn() {
+    public void runToNextEvent() {
         now += 1_000_000;
         speed = 0;
     }

@@ -70,7 +70,7 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
     /** Commands that need the whole command tree, because they describe all other commands. */
     private static final Set<String> NEED_ALL = Set.of("help", "completion", "shell-files");
 
-    private final Environment given;
+    private final Environment sharedEnvironment;
 
     @Parameters(
             arity = "0..1",
@@ -81,13 +81,13 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
             })
     private @Nullable String shown;
 
-    private ClusterariumCommand(Environment given) {
-        this.given = given;
+    private ClusterariumCommand(Environment sharedEnvironment) {
+        this.sharedEnvironment = sharedEnvironment;
     }
 
     @Override
     public Environment processEnvironment() {
-        return given;
+        return sharedEnvironment;
     }
 
     /**
@@ -259,7 +259,7 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
         public String optionList() {
             Map<Boolean, List<OptionSpec>> options = commandSpec().options().stream()
                     .filter(option -> !option.hidden())
-                    .collect(Collectors.partitioningBy(ServerCommand::isOneOf));
+                    .collect(Collectors.partitioningBy(ServerCommand::isConnectionOption));
             String own = optionListExcludingGroups(options.get(false));
             String connection = optionListExcludingGroups(options.get(true));
             return connection.isEmpty() ? own : own + "%nConnection:%n".formatted() + connection;

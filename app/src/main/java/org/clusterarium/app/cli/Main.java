@@ -35,7 +35,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] words) {
-        String[] arguments = inOrder(words);
+        String[] arguments = withJsonLast(words);
         boolean isBrief = arguments.length > 0 && BRIEF.contains(arguments[0]);
         boolean json = List.of(arguments).contains("--json");
         if (isBrief) {
@@ -51,15 +51,15 @@ public final class Main {
                         .setOut(out)
                         .setErr(err)
                         .execute(arguments);
-        int exitCode = written(status, System.out, System.err);
-        if (isBrief && !isEnding()) {
+        int exitCode = finalExitCode(status, System.out, System.err);
+        if (isBrief && !isShuttingDown()) {
             Runtime.getRuntime().halt(exitCode);
         }
         System.exit(exitCode);
     }
 
     /** Whether a signal is already shutting down the JVM. Then the shutdown hooks are running, and the signal decides the exit code. */
-    private static boolean isEnding() {
+    private static boolean isShuttingDown() {
         try {
             Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
             return false;
@@ -69,7 +69,7 @@ public final class Main {
     }
 
     /** Returns the exit code: the status, but at least 1 if the output could not be written, for example to a full disk. */
-    static int written(int status, PrintStream out, PrintStream err) {
+    static int finalExitCode(int status, PrintStream out, PrintStream err) {
         if (!out.checkError() || isReaderGone()) {
             return status;
         }
@@ -91,7 +91,7 @@ public final class Main {
     }
 
     /** Moves a leading {@code --json} to the end, so that it can also be typed before the command. */
-    private static String[] inOrder(String[] words) {
+    private static String[] withJsonLast(String[] words) {
         if (words.length < 2 || !words[0].equals("--json")) {
             return words;
         }

@@ -34,16 +34,16 @@ final class ProgramCommands {
 
         @Override
         public Integer call() {
-            CommandLine shown = spec.root().commandLine();
+            CommandLine target = spec.root().commandLine();
             for (String word : words) {
-                CommandLine inner = shown.getSubcommands().get(word);
+                CommandLine inner = target.getSubcommands().get(word);
                 if (inner == null) {
-                    throw new UnmatchedArgumentException(shown, List.of(word));
+                    throw new UnmatchedArgumentException(target, List.of(word));
                 }
-                shown = inner;
+                target = inner;
             }
             PrintWriter out = spec.commandLine().getOut();
-            shown.usage(out);
+            target.usage(out);
             out.flush();
             return CommandLine.ExitCode.OK;
         }

@@ -18,12 +18,12 @@ final class ShortUsage implements IParameterExceptionHandler {
 
     @Override
     public int handleParseException(ParameterException thrown, String[] arguments) {
-        ParameterException mistake = first(thrown, arguments);
+        ParameterException mistake = blameFirstWord(thrown, arguments);
         CommandLine command = mistake.getCommandLine();
         PrintWriter err = command.getErr();
-        String told = message(mistake);
-        new Console(command.getOut(), err, List.of(arguments).contains("--json")).writeFailure(told);
-        err.println(told);
+        String errorText = message(mistake);
+        new Console(command.getOut(), err, List.of(arguments).contains("--json")).writeFailure(errorText);
+        err.println(errorText);
         if (!printSuggestions(mistake, err)) {
             err.print(command.getHelp().synopsisHeading());
             err.println(command.getHelp().synopsis(0));
@@ -34,7 +34,7 @@ final class ShortUsage implements IParameterExceptionHandler {
     }
 
     /** Blames the first word for an unknown command. That word may be a server or file, so picocli would blame {@code check} in {@code clster check}. */
-    private static ParameterException first(ParameterException mistake, String... arguments) {
+    private static ParameterException blameFirstWord(ParameterException mistake, String... arguments) {
         boolean isFirst = mistake.getCommandLine().getParent() == null
                 && unknownCommand(mistake).isPresent()
                 && !arguments[0].startsWith("-");

@@ -20,7 +20,7 @@ import org.clusterarium.model.text.MalformedTextException;
  * including SSH tunnels, can read the history.
  */
 public final class CollectorServer implements AutoCloseable {
-    private static final int LONGEST_REQUEST = 16_384;
+    private static final int MAX_REQUEST_BYTES = 16_384;
     private static final Pattern LOOPBACK_NAME = Pattern.compile("(localhost|127(\\.\\d+){3}|\\[::1])(:\\d+)?");
 
     private final HttpServer server;
@@ -73,7 +73,7 @@ public final class CollectorServer implements AutoCloseable {
     }
 
     private void answerHistory(HttpExchange exchange) throws IOException {
-        String question = new String(exchange.getRequestBody().readNBytes(LONGEST_REQUEST), StandardCharsets.UTF_8);
+        String question = new String(exchange.getRequestBody().readNBytes(MAX_REQUEST_BYTES), StandardCharsets.UTF_8);
         int status = HttpURLConnection.HTTP_OK;
         String text;
         try {

@@ -46,7 +46,7 @@ public record IncidentDocument(
     public record ListDocument(List<IncidentDocument> incidents) {}
 
     /** A notification. Chat programs show its {@code text}. */
-    public record NewsDocument(
+    public record NotificationDocument(
             @JsonUnwrapped IncidentDocument incident, String event, HealthState state, String text) {}
 
     public static ListDocument of(List<Map.Entry<String, Incident>> byDeployment, IncidentWords words) {
@@ -55,12 +55,12 @@ public record IncidentDocument(
                 .toList());
     }
 
-    public static NewsDocument of(Notification news, IncidentWords words) {
-        return new NewsDocument(
-                of(news.deployment(), news.incident(), words),
-                news.kind().name(),
-                news.state(),
-                (words.title(news) + " " + words.summary(news.incident())).strip());
+    public static NotificationDocument of(Notification notification, IncidentWords words) {
+        return new NotificationDocument(
+                of(notification.deployment(), notification.incident(), words),
+                notification.kind().name(),
+                notification.state(),
+                (words.title(notification) + " " + words.summary(notification.incident())).strip());
     }
 
     private static IncidentDocument of(String deployment, Incident incident, IncidentWords words) {

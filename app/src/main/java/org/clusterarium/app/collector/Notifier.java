@@ -60,8 +60,9 @@ public final class Notifier implements AutoCloseable {
     }
 
     /** Sends in the background. Never blocks. */
-    public void send(Notification news, Notifications.Channels channels) {
-        deliver(news, channels, retries).forEach(result -> result.thenAccept(problem -> problem.ifPresent(complain)));
+    public void send(Notification notification, Notifications.Channels channels) {
+        deliver(notification, channels, retries)
+                .forEach(result -> result.thenAccept(problem -> problem.ifPresent(complain)));
     }
 
     /** Sends a test notification on each channel, without retries. The result lists the failed deliveries. */
@@ -74,39 +75,42 @@ public final class Notifier implements AutoCloseable {
     }
 
     private List<CompletableFuture<Optional<String>>> deliver(
-            Notification news, Notifications.Channels channels, List<Duration> pauses) {
-        IncidentWords told = words.get();
-        String json = Json.write(IncidentDocument.of(news, told));
-        String title = told.title(news);
-        String summary = told.summary(news.incident());
+            Notification notification, Notifications.Channels channels, List<Duration> pauses) {
+        IncidentWords currentWords = words.get();
+        String json = Json.write(IncidentDocument.of(notification, currentWords));
+        String title = currentWords.title(notification);
+        String summary = currentWords.summary(notification.incident());
         List<CompletableFuture<Optional<String>>> results = new ArrayList<>();
         if (channels.desktop()) {
-            results.add(attempt(desktop, "desktop", told, () -> SystemCommands.showOnDesktop(title, summary)));
+            results.add(attempt(desktop, "desktop", currentWords, () -> SystemCommands.showOnDesktop(title, summary)));
         }
         if (!channels.webhook().isEmpty()) {
-            results.add(attempt(webhook, "webhook", told, () -> post(channels.webhook(), json, pauses)));
+            results.add(attempt(webhook, "webhook", currentWords, () -> post(channels.webhook(), json, pauses)));
         }
         if (!channels.command().isEmpty()) {
             Map<String, String> variables = Map.of(
-                    "CLUSTERARIUM_EVENT", news.kind().name(),
-                    "CLUSTERARIUM_DEPLOYMENT", news.deployment(),
-                    "CLUSTERARIUM_STATE", news.state().name(),
+                    "CLUSTERARIUM_EVENT", notification.kind().name(),
+                    "CLUSTERARIUM_DEPLOYMENT", notification.deployment(),
+                    "CLUSTERARIUM_STATE", notification.state().name(),
                     "CLUSTERARIUM_TEXT", (title + " " + summary).strip());
             results.add(attempt(
-                    command, "command", told, () -> SystemCommands.inShell(channels.command(), variables, json)));
+                    command,
+                    "command",
+                    currentWords,
+                    () -> SystemCommands.inShell(channels.command(), variables, json)));
         }
         return results;
     }
 
     private static CompletableFuture<Optional<String>> attempt(
-            ExecutorService queue, String way, IncidentWords told, Delivery delivery) {
+            ExecutorService queue, String channelName, IncidentWords currentWords, Delivery delivery) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
                         delivery.run();
                         return Optional.empty();
                     } catch (IOException e) {
-                        return Optional.of(told.undelivered(way, String.valueOf(e.getMessage())));
+                        return Optional.of(currentWords.undelivered(channelName, String.valueOf(e.getMessage())));
                     } catch (InterruptedException closed) {
                         Thread.currentThread().interrupt();
                         return Optional.empty();

@@ -29,7 +29,7 @@ public record Console(PrintWriter out, PrintWriter err, boolean json) {
     }
 
     /** Writes the result: as a record in JSON, or in words. */
-    public void tell(Supplier<?> document, Runnable words) {
+    public void printResult(Supplier<?> document, Runnable words) {
         if (json) {
             out.println(Json.write(document.get()));
         } else {
@@ -59,20 +59,20 @@ public record Console(PrintWriter out, PrintWriter err, boolean json) {
     }
 
     /** Prints a problem that does not end the command. */
-    public void complain(String problem) {
+    public void warn(String problem) {
         note("clusterarium: " + problem);
     }
 
     /** Prints why the command has no result. Returns the exit code 1. */
     public int failed(String why) {
         writeFailure(why);
-        complain(why);
+        warn(why);
         return 1;
     }
 
     /** Writes the failure as a JSON document if JSON was requested, so that scripts always get one. */
     public void writeFailure(String why) {
-        tell(() -> new Document(false, why), () -> {});
+        printResult(() -> new Document(false, why), () -> {});
     }
 
     record Document(boolean ok, String error) {}

@@ -15,20 +15,20 @@ public final class SafeStop implements AutoCloseable {
 
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Duration timeout;
-    private final String wayOn;
+    private final String timeoutMessage;
     private final Thread hook;
 
     /**
      * @param stop requests the stop; called at most once
-     * @param wayOn message shown if the stop times out: what may be half done, and how to continue
+     * @param timeoutMessage message shown if the stop times out: what may be half done, and how to continue
      */
-    public SafeStop(Runnable stop, String wayOn) {
-        this(stop, wayOn, TIMEOUT);
+    public SafeStop(Runnable stop, String timeoutMessage) {
+        this(stop, timeoutMessage, TIMEOUT);
     }
 
     /** Catches the signals, and waits at most this long for the safe point. */
-    public SafeStop(Runnable stop, String wayOn, Duration timeout) {
-        this.wayOn = wayOn;
+    public SafeStop(Runnable stop, String timeoutMessage, Duration timeout) {
+        this.timeoutMessage = timeoutMessage;
         this.timeout = timeout;
         this.hook = new Thread(() -> stop(stop), "safe-stop");
         Runtime.getRuntime().addShutdownHook(hook);
@@ -42,7 +42,7 @@ public final class SafeStop implements AutoCloseable {
             if (!stopped.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 java.io.Console terminal = System.console();
                 boolean isInLine = terminal != null && terminal.isTerminal();
-                System.err.println((isInLine ? System.lineSeparator() : "") + "clusterarium: " + wayOn);
+                System.err.println((isInLine ? System.lineSeparator() : "") + "clusterarium: " + timeoutMessage);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -30,7 +30,7 @@ import org.clusterarium.model.serverlog.LogFile;
  * @param complaints messages about files that are damaged, unreadable or left out
  */
 public record LogFiles(List<LogFile> files, List<String> complaints) {
-    private static final int GZIP_BEGINS = 0x1f8b;
+    private static final int GZIP_MAGIC = 0x1f8b;
 
     public LogFiles {
         files = List.copyOf(files);
@@ -92,7 +92,7 @@ public record LogFiles(List<LogFile> files, List<String> complaints) {
         raw.mark(2);
         int first = raw.read() << 8 | raw.read();
         raw.reset();
-        return first == GZIP_BEGINS ? new GZIPInputStream(raw, 1 << 16) : raw;
+        return first == GZIP_MAGIC ? new GZIPInputStream(raw, 1 << 16) : raw;
     }
 
     /** Lines that Docker ({@code json-file}) or journald ({@code journalctl -o json}) wrapped into JSON. Not thread-safe. */

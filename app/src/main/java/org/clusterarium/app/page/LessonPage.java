@@ -30,7 +30,7 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
 
     private static final long PREVIEW_MICROS = 30_000_000;
     private static final long PREVIEW_REST_MICROS = 1_500_000;
-    private static final String PLACE = "<script type=\"application/json\" id=\"course\">";
+    private static final String COURSE_TAG = "<script type=\"application/json\" id=\"course\">";
 
     /** One of {@link LessonCatalog#IDS}. */
     public static LessonPage builtIn(String id) {
@@ -50,8 +50,8 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
     public boolean runsInBrowser() {
         return english.pages().stream()
                 .flatMap(page -> page.blocks().stream())
-                .filter(Lesson.Trial.class::isInstance)
-                .flatMap(block -> ((Lesson.Trial) block).experiment().steps().stream())
+                .filter(Lesson.ExperimentBlock.class::isInstance)
+                .flatMap(block -> ((Lesson.ExperimentBlock) block).experiment().steps().stream())
                 .noneMatch(step -> step instanceof Experiment.Type typed && VirtualTerminal.needsSockets(typed.line()));
     }
 
@@ -61,7 +61,7 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
                 LabOptions.of(english.lab()), Math.max(1, english.lab().seed()));
         boolean isChallenge = english.pages().stream()
                 .flatMap(page -> page.blocks().stream())
-                .anyMatch(Lesson.Goal.class::isInstance);
+                .anyMatch(Lesson.ChallengeBlock.class::isInstance);
         return isChallenge ? usual.withWrites(FEW_WRITES) : usual;
     }
 
@@ -75,7 +75,7 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
         Course course =
                 new Course(runsInBrowser(), version(Locale.ENGLISH, next), version(Locale.SIMPLIFIED_CHINESE, next));
         return new String(WebPage.of(scenario(), kind), StandardCharsets.UTF_8)
-                .replace(PLACE, PLACE + Json.write(course).replace("<", "\\u003c"))
+                .replace(COURSE_TAG, COURSE_TAG + Json.write(course).replace("<", "\\u003c"))
                 .getBytes(StandardCharsets.UTF_8);
     }
 
@@ -113,8 +113,8 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
     private Record block(Lesson.Block block) {
         return switch (block) {
             case Lesson.Prose prose -> new Prose(prose.with(this::withAddresses).html());
-            case Lesson.Trial trial -> new Trial(trial.text());
-            case Lesson.Goal goal -> new Goal(goal.text());
+            case Lesson.ExperimentBlock trial -> new Trial(trial.text());
+            case Lesson.ChallengeBlock goal -> new Goal(goal.text());
             case Lesson.Question question ->
                 new Question(question.choices().stream()
                         .map(one -> new Choice(one.text(), one.isRight()))

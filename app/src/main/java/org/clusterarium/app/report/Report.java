@@ -121,10 +121,10 @@ public final class Report {
                 .orElseGet(() -> new RecordedDeployment(new Recording(
                         about.name(), state.timeMicros(), state.timeMicros(), List.of(state), List.of(), List.of())));
         HealthJudge judge = new HealthJudge();
-        survey.ifPresent(known -> judge.looked(state, SurveyResult.brief(known)));
+        survey.ifPresent(known -> judge.acceptSurvey(state, SurveyResult.brief(known)));
         Allowance allowance =
                 judged.remote().map(remote -> remote.settings().allowance()).orElse(Allowance.NONE);
-        return HealthJudge.stand(
+        return HealthJudge.verdict(
                         judge.diagnose(state, judged, about.live().isPresent(), Map.of()),
                         state,
                         Optional.empty(),

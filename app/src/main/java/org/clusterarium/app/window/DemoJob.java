@@ -77,7 +77,7 @@ final class DemoJob {
         StoryFormatter formatter = new StoryFormatter(Locale.ENGLISH);
         List<StorySentence> sentences = formatter.sentences(story, cluster.latest());
         ProbeReport writes = cluster.latest().probe();
-        console.tell(
+        console.printResult(
                 () -> new Document(
                         StoryEntry.of(sentences),
                         writes.acknowledged(),
@@ -86,7 +86,7 @@ final class DemoJob {
                         frames,
                         recording),
                 () -> {
-                    story.ifPresent(told -> console.out().print(formatter.asText(told, sentences, cluster.latest())));
+                    story.ifPresent(found -> console.out().print(formatter.asText(found, sentences, cluster.latest())));
                     frames.forEach(frame -> console.println("Frame      " + frame));
                     console.println("Recording  " + recording);
                 });

@@ -115,7 +115,8 @@ final class FilmFiles extends WindowFiles {
                 throw new CancellationException();
             }
             String progress = text(FileKind.FILM, "drawn", 100 * drawn++ / Gif.requests(span.frames()));
-            window.onWindowThread(() -> window.tell(new Notice(Notice.Severity.INFO, progress, Optional.of(cancel))));
+            window.onWindowThread(
+                    () -> window.showNotice(new Notice(Notice.Severity.INFO, progress, Optional.of(cancel))));
             return FramePng.opaque(pictures.apply(span.moment(frame)));
         }
     }

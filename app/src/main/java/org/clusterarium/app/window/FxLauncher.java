@@ -39,7 +39,7 @@ public final class FxLauncher implements WindowLauncher {
     private int withoutDisplay(Environment environment, Console console) {
         if (!environment.properties().containsKey(DEMO_PROPERTY)
                 && !environment.variables().containsKey(Display.HEADLESS_VARIABLE)) {
-            console.complain("There is no display for the window.");
+            console.warn("There is no display for the window.");
             console.note("Commands need none: clusterarium help. To see a failover: clusterarium lab demo.");
             return 1;
         }

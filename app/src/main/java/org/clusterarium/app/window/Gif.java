@@ -24,7 +24,7 @@ import org.clusterarium.embeddednode.driver.BusyFiles;
 public final class Gif {
     private static final String FRAME_FORMAT = "javax_imageio_gif_image_1.0";
     /** The NETSCAPE extension data that makes players loop the GIF endlessly. */
-    private static final byte[] REPEAT_FOR_EVER = {1, 0, 0};
+    private static final byte[] LOOP_FOREVER = {1, 0, 0};
 
     /** Number of frames sampled for the palette. */
     private static final int SAMPLES = 8;
@@ -42,7 +42,8 @@ public final class Gif {
     public static void write(IntFunction<BufferedImage> frames, int count, int frameCentis, int lastCentis, Path file)
             throws IOException {
         List<BufferedImage> samples = IntStream.range(0, Math.min(SAMPLES, count))
-                .mapToObj(sample -> frames.apply((int) ((long) sample * (count - 1) / Math.max(1, Math.min(SAMPLES, count) - 1))))
+                .mapToObj(sample ->
+                        frames.apply((int) ((long) sample * (count - 1) / Math.max(1, Math.min(SAMPLES, count) - 1))))
                 .toList();
         IndexColorModel palette = new GifPalette(samples).model();
         ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();
@@ -84,7 +85,7 @@ public final class Gif {
         IIOMetadataNode repeat = new IIOMetadataNode("ApplicationExtension");
         repeat.setAttribute("applicationID", "NETSCAPE");
         repeat.setAttribute("authenticationCode", "2.0");
-        repeat.setUserObject(REPEAT_FOR_EVER);
+        repeat.setUserObject(LOOP_FOREVER);
         child(root, "ApplicationExtensions").appendChild(repeat);
         metadata.setFromTree(FRAME_FORMAT, root);
         return metadata;

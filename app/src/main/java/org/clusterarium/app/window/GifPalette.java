@@ -36,8 +36,8 @@ final class GifPalette {
         List<Integer> taken = new ArrayList<>(byUse.subList(0, Math.min(SURFACES, byUse.size())));
         for (int distance = FIRST_DISTANCE; taken.size() < SIZE && distance > 0; distance /= 2) {
             for (int colour : byUse) {
-                int least = distance;
-                if (taken.size() < SIZE && taken.stream().allMatch(known -> distance(known, colour) >= least)) {
+                int minDistance = distance;
+                if (taken.size() < SIZE && taken.stream().allMatch(known -> distance(known, colour) >= minDistance)) {
                     taken.add(colour);
                 }
             }

@@ -117,7 +117,7 @@ final class LabLifecycle implements AutoCloseable {
             }
         }
         // keep the loading page until then: it is more useful than a window without nodes
-        session.cluster().onceSeen(() -> window.onWindowThread(() -> show(session)));
+        session.cluster().onFirstSnapshot(() -> window.onWindowThread(() -> show(session)));
     }
 
     private void show(LabSession session) {

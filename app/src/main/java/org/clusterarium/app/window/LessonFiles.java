@@ -49,12 +49,12 @@ final class LessonFiles extends WindowFiles {
         watched = file;
         Thread.ofVirtual().name("lesson-file").start(() -> {
             try {
-                boolean isGiven = false;
+                boolean isOpened = false;
                 String before = "";
                 while (file.equals(watched)) {
                     String text = read(file, before);
                     if (!text.equals(before)) {
-                        isGiven |= show(file, text, !isGiven);
+                        isOpened |= show(file, text, !isOpened);
                         before = text;
                     }
                     Thread.sleep(POLL_INTERVAL);
@@ -100,7 +100,7 @@ final class LessonFiles extends WindowFiles {
             if (isFirst) {
                 tell(what);
             } else {
-                window.onWindowThread(() -> window.lesson().tell(what));
+                window.onWindowThread(() -> window.lesson().showProblem(what));
             }
             return false;
         }

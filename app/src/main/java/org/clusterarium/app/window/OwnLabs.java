@@ -52,7 +52,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
     private final WindowViewModel window;
     private final RunningLabs running;
     private final OwnSimulations simulations;
-    private final OwnProgram ownProgram = new OwnProgram();
+    private final EmbeddedCommandLine embeddedCommandLine = new EmbeddedCommandLine();
 
     public OwnLabs(WindowViewModel window) {
         this.window = window;
@@ -96,7 +96,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
                     run(name, options, texts, wanted.title().isEmpty());
                 }
             } catch (LabStartException | InterruptedException | RuntimeException e) {
-                running.tell(texts.get("lab.notStarted", String.valueOf(e.getMessage())));
+                running.warn(texts.get("lab.notStarted", String.valueOf(e.getMessage())));
             }
         });
     }
@@ -108,17 +108,17 @@ public final class OwnLabs implements Labs, AutoCloseable {
         return texts.get(options.isFormed() ? "lab.cluster" : "lab.servers", options.nodes(), options.hosts());
     }
 
-    /** @param tellsPorts false for a lesson: its commands show the ports, and a notice would cover it */
-    private void run(Function<Messages, String> name, LabOptions options, Messages texts, boolean tellsPorts)
+    /** @param announcesPorts false for a lesson: its commands show the ports, and a notice would cover it */
+    private void run(Function<Messages, String> name, LabOptions options, Messages texts, boolean announcesPorts)
             throws LabStartException {
         LabSession session = FreePorts.start(name.apply(texts), options, port -> {
-            if (tellsPorts) {
-                running.tell(texts.get("ports.other", "" + options.basePort(), "" + port));
+            if (announcesPorts) {
+                running.warn(texts.get("ports.other", "" + options.basePort(), "" + port));
             }
         });
-        session.cluster().callIt(() -> name.apply(running.texts()));
+        session.cluster().setNameSupplier(() -> name.apply(running.texts()));
         // before its first snapshot the lab has nothing to show
-        session.cluster().onceSeen(() -> running.show(session.cluster(), session::close));
+        session.cluster().onFirstSnapshot(() -> running.show(session.cluster(), session::close));
     }
 
     /** A terminal for a lab or simulation; empty for other deployments. Its operations keep their journals in a temporary folder. */
@@ -144,7 +144,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
                     last.complete(replies.getLast());
                     return replies;
                 },
-                (arguments, environment) -> ownProgram.run(border, arguments, environment));
+                (arguments, environment) -> embeddedCommandLine.run(border, arguments, environment));
     }
 
     @Override
@@ -161,14 +161,14 @@ public final class OwnLabs implements Labs, AutoCloseable {
     public void close() {
         simulations.cancel();
         running.close();
-        ownProgram.close();
+        embeddedCommandLine.close();
     }
 
     /**
      * Runs this program's command line inside the window, for the commands of experiments.
      * It reaches only one lab's servers, knows no saved connections, and its files are deleted when the window closes.
      */
-    private static final class OwnProgram implements AutoCloseable {
+    private static final class EmbeddedCommandLine implements AutoCloseable {
         private @Nullable TempFolder folder;
 
         private synchronized String folder() {
@@ -200,7 +200,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
                 try {
                     own.close();
                 } catch (IOException left) {
-                    System.getLogger(OwnProgram.class.getName())
+                    System.getLogger(EmbeddedCommandLine.class.getName())
                             .log(System.Logger.Level.WARNING, "Files are left behind", left);
                 }
             }

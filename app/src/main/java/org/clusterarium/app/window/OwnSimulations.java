@@ -60,14 +60,14 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
     private static final int MAX_WATCHED_WRITES = 1_000;
 
     /** Maximum masters for a start without a progress notice. A larger cluster can take longer than a second to form. */
-    private static final int MAX_AT_ONCE = 5;
+    private static final int MAX_QUICK_MASTERS = 5;
 
     private static final long SURVEY_SECONDS = 10;
-    private static final long BETWEEN_NEWS_NANOS = 100_000_000;
+    private static final long UPDATE_INTERVAL_NANOS = 100_000_000;
 
     private final RunningLabs running;
     private final Map<Deployment, SimulatedSession> sessions = new ConcurrentHashMap<>();
-    private final AtomicInteger asked = new AtomicInteger();
+    private final AtomicInteger generation = new AtomicInteger();
     private volatile @Nullable Forecaster forecaster;
 
     OwnSimulations(RunningLabs running) {
@@ -81,7 +81,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
      * @throws RuntimeException with the reason if it cannot be simulated
      */
     Deployment start(Function<Messages, String> name, Scenario scenario, Optional<Origin> origin) {
-        boolean takesLong = origin.isPresent() || scenario.stage().masters() > MAX_AT_ONCE;
+        boolean takesLong = origin.isPresent() || scenario.stage().masters() > MAX_QUICK_MASTERS;
         return start(
                 name, scenario, origin, 1, takesLong ? running.prepare(name.apply(running.texts())) : running::show);
     }
@@ -97,15 +97,15 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
             Scenario scenario,
             Optional<Origin> origin,
             double speed,
-            RunningLabs.Arrival ready) {
+            RunningLabs.StartListener ready) {
         Scenario watched = scenario.withWrites(Math.min(MAX_WATCHED_WRITES, scenario.writesPerSecond()));
         VirtualLab.Options options = new VirtualLab.Options(name.apply(running.texts()), watched, origin);
         SimulatedSession session = origin.map(turn -> sessions.get(turn.from()))
-                .map(from -> from.turnOff(options, OperationService::onLab, speed, ready::reached))
+                .map(from -> from.branch(options, OperationService::onLab, speed, ready::reached))
                 .orElseGet(() -> SimulatedSession.start(options, OperationService::onLab));
         try {
             VirtualLab lab = session.lab().toCompletableFuture().join();
-            lab.callIt(() -> name.apply(running.texts()));
+            lab.setName(() -> name.apply(running.texts()));
             sessions.put(lab, session);
             ready.accept(lab, () -> {
                 sessions.remove(lab);
@@ -124,7 +124,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
             } catch (CancellationException byTheUser) {
                 // the user cancelled, and that click has already closed the notice
             } catch (RuntimeException failure) {
-                running.tell(running.texts().get("simulation.notStarted", Failures.message(failure)));
+                running.warn(running.texts().get("simulation.notStarted", Failures.message(failure)));
             }
         });
     }
@@ -161,7 +161,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
                         shown.clock().filter(clock -> clock.speed() == 0).isEmpty())
                 .map(work -> work.survey(Set.of())
                         .thenApply(survey -> survey.observation().configuration())
-                        .exceptionally(nobody -> Map.of())
+                        .exceptionally(failed -> Map.of())
                         .toCompletableFuture()
                         .completeOnTimeout(assumed, SURVEY_SECONDS, TimeUnit.SECONDS)
                         .join())
@@ -173,7 +173,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
     public void expectFork(Deployment simulation, long atMicros) {
         SimulatedSession session = sessions.get(simulation);
         if (session != null) {
-            session.expectTurnAt(atMicros);
+            session.prepareBranchAt(atMicros);
         }
     }
 
@@ -181,7 +181,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
     public void fork(Deployment simulation, long atMicros) {
         long since = atMicros - VirtualClock.START_MICROS;
         Function<Messages, String> name = name(since, texts -> texts.get("fork.free"));
-        RunningLabs.Arrival ready = running.prepare(simulation, name.apply(running.texts()));
+        RunningLabs.StartListener ready = running.prepare(simulation, name.apply(running.texts()));
         inBackground(() -> start(
                 name,
                 scenarioOf(simulation).fork(since, List.of(), false),
@@ -198,7 +198,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
         return session.scenario().toCompletableFuture().join();
     }
 
-    private void turnOff(Deployment from, long atMicros, Scenario scenario, Function<Messages, String> change) {
+    private void startFork(Deployment from, long atMicros, Scenario scenario, Function<Messages, String> change) {
         start(name(atMicros - VirtualClock.START_MICROS, change), scenario, Optional.of(new Origin(from, atMicros)));
     }
 
@@ -219,13 +219,13 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
                                 atMicros - VirtualClock.START_MICROS,
                                 happenings(question),
                                 question.lost().isEmpty());
-                turnOff(about, atMicros, scenario, change);
+                startFork(about, atMicros, scenario, change);
             } else {
                 Scenario copy = scenario(question);
                 Supplier<String> original = nameOf(about);
                 start(
                         texts -> texts.get("simulation.whatIf", original.get(), change.apply(texts)),
-                        question.lost().isEmpty() ? copy : Forecaster.scenarioOf(copy, blow(question), 1),
+                        question.lost().isEmpty() ? copy : Forecaster.scenarioOf(copy, injectedFault(question), 1),
                         Optional.empty());
             }
         });
@@ -240,10 +240,10 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
         if (question.lost().isEmpty()) {
             return happenings;
         }
-        InjectedFault blow = blow(question);
+        InjectedFault injectedFault = injectedFault(question);
         killed(question).forEach(name -> happenings.add(new Happening.Injected(fault(question, name))));
-        if (!blow.cutOff().isEmpty()) {
-            happenings.add(new Happening.Injected(new Fault.Partition(blow.cutOff())));
+        if (!injectedFault.cutOff().isEmpty()) {
+            happenings.add(new Happening.Injected(new Fault.Partition(injectedFault.cutOff())));
         }
         return happenings;
     }
@@ -276,7 +276,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
                 .toList();
     }
 
-    private static InjectedFault blow(WhatIfQuestion question) {
+    private static InjectedFault injectedFault(WhatIfQuestion question) {
         List<String> killed = killed(question);
         return new InjectedFault(
                 killed.stream()
@@ -320,7 +320,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
                 texts -> texts.get("simulation.run", change.apply(texts), "" + seed),
                 question.isRestart()
                         ? RestartTrial.scenarioOf(Forecaster.scenarioOf(scenario(question), seed), question.plan())
-                        : Forecaster.scenarioOf(scenario(question), blow(question), seed),
+                        : Forecaster.scenarioOf(scenario(question), injectedFault(question), seed),
                 Optional.empty()));
     }
 
@@ -331,14 +331,14 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
     }
 
     @Override
-    public CompletionStage<Forecast> forecast(WhatIfQuestion question, int runs, Consumer<Forecast> news) {
+    public CompletionStage<Forecast> forecast(WhatIfQuestion question, int runs, Consumer<Forecast> updates) {
         cancel();
-        int mine = asked.get();
+        int mine = generation.get();
         CompletableFuture<Forecast> done = new CompletableFuture<>();
         Thread.ofVirtual().name("forecast-waiter").start(() -> {
-            try (Forecaster made = forecaster(question, runs, new NowAndThen(news))) {
+            try (Forecaster made = forecaster(question, runs, new ThrottledUpdates(updates))) {
                 forecaster = made;
-                if (mine != asked.get()) {
+                if (mine != generation.get()) {
                     // it was cancelled while the cluster was still being copied
                     made.close();
                 }
@@ -350,34 +350,34 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
         return done;
     }
 
-    private static Forecaster forecaster(WhatIfQuestion question, int runs, Consumer<Forecast> news) {
+    private static Forecaster forecaster(WhatIfQuestion question, int runs, Consumer<Forecast> updates) {
         return question.isRestart()
-                ? new Forecaster(scenario(question), one -> RestartTrial.play(one, question.plan()), runs, news)
-                : new Forecaster(scenario(question), blow(question), runs, news);
+                ? new Forecaster(scenario(question), one -> RestartTrial.play(one, question.plan()), runs, updates)
+                : new Forecaster(scenario(question), injectedFault(question), runs, updates);
     }
 
     /** Passes on at most ten forecast updates per second, because each one redraws the window. */
-    private static final class NowAndThen implements Consumer<Forecast> {
-        private final Consumer<Forecast> news;
-        private long toldNanos = System.nanoTime() - BETWEEN_NEWS_NANOS;
+    private static final class ThrottledUpdates implements Consumer<Forecast> {
+        private final Consumer<Forecast> updates;
+        private long lastUpdateNanos = System.nanoTime() - UPDATE_INTERVAL_NANOS;
 
-        NowAndThen(Consumer<Forecast> news) {
-            this.news = news;
+        ThrottledUpdates(Consumer<Forecast> updates) {
+            this.updates = updates;
         }
 
         @Override
         public synchronized void accept(Forecast forecast) {
             long now = System.nanoTime();
-            if (now - toldNanos >= BETWEEN_NEWS_NANOS) {
-                toldNanos = now;
-                news.accept(forecast);
+            if (now - lastUpdateNanos >= UPDATE_INTERVAL_NANOS) {
+                lastUpdateNanos = now;
+                updates.accept(forecast);
             }
         }
     }
 
     @Override
     public void cancel() {
-        asked.incrementAndGet();
+        generation.incrementAndGet();
         Forecaster under = forecaster;
         if (under != null) {
             under.close();
@@ -428,13 +428,13 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
     /** The default name of a scenario. */
     private static String name(Scenario scenario, Messages texts) {
         String what = switch (scenario.stage()) {
-            case Scenario.Sized sized -> OwnLabs.name(sized.options(), texts);
-            case Scenario.Copied copied ->
+            case Scenario.NewDeployment sized -> OwnLabs.name(sized.options(), texts);
+            case Scenario.ClusterCopy copied ->
                 texts.get(
                         "lab.cluster",
                         copied.twin().members().size(),
                         copied.twin().hosts().size());
-            case Scenario.Replicated copied ->
+            case Scenario.ReplicationCopy copied ->
                 texts.get(
                         copied.twin().sentinels().isEmpty() ? "lab.replication" : "lab.sentinels",
                         copied.masters(),

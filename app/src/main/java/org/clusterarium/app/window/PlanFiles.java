@@ -43,7 +43,7 @@ final class PlanFiles extends WindowFiles {
             window.staged().stage(plan);
             return;
         }
-        window.tell(new Notice(
+        window.showNotice(new Notice(
                 Notice.Severity.INFO,
                 text(FileKind.PLAN, "waits", file.getFileName().toString())));
         AtomicReference<Subscription> waiting = new AtomicReference<>(Subscription.EMPTY);

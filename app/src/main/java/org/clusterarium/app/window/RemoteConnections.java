@@ -142,13 +142,13 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     void reconnect(Runnable awaitPaint) {
         List<ConnectionSettings> wanted =
                 saved().stream().filter(one -> one.listing().connects()).toList();
-        recall(wanted);
+        loadLastDay(wanted);
         awaitPaint.run();
         wanted.forEach(one -> secretsOf(one.name()).thenAccept(secrets -> open(one, secrets, false, window::add)));
     }
 
     /** Loads the last day of history. Done before connecting: many connections keep the processors busy for seconds, and a locked keychain delays them further. */
-    private void recall(List<ConnectionSettings> wanted) {
+    private void loadLastDay(List<ConnectionSettings> wanted) {
         long now = WallClock.micros();
         Map<String, RecordedDay> days = new HashMap<>();
         try {
@@ -157,7 +157,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                     days.put(one.name(), RecordedDay.read(recorder.history(), one.name(), now));
                 }
             }
-            window.onWindowThread(() -> window.fleet().recall(days, now));
+            window.onWindowThread(() -> window.fleet().showHistory(days, now));
         } catch (IOException | RuntimeException e) {
             // the History page shows the reason
             LoggerFactory.getLogger(RemoteConnections.class).debug("The history was not read", e);
@@ -183,7 +183,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
             session.keepIn(new EventLog(access.events(), settings.name()));
             offerHistory(session, secrets);
             session.setMigrating(() -> migrations.uses(settings.name()));
-            session.saveWhileHidden();
+            session.throttleWhileHidden();
             synchronized (this) {
                 if (writing.isShutdown()) {
                     session.close();
@@ -198,7 +198,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                 }
             }
             if (save) {
-                keep(settings.name(), secrets);
+                storeSecrets(settings.name(), secrets);
             }
             window.onWindowThread(() -> {
                 Runnable others = window.refresh().get();
@@ -247,7 +247,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         secrets.thenAccept(known -> open(wanted.settings(), known, false));
     }
 
-    private void keep(String name, Secrets secrets) {
+    private void storeSecrets(String name, Secrets secrets) {
         Keychain store = keychain.join();
         secrets.servers().ifPresent(secret -> store.write(name, Keychain.Purpose.SERVERS, secret));
         secrets.ssh().ifPresent(secret -> store.write(name, Keychain.Purpose.SSH, secret));
@@ -263,7 +263,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     }
 
     private void warn(String problem) {
-        window.onWindowThread(() -> window.tell(new Notice(Notice.Severity.WARNING, problem)));
+        window.onWindowThread(() -> window.showNotice(new Notice(Notice.Severity.WARNING, problem)));
     }
 
     /** Records what was found about a deployment, if it is one of these connections. Never blocks. */

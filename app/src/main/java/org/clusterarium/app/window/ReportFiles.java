@@ -49,7 +49,7 @@ final class ReportFiles extends WindowFiles {
                             window.history().period(),
                             window.history().chosenIncident().get());
                     isGathering = true;
-                    window.tell(new Notice(Notice.Severity.INFO, text(FileKind.REPORT, "gathering")));
+                    window.showNotice(new Notice(Notice.Severity.INFO, text(FileKind.REPORT, "gathering")));
                     HistoryViewModel.BACKGROUND.execute(() -> {
                         try {
                             Report report = Report.gather(about, live.nowMicros());

@@ -36,17 +36,17 @@ final class RunningLabs implements AutoCloseable {
      * @param from the deployment being shown; if the user has switched away, the fork is only offered
      * @return receives the fork when it is ready, with the action that ends it
      */
-    Arrival prepare(Deployment from, String name) {
+    StartListener prepare(Deployment from, String name) {
         return new Preparation(name, () -> window.moment().deployment().get().equals(Optional.of(from)));
     }
 
     /** Shows a notice that a new simulation is being prepared, and lets the user cancel it. The simulation is always shown when ready. */
-    Arrival prepare(String name) {
+    StartListener prepare(String name) {
         return new Preparation(name, () -> true);
     }
 
     /** Receives the progress and the result of a simulation that is being prepared. */
-    interface Arrival {
+    interface StartListener {
         /**
          * Receives the ready simulation.
          *
@@ -62,19 +62,19 @@ final class RunningLabs implements AutoCloseable {
         default void reached(int percent) {}
     }
 
-    private final class Preparation implements Arrival {
+    private final class Preparation implements StartListener {
         private final String name;
         private final BooleanSupplier isAwaited;
         private final Notice.Step cancel;
         private volatile boolean isCancelled;
-        private int told;
+        private int shownPercent;
 
         Preparation(String name, BooleanSupplier isAwaited) {
             this.name = name;
             this.isAwaited = isAwaited;
             cancel = new Notice.Step(texts().get("fork.cancel"), () -> isCancelled = true);
             Notice first = notice("fork.preparing", 0);
-            window.onWindowThread(() -> window.tell(first));
+            window.onWindowThread(() -> window.showNotice(first));
         }
 
         private Notice notice(String key, int percent) {
@@ -91,11 +91,11 @@ final class RunningLabs implements AutoCloseable {
             if (isCancelled) {
                 throw new CancellationException();
             }
-            if (percent >= told + PERCENT_STEP) {
-                told = percent;
+            if (percent >= shownPercent + PERCENT_STEP) {
+                shownPercent = percent;
                 window.onWindowThread(() -> {
                     if (isShown()) {
-                        window.tell(notice("fork.progress", percent));
+                        window.showNotice(notice("fork.progress", percent));
                     }
                 });
             }
@@ -119,7 +119,8 @@ final class RunningLabs implements AutoCloseable {
             } else {
                 window.deployments().add(lab);
                 Notice.Step open = new Notice.Step(texts().get("fork.open"), () -> window.watch(lab));
-                window.tell(new Notice(Notice.Severity.INFO, texts().get("fork.ready", lab.name()), Optional.of(open)));
+                window.showNotice(
+                        new Notice(Notice.Severity.INFO, texts().get("fork.ready", lab.name()), Optional.of(open)));
             }
         }
     }
@@ -143,8 +144,8 @@ final class RunningLabs implements AutoCloseable {
         }
     }
 
-    void tell(String text) {
-        window.onWindowThread(() -> window.tell(new Notice(Notice.Severity.WARNING, text)));
+    void warn(String text) {
+        window.onWindowThread(() -> window.showNotice(new Notice(Notice.Severity.WARNING, text)));
     }
 
     synchronized boolean canEnd(Deployment deployment) {

@@ -95,7 +95,7 @@ abstract class WindowFiles {
     }
 
     final void tell(Notice.Severity severity, String text) {
-        window.onWindowThread(() -> window.tell(new Notice(severity, text)));
+        window.onWindowThread(() -> window.showNotice(new Notice(severity, text)));
     }
 
     /** A message for this kind of file, in the window's current language. */

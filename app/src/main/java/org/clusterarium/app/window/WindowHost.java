@@ -129,7 +129,7 @@ final class WindowHost {
 
     /** Moves the window back if its title bar is off screen. Runs after the window is shown, because only then is the size of its frame known. */
     private void keepWithinReach() {
-        Runnable look = () -> {
+        Runnable reposition = () -> {
             if (!stage.isMaximized() && !stage.isFullScreen() && !stage.isIconified()) {
                 Rectangle2D now = new Rectangle2D(stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight());
                 Point2D place = WindowPlace.withinReach(
@@ -144,9 +144,9 @@ final class WindowHost {
             }
         };
         Subscription placed = Subscription.combine(
-                stage.xProperty().subscribe((before, after) -> Platform.runLater(look)),
-                stage.yProperty().subscribe((before, after) -> Platform.runLater(look)));
-        look.run();
+                stage.xProperty().subscribe((before, after) -> Platform.runLater(reposition)),
+                stage.yProperty().subscribe((before, after) -> Platform.runLater(reposition)));
+        reposition.run();
         PauseTransition settling = new PauseTransition(SETTLING);
         settling.setOnFinished(end -> placed.unsubscribe());
         settling.play();

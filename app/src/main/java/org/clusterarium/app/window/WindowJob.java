@@ -73,9 +73,9 @@ final class WindowJob {
         WindowHost host;
         try {
             host = WindowHost.open(
-                    () -> looks(
+                    () -> withSystemAppearance(
                             WindowSettingsJson.read(loading.join().settings().window())),
-                    window -> announce(window, opening.join()),
+                    window -> showFirstPage(window, opening.join()),
                     () -> report.ifPresent(StartReport::painted));
         } catch (WindowException e) {
             return console.failed(e.getMessage() + System.lineSeparator()
@@ -125,14 +125,14 @@ final class WindowJob {
     }
 
     /** The saved settings; at the first start, with the system's colour scheme, contrast and reduced motion. On the window's thread. */
-    private WindowSettings looks(WindowSettings saved) {
+    private WindowSettings withSystemAppearance(WindowSettings saved) {
         if (Files.exists(environment.settingsFile())) {
             return saved;
         }
         Platform.Preferences system = Platform.getPreferences();
         boolean hasHighContrast = system.getBoolean("Windows.SPI.HighContrast").orElse(false)
                 || system.getString("GTK.theme_name").orElse("").contains("HighContrast");
-        return saved.withLooks(
+        return saved.withAppearance(
                 Theme.of(system.getColorScheme() == ColorScheme.DARK, hasHighContrast), system.isReducedMotion());
     }
 
@@ -191,7 +191,7 @@ final class WindowJob {
     }
 
     /** Shows the first page before the window appears. Otherwise the start page would flash before the lab is ready. */
-    private static void announce(WindowViewModel window, Opening opening) {
+    private static void showFirstPage(WindowViewModel window, Opening opening) {
         if (opening instanceof Opening.All) {
             window.show(new Page.All());
         } else if (opening instanceof Opening.Lab) {
@@ -213,7 +213,7 @@ final class WindowJob {
                 texts.get("lab.name"),
                 options,
                 port -> warn(window, texts.get("ports.other", "" + options.basePort(), "" + port)));
-        lab.cluster().callIt(() -> texts(window).get("lab.name"));
+        lab.cluster().setNameSupplier(() -> texts(window).get("lab.name"));
         return lab;
     }
 
@@ -225,12 +225,12 @@ final class WindowJob {
         try {
             file.join().update(change);
         } catch (IOException e) {
-            console.complain("The settings could not be saved: " + e.getMessage());
+            console.warn("The settings could not be saved: " + e.getMessage());
         }
     }
 
     private static void warn(WindowViewModel window, String text) {
-        window.onWindowThread(() -> window.tell(new Notice(Notice.Severity.WARNING, text)));
+        window.onWindowThread(() -> window.showNotice(new Notice(Notice.Severity.WARNING, text)));
     }
 
     /** Files with experiments. */
@@ -312,7 +312,7 @@ final class WindowJob {
         SettingsKeeper(WindowViewModel window, Consumer<UnaryOperator<Settings>> save) {
             this.window = window;
             this.save = save;
-            window.onWindowThread(() -> window.remember().set(this::changed));
+            window.onWindowThread(() -> window.onSettingsChanged().set(this::changed));
         }
 
         private synchronized void changed() {

@@ -157,9 +157,9 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         }
 
         private void requireOperating() {
-            for (SideConnection way : List.of(source, target)) {
-                if (!connections.isOperating(way.settings)) {
-                    throw new MigrationException(Notice.Kind.OBSERVE, way.settings.name());
+            for (SideConnection connection : List.of(source, target)) {
+                if (!connections.isOperating(connection.settings)) {
+                    throw new MigrationException(Notice.Kind.OBSERVE, connection.settings.name());
                 }
             }
         }
@@ -169,7 +169,7 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         }
 
         @Override
-        public CompletionStage<Outlook> look() {
+        public CompletionStage<Outlook> inspect() {
             return later(() -> {
                 MigrationService service = service();
                 return new Outlook(service.preview(), service.earlier());

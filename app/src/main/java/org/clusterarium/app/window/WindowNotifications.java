@@ -86,7 +86,7 @@ final class WindowNotifications implements Notifications, AutoCloseable {
     /** Shows each problem only once: a broken channel fails at every state change, and its notice would cover the window during each incident. */
     private void warn(String problem) {
         if (warned.add(problem)) {
-            window.onWindowThread(() -> window.tell(new Notice(Notice.Severity.WARNING, problem)));
+            window.onWindowThread(() -> window.showNotice(new Notice(Notice.Severity.WARNING, problem)));
         }
     }
 

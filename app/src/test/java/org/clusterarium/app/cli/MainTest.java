@@ -22,10 +22,10 @@ class MainTest {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream err = new PrintStream(said, true, StandardCharsets.UTF_8);
         PrintStream out = new PrintStream(FULL, false, StandardCharsets.UTF_8);
-        assertThat(Main.written(0, out, err)).isZero();
+        assertThat(Main.finalExitCode(0, out, err)).isZero();
         out.print("a result");
-        assertThat(Main.written(0, out, err)).isEqualTo(1);
-        assertThat(Main.written(2, out, err)).isEqualTo(2);
+        assertThat(Main.finalExitCode(0, out, err)).isEqualTo(1);
+        assertThat(Main.finalExitCode(2, out, err)).isEqualTo(2);
         assertThat(said.toString(StandardCharsets.UTF_8)).contains("could not be written");
     }
 }

@@ -115,7 +115,7 @@ class SentinelLogsTest {
                                 FailoverLogsTest.RHYTHM,
                                 (id, announced) -> announced,
                                 reachable -> reachable,
-                                answers -> NodeObservation.inGroups(replication.look(answers), sentinels.latest())),
+                                answers -> NodeObservation.inGroups(replication.assemble(answers), sentinels.latest())),
                         WallClock::micros,
                         () -> Surroundings.REMOTE)) {
             session.watchedBy(sentinels::latest);
@@ -135,7 +135,7 @@ class SentinelLogsTest {
 
     private static long count(Timeline timeline, String event) {
         return timeline.events(0, Long.MAX_VALUE).stream()
-                .filter(one -> one instanceof TraceEvent.SentinelSaid said
+                .filter(one -> one instanceof TraceEvent.SentinelPublished said
                         && said.event().equals(event))
                 .count();
     }

@@ -95,7 +95,7 @@ final class Sightings {
             case TraceEvent.KeyCommand command -> false;
             case TraceEvent.KeyCopies copies -> false;
             // Sentinels log this only with loglevel verbose
-            case TraceEvent.SentinelSaid said -> !said.event().endsWith("role-change");
+            case TraceEvent.SentinelPublished said -> !said.event().endsWith("role-change");
             // a Sentinel closes the connections of all clients when it changes the role of a server
             case TraceEvent.Answering change ->
                 !isBeside(

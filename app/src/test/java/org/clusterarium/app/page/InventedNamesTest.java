@@ -57,7 +57,7 @@ class InventedNamesTest {
                         "payments", AT, 1, new MonitorSettings(1, 5_000, 60_000, 1), List.of())),
                 "redis-7.0");
 
-        assertThat(ScenarioText.write(replaced(Scenario.of(new Scenario.Replicated(twin), 1))))
+        assertThat(ScenarioText.write(replaced(Scenario.of(new Scenario.ReplicationCopy(twin), 1))))
                 .doesNotContain("billing", "10.3.4.5", "payments")
                 .contains("master1");
     }

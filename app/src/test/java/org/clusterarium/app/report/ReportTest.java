@@ -223,7 +223,7 @@ class ReportTest {
                 .doesNotContain(List.copyOf(watched.sentinels().masterNames()));
 
         VirtualLab replay = VirtualLab.form(new VirtualLab.Options("replay", scenario.withWrites(10)));
-        assertThat(replay.runTowards(now -> now.happened(TraceEvent.Promoted.class), Period.MINUTE))
+        assertThat(replay.tryRunUntil(now -> now.happened(TraceEvent.Promoted.class), Period.MINUTE))
                 .isTrue();
     }
 

@@ -61,7 +61,8 @@ class ChallengesTest {
         lesson.pages().stream().flatMap(page -> page.experiment().stream()).forEach(setUp -> play(setUp, lab));
         long since = lab.nowMicros();
         play(Experiment.read("wait 1\n" + moves, 1), lab);
-        Challenge challenge = ((Lesson.Goal) lesson.pages().getLast().blocks().getLast()).challenge();
+        Challenge challenge =
+                ((Lesson.ChallengeBlock) lesson.pages().getLast().blocks().getLast()).challenge();
 
         Verdict verdict = ChallengeJudge.judge(challenge, lab.scenario(), new Origin(lab, lab.nowMicros()), since);
 

@@ -124,7 +124,7 @@ abstract class LessonClaims {
 
         assertThat(results.getFirst().outageMicros()).isGreaterThan(10_000_000L);
         assertThat(results.getLast().lost()).isPresent();
-        assertThat(results.getFirst().isEverywhere()).isTrue();
+        assertThat(results.getFirst().affectsAllSlots()).isTrue();
         assertThat(masters(1)).containsExactlyInAnyOrder(1, 2, 3);
     }
 

@@ -58,12 +58,13 @@ final class RealLabWatch implements AutoCloseable {
                         PollRhythm.LAB,
                         (id, announced) -> announced,
                         reachable -> reachable,
-                        answers -> NodeObservation.inGroups(lens.look(MemberViews.withoutRemoved(answers)), told())),
+                        answers ->
+                                NodeObservation.inGroups(lens.assemble(MemberViews.withoutRemoved(answers)), told())),
                 RealServerLab::nowMicros,
                 () -> new Surroundings(List.of(), Map.of(), List.of(), false, probe.report()));
         session.watchedBy(this::told);
         WriteCheck check = new WriteCheck(probe::verify);
-        session.onSnapshot(snapshot -> check.consider(snapshot, lab.timeline()));
+        session.onSnapshot(snapshot -> check.startIfDue(snapshot, lab.timeline()));
         sentinels.ifPresent(SentinelWatch::start);
         session.start();
     }

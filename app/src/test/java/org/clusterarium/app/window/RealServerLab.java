@@ -283,7 +283,7 @@ final class RealServerLab implements Lab, AutoCloseable {
                                     .map(name -> host(name).address())
                                     .toList());
                 case Fault.HealPartition healed -> network.orElseThrow().cut(List.of());
-                case Fault.Weather it -> network.orElseThrow().delay((it.minMicros() + it.maxMicros()) / 2);
+                case Fault.NetworkLatency it -> network.orElseThrow().delay((it.minMicros() + it.maxMicros()) / 2);
                 case Fault.FullDisk full -> disks.get(full.host()).fill();
                 case Fault.HealDisk healed -> disks.get(healed.host()).free();
                 default -> throw new UnsupportedOperationException("Not built for real servers: " + fault);

@@ -26,7 +26,7 @@ class RunningLabsTest {
     private final Deployment original = named("original");
     private final Deployment future = named("future");
     private final List<Deployment> ended = new ArrayList<>();
-    private RunningLabs.Arrival ready;
+    private RunningLabs.StartListener ready;
 
     private static Deployment named(String name) {
         return new RecordedDeployment(

@@ -114,7 +114,7 @@ class ServerLogFilesTest {
                 "again",
                 Forecaster.scenarioOf(
                         asked, new InjectedFault(questions.getFirst().lost(), List.of()), 1)));
-        assertThat(again.runTowards(now -> now.happened(TraceEvent.Promoted.class), 20_000_000))
+        assertThat(again.tryRunUntil(now -> now.happened(TraceEvent.Promoted.class), 20_000_000))
                 .isTrue();
     }
 

@@ -26,13 +26,13 @@ public final class ConfigRewriter {
      */
     static String rewrite(String text, ConfigStore store, String masterAddress, RepeatedLines repeated) {
         // a cluster's replica knows its master from nodes.conf and refuses the line (rewriteConfigReplicaOfOption)
-        boolean tellsMaster = !masterAddress.isEmpty() && !store.get(Directives.CLUSTER_ENABLED);
+        boolean writesReplicaOf = !masterAddress.isEmpty() && !store.get(Directives.CLUSTER_ENABLED);
         Map<Directive<?>, @Nullable String> wanted = new LinkedHashMap<>();
         for (Directive<?> directive : Directives.all().list()) {
             wanted.put(
                     directive,
                     directive == Directives.REPLICAOF
-                            ? (tellsMaster ? masterAddress : null)
+                            ? (writesReplicaOf ? masterAddress : null)
                             : store.written(directive));
         }
         List<String> lines = new ArrayList<>();

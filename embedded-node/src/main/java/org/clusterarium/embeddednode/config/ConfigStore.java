@@ -141,7 +141,10 @@ public final class ConfigStore implements NodeConfig {
     public void setAtRuntime(Directive<?> directive, String value) throws ConfigException {
         boolean several = directive.type.takesSeveral() && !value.isEmpty();
         // a value replaces the old one, but the limit of one class of clients leaves those of the other classes
-        parse(directive, several ? List.of(value.trim().split(" +")) : List.of(value), directive.type instanceof SpecialTypes.OutputLimits);
+        parse(
+                directive,
+                several ? List.of(value.trim().split(" +")) : List.of(value),
+                directive.type instanceof SpecialTypes.OutputLimits);
     }
 
     /** Undoes {@link #setAtRuntime} by restoring a value that {@link #raw} returned. */

@@ -17,13 +17,13 @@ final class DirectiveRegister {
         return add(new Directive<>(name, value, new DirectiveTypes.YesNo()).alias(aliases));
     }
 
-    Directive<Long> number(String name, long value, long least, long most, String... aliases) {
-        return add(new Directive<>(name, value, new DirectiveTypes.Number(least, most)).alias(aliases));
+    Directive<Long> number(String name, long value, long min, long max, String... aliases) {
+        return add(new Directive<>(name, value, new DirectiveTypes.Number(min, max)).alias(aliases));
     }
 
     /** Registers a memory size in bytes. */
-    Directive<Long> size(String name, long value, long least, long most) {
-        return add(new Directive<>(name, value, new DirectiveTypes.Memory(least, most)));
+    Directive<Long> size(String name, long value, long min, long max) {
+        return add(new Directive<>(name, value, new DirectiveTypes.Memory(min, max)));
     }
 
     Directive<String> text(String name, String value, String... aliases) {

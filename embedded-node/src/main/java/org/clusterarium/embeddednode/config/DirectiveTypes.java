@@ -29,39 +29,39 @@ final class DirectiveTypes {
 
     /** A decimal number within a range. */
     static final class Number extends DirectiveType<Long> {
-        private final long least;
-        private final long most;
+        private final long min;
+        private final long max;
 
-        Number(long least, long most) {
-            this.least = least;
-            this.most = most;
+        Number(long min, long max) {
+            this.min = min;
+            this.max = max;
         }
 
         @Override
         Long parse(List<String> arguments, @Nullable Long earlier) throws ConfigException {
             try {
-                return inRange(Long.parseLong(arguments.get(0)), least, most);
+                return inRange(Long.parseLong(arguments.get(0)), min, max);
             } catch (NumberFormatException e) {
                 throw new ConfigException("argument couldn't be parsed into an integer");
             }
         }
     }
 
-    private static long inRange(long value, long least, long most) throws ConfigException {
-        if (value < least || value > most) {
-            throw new ConfigException("argument must be between " + least + " and " + most + " inclusive");
+    private static long inRange(long value, long min, long max) throws ConfigException {
+        if (value < min || value > max) {
+            throw new ConfigException("argument must be between " + min + " and " + max + " inclusive");
         }
         return value;
     }
 
     /** Bytes, with units b, k, kb, m, mb, g and gb. */
     static final class Memory extends DirectiveType<Long> {
-        private final long least;
-        private final long most;
+        private final long min;
+        private final long max;
 
-        Memory(long least, long most) {
-            this.least = least;
-            this.most = most;
+        Memory(long min, long max) {
+            this.min = min;
+            this.max = max;
         }
 
         @Override
@@ -71,7 +71,7 @@ final class DirectiveTypes {
             if (bytes.isEmpty()) {
                 throw new ConfigException("argument must be a memory value");
             }
-            return inRange(bytes.getAsLong(), least, most);
+            return inRange(bytes.getAsLong(), min, max);
         }
 
         @Override
@@ -147,15 +147,15 @@ final class DirectiveTypes {
 
     /** Several words, kept as one text with blanks between. */
     static class Words extends DirectiveType<String> {
-        private final int most;
+        private final int max;
 
-        Words(int most) {
-            this.most = most;
+        Words(int max) {
+            this.max = max;
         }
 
         @Override
         String parse(List<String> arguments, @Nullable String earlier) throws ConfigException {
-            if (arguments.size() > most) {
+            if (arguments.size() > max) {
                 throw new ConfigException("wrong number of arguments");
             }
             return String.join(" ", arguments).trim();

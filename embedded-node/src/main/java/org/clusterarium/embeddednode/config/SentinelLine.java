@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record SentinelLine(int number, String text, List<String> words) {
     /** The fatal configuration error for this line, as redis-server reports it. */
-    public ConfigException wrong(String problem) {
+    public ConfigException error(String problem) {
         return ConfigFile.report(number, text, problem);
     }
 }

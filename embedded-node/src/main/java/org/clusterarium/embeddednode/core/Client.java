@@ -167,6 +167,9 @@ public final class Client {
 
     /** Whether an {@code ip:port} is on this machine. Java writes the IPv6 loopback address in its long form. */
     public static boolean isLoopback(String address) {
-        return address.startsWith("127.") || address.startsWith("[::1]:") || address.startsWith("::1:") || address.startsWith("0:0:0:0:0:0:0:1:");
+        return address.startsWith("127.")
+                || address.startsWith("[::1]:")
+                || address.startsWith("::1:")
+                || address.startsWith("0:0:0:0:0:0:0:1:");
     }
 }

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 public final class LinkTable<V> {
     private static final int BLOCK_BITS = 4;
     private static final int BLOCK = 1 << BLOCK_BITS;
-    private static final int SMALLEST = 4;
+    private static final int INITIAL_CAPACITY = 4;
     /** The golden ratio as a fraction of 2^64: numbers that follow each other are spread evenly (Fibonacci hashing). */
     private static final long SPREAD = 0x9e3779b97f4a7c15L;
 
     /** The key of each block: its link numbers without their low bits. */
-    private long[] numbers = new long[SMALLEST];
+    private long[] numbers = new long[INITIAL_CAPACITY];
     /** The hash table of blocks, with linear probing; null marks an empty bucket. */
-    private Object[] @Nullable [] blocks = new Object[SMALLEST][];
+    private Object[] @Nullable [] blocks = new Object[INITIAL_CAPACITY][];
 
     private int blocksUsed;
     private int size;
@@ -33,7 +33,7 @@ public final class LinkTable<V> {
     /** The value for this number; null if there is none. */
     @SuppressWarnings("unchecked")
     public @Nullable V get(long number) {
-        Object[] block = blocks[place(number >> BLOCK_BITS)];
+        Object[] block = blocks[bucket(number >> BLOCK_BITS)];
         return block == null ? null : (V) block[within(number)];
     }
 
@@ -47,24 +47,24 @@ public final class LinkTable<V> {
     /** Removes the value for this number and returns it; null if there was none. */
     @SuppressWarnings("unchecked")
     public @Nullable V remove(long number) {
-        int place = place(number >> BLOCK_BITS);
-        Object[] block = blocks[place];
+        int bucket = bucket(number >> BLOCK_BITS);
+        Object[] block = blocks[bucket];
         V removed = block == null ? null : (V) block[within(number)];
         if (removed != null) {
             size--;
             block[within(number)] = null;
             if (isEmpty(block)) {
                 blocksUsed--;
-                blocks[place] = null;
-                closeGap(place);
+                blocks[bucket] = null;
+                closeGap(bucket);
             }
         }
         return removed;
     }
 
     public void clear() {
-        numbers = new long[SMALLEST];
-        blocks = new Object[SMALLEST][];
+        numbers = new long[INITIAL_CAPACITY];
+        blocks = new Object[INITIAL_CAPACITY][];
         blocksUsed = 0;
         size = 0;
     }
@@ -97,46 +97,46 @@ public final class LinkTable<V> {
     }
 
     private Object[] blockFor(long number) {
-        int place = place(number);
-        if (blocks[place] == null) {
+        int bucket = bucket(number);
+        if (blocks[bucket] == null) {
             if (2 * (blocksUsed + 1) > blocks.length) {
                 grow();
-                place = place(number);
+                bucket = bucket(number);
             }
             blocksUsed++;
-            numbers[place] = number;
-            blocks[place] = new Object[BLOCK];
+            numbers[bucket] = number;
+            blocks[bucket] = new Object[BLOCK];
         }
-        return blocks[place];
+        return blocks[bucket];
     }
 
     /** The bucket that holds this block, or the empty one where it would go. */
-    private int place(long number) {
-        int place = home(number);
-        while (blocks[place] != null && numbers[place] != number) {
-            place = next(place);
+    private int bucket(long number) {
+        int bucket = home(number);
+        while (blocks[bucket] != null && numbers[bucket] != number) {
+            bucket = next(bucket);
         }
-        return place;
+        return bucket;
     }
 
     private int home(long number) {
         return (int) (number * SPREAD >>> Long.numberOfLeadingZeros(blocks.length) + 1);
     }
 
-    private int next(int place) {
-        return place + 1 & blocks.length - 1;
+    private int next(int bucket) {
+        return bucket + 1 & blocks.length - 1;
     }
 
     /** After a removal, shifts back the blocks that probing would no longer find behind the empty bucket. */
     private void closeGap(int emptied) {
         int gap = emptied;
-        for (int place = next(gap); blocks[place] != null; place = next(place)) {
-            int distance = place - home(numbers[place]) & blocks.length - 1;
-            if (distance >= (place - gap & blocks.length - 1)) {
-                numbers[gap] = numbers[place];
-                blocks[gap] = blocks[place];
-                blocks[place] = null;
-                gap = place;
+        for (int bucket = next(gap); blocks[bucket] != null; bucket = next(bucket)) {
+            int distance = bucket - home(numbers[bucket]) & blocks.length - 1;
+            if (distance >= (bucket - gap & blocks.length - 1)) {
+                numbers[gap] = numbers[bucket];
+                blocks[gap] = blocks[bucket];
+                blocks[bucket] = null;
+                gap = bucket;
             }
         }
     }
@@ -148,9 +148,9 @@ public final class LinkTable<V> {
         blocks = new Object[2 * oldBlocks.length][];
         for (int i = 0; i < oldBlocks.length; i++) {
             if (oldBlocks[i] != null) {
-                int place = place(oldNumbers[i]);
-                numbers[place] = oldNumbers[i];
-                blocks[place] = oldBlocks[i];
+                int bucket = bucket(oldNumbers[i]);
+                numbers[bucket] = oldNumbers[i];
+                blocks[bucket] = oldBlocks[i];
             }
         }
     }

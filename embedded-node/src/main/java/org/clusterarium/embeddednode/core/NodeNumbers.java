@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeNumbers {
     /** Minimum ratio of buckets to ids. With three quarters empty, nearly every look-up reads only one. */
-    private static final int ROOM = 4;
+    private static final int BUCKETS_PER_ID = 4;
 
-    /** Maximum gossip variants per node that {@link #worded} can return. Usually there are two: as a master and as a replica. */
-    public static final int WORDINGS = 3;
+    /** Maximum gossip variants per node that {@link #byVariant} can return. Usually there are two: as a master and as a replica. */
+    public static final int MAX_VARIANTS = 3;
 
-    private static final int OPINIONS = 4;
+    private static final int RECENT_PER_NODE = 4;
 
     /** The hash table of ids, with linear probing. */
     private @Nullable NodeId[] ids = new @Nullable NodeId[64];
@@ -28,13 +28,13 @@ public final class NodeNumbers {
     private int[] numbers = new int[ids.length];
     private int size;
     private final BitSet scratch = new BitSet();
-    /** The recent gossip entries, {@link #OPINIONS} per node number. While a node fails, some report it as failed, some as suspected, and some as healthy. */
-    private @Nullable GossipSubject[] lately = new @Nullable GossipSubject[OPINIONS * ids.length];
+    /** The recent gossip entries, {@link #RECENT_PER_NODE} per node number. While a node fails, some report it as failed, some as suspected, and some as healthy. */
+    private @Nullable GossipSubject[] recent = new @Nullable GossipSubject[RECENT_PER_NODE * ids.length];
     /** Which of a node's recent entries is overwritten next. */
     private int turn;
 
-    /** The gossip variants, {@link #WORDINGS} + 1 entries per node number. */
-    private @Nullable GossipSubject[] worded = new @Nullable GossipSubject[(WORDINGS + 1) * ids.length];
+    /** The gossip variants, {@link #MAX_VARIANTS} + 1 entries per node number. */
+    private @Nullable GossipSubject[] byVariant = new @Nullable GossipSubject[(MAX_VARIANTS + 1) * ids.length];
 
     /** By node number: its {@link #reporter} number plus one, or 0 if it has none. */
     private int[] reporters = new int[ids.length];
@@ -56,48 +56,48 @@ public final class NodeNumbers {
      * @param flags the node's flags in the sender's view
      */
     public GossipSubject subject(int number, NodeId id, BusAddress address, int flags) {
-        int first = OPINIONS * number;
-        if (first >= lately.length) {
-            lately = Arrays.copyOf(lately, OPINIONS * ids.length);
+        int first = RECENT_PER_NODE * number;
+        if (first >= recent.length) {
+            recent = Arrays.copyOf(recent, RECENT_PER_NODE * ids.length);
         }
-        for (int place = first; place < first + OPINIONS; place++) {
-            GossipSubject said = lately[place];
-            if (said != null && said.says(id, address, flags)) {
-                return said;
+        for (int bucket = first; bucket < first + RECENT_PER_NODE; bucket++) {
+            GossipSubject entry = recent[bucket];
+            if (entry != null && entry.matches(id, address, flags)) {
+                return entry;
             }
         }
         GossipSubject fresh = new GossipSubject(id, address, flags, number, this);
-        lately[first + turn] = fresh;
-        turn = (turn + 1) % OPINIONS;
+        recent[first + turn] = fresh;
+        turn = (turn + 1) % RECENT_PER_NODE;
         return fresh;
     }
 
     /**
-     * The variant number under which {@link #worded} finds this gossip entry; assigns one if it is new.
+     * The variant number under which {@link #byVariant} finds this gossip entry; assigns one if it is new.
      *
-     * @return 1 … {@link #WORDINGS}; 0 if the node has too many variants already
+     * @return 1 … {@link #MAX_VARIANTS}; 0 if the node has too many variants already
      */
-    public int wording(GossipSubject said) {
-        int first = (WORDINGS + 1) * said.number();
-        if (first >= worded.length) {
-            worded = Arrays.copyOf(worded, (WORDINGS + 1) * ids.length);
+    public int variant(GossipSubject entry) {
+        int first = (MAX_VARIANTS + 1) * entry.number();
+        if (first >= byVariant.length) {
+            byVariant = Arrays.copyOf(byVariant, (MAX_VARIANTS + 1) * ids.length);
         }
-        for (int wording = 1; wording <= WORDINGS; wording++) {
-            GossipSubject known = worded[first + wording];
+        for (int variant = 1; variant <= MAX_VARIANTS; variant++) {
+            GossipSubject known = byVariant[first + variant];
             if (known == null) {
-                worded[first + wording] = said;
-                return wording;
+                byVariant[first + variant] = entry;
+                return variant;
             }
-            if (known == said || known.says(said.id(), said.address(), said.flags())) {
-                return wording;
+            if (known == entry || known.matches(entry.id(), entry.address(), entry.flags())) {
+                return variant;
             }
         }
         return 0;
     }
 
-    /** The gossip entry with this node number and the variant number from {@link #wording}. */
-    public GossipSubject worded(int number, int wording) {
-        return Objects.requireNonNull(worded[(WORDINGS + 1) * number + wording]);
+    /** The gossip entry with this node number and the variant number from {@link #variant}. */
+    public GossipSubject byVariant(int number, int variant) {
+        return Objects.requireNonNull(byVariant[(MAX_VARIANTS + 1) * number + variant]);
     }
 
     /**
@@ -136,8 +136,8 @@ public final class NodeNumbers {
     }
 
     /** The number of a node in gossip, -1 if it has none yet. */
-    public int find(GossipSubject said) {
-        return said.isNumberedBy(this) ? said.number() : find(said.id());
+    public int find(GossipSubject entry) {
+        return entry.isNumberedBy(this) ? entry.number() : find(entry.id());
     }
 
     /** How many nodes have a number. */
@@ -147,35 +147,35 @@ public final class NodeNumbers {
 
     /** The number of a node, -1 if it has none yet. */
     public int find(NodeId id) {
-        int place = place(id);
-        return ids[place] == null ? -1 : numbers[place];
+        int bucket = bucket(id);
+        return ids[bucket] == null ? -1 : numbers[bucket];
     }
 
     /** The number of a node, which gets the next one if it has none yet. */
     public int of(NodeId id) {
-        int place = place(id);
-        if (ids[place] == null) {
-            ids[place] = id;
-            numbers[place] = size++;
-            if (ROOM * size > ids.length) {
+        int bucket = bucket(id);
+        if (ids[bucket] == null) {
+            ids[bucket] = id;
+            numbers[bucket] = size++;
+            if (BUCKETS_PER_ID * size > ids.length) {
                 grow();
                 return size - 1;
             }
         }
-        return numbers[place];
+        return numbers[bucket];
     }
 
     /** The interned id of a node that has a number. Thousands of nodes that know each other then share one object per id. */
     public NodeId shared(NodeId id) {
-        return Objects.requireNonNull(ids[place(id)]);
+        return Objects.requireNonNull(ids[bucket(id)]);
     }
 
-    private int place(NodeId id) {
-        int place = id.hashCode() & ids.length - 1;
-        for (NodeId there = ids[place]; there != null && !there.equals(id); there = ids[place]) {
-            place = place + 1 & ids.length - 1;
+    private int bucket(NodeId id) {
+        int bucket = id.hashCode() & ids.length - 1;
+        for (NodeId there = ids[bucket]; there != null && !there.equals(id); there = ids[bucket]) {
+            bucket = bucket + 1 & ids.length - 1;
         }
-        return place;
+        return bucket;
     }
 
     private void grow() {
@@ -186,9 +186,9 @@ public final class NodeNumbers {
         for (int i = 0; i < oldIds.length; i++) {
             NodeId id = oldIds[i];
             if (id != null) {
-                int place = place(id);
-                ids[place] = id;
-                numbers[place] = oldNumbers[i];
+                int bucket = bucket(id);
+                ids[bucket] = id;
+                numbers[bucket] = oldNumbers[i];
             }
         }
     }

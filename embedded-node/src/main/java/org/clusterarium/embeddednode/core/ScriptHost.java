@@ -11,7 +11,7 @@ public interface ScriptHost {
     ScriptEngine newEngine(NodeConfig config);
 
     /** Maximum interpreter steps before a script is aborted. Without a clock, no client can send SCRIPT KILL in time. */
-    default long mostSteps() {
+    default long maxSteps() {
         return 100_000_000;
     }
 

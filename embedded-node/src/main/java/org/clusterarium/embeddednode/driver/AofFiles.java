@@ -49,7 +49,7 @@ final class AofFiles implements Closeable {
             if (!Files.exists(list) && !adoptSingleFile()) {
                 return List.of();
             }
-            BusyFiles.delete(aside());
+            BusyFiles.delete(temporaryIncrement());
             BusyFiles.delete(temporaryBase());
             manifest = AofManifest.parse(Files.readString(list));
             for (AofManifest.Entry entry : manifest.live()) {
@@ -93,7 +93,7 @@ final class AofFiles implements Closeable {
         return folder().resolve(name() + ".manifest");
     }
 
-    private Path aside() {
+    private Path temporaryIncrement() {
         return folder().resolve("temp-" + name() + ".incr");
     }
 
@@ -114,7 +114,7 @@ final class AofFiles implements Closeable {
             openNextIncrement();
         } else if (wanted == AofIncrement.AFTERWARDS) {
             closeIncrement();
-            increment = Durable.create(aside());
+            increment = Durable.create(temporaryIncrement());
         }
         rewriting = wanted;
         return temporaryBase();
@@ -153,7 +153,7 @@ final class AofFiles implements Closeable {
         Durable.rename(base, folder().resolve(file), true);
         AofManifest.Entry kept = rewriting == AofIncrement.CONTINUED ? manifest.lastIncrement() : null;
         if (rewriting == AofIncrement.AFTERWARDS) {
-            kept = publishAside();
+            kept = publishTemporaryIncrement();
         } else if (rewriting == AofIncrement.NONE) {
             closeIncrement();
         }
@@ -162,11 +162,11 @@ final class AofFiles implements Closeable {
         deleteHistory();
     }
 
-    private AofManifest.Entry publishAside() throws IOException {
+    private AofManifest.Entry publishTemporaryIncrement() throws IOException {
         write();
         long number = manifest.highest('i') + 1;
         String file = name() + "." + number + ".incr.aof";
-        Durable.rename(aside(), folder().resolve(file), true);
+        Durable.rename(temporaryIncrement(), folder().resolve(file), true);
         return new AofManifest.Entry(file, number, 'i');
     }
 
@@ -189,7 +189,7 @@ final class AofFiles implements Closeable {
             unwritten.reset();
             try {
                 closeIncrement();
-                BusyFiles.delete(aside());
+                BusyFiles.delete(temporaryIncrement());
             } catch (IOException e) {
                 backgroundFailure = e;
             }
@@ -221,7 +221,7 @@ final class AofFiles implements Closeable {
             unsynced = true;
             throw failure;
         }
-        disk.needRoom();
+        disk.requireFreeSpace();
         FileChannel channel = increment();
         long end = channel.size();
         try {

@@ -28,12 +28,12 @@ record AofManifest(List<Entry> entries) {
      */
     static AofManifest parse(String text) throws NodeStartException {
         if (text.isEmpty()) {
-            throw wrong("Found an empty AOF manifest", "");
+            throw invalid("Found an empty AOF manifest", "");
         }
         List<Entry> entries = new ArrayList<>();
         for (String line : text.split("\n")) {
             if (line.length() >= LONGEST_LINE) {
-                throw wrong("The AOF manifest file contains too long line", line.substring(0, 80));
+                throw invalid("The AOF manifest file contains too long line", line.substring(0, 80));
             }
             String trimmed = line.trim();
             if (!trimmed.startsWith("#")) {
@@ -41,12 +41,12 @@ record AofManifest(List<Entry> entries) {
             }
         }
         if (entries.isEmpty()) {
-            throw wrong("Invalid AOF manifest file format", "no file");
+            throw invalid("Invalid AOF manifest file format", "no file");
         }
         return new AofManifest(entries);
     }
 
-    private static NodeStartException wrong(String what, String where) {
+    private static NodeStartException invalid(String what, String where) {
         return new NodeStartException("Invalid AOF manifest file: " + what + (where.isEmpty() ? "" : ": " + where));
     }
 
@@ -55,14 +55,14 @@ record AofManifest(List<Entry> entries) {
         for (Entry other : entries) {
             files.add(other.file());
             if (entry.type() == 'b' && other.type() == 'b') {
-                throw wrong("Found duplicate base file information", entry.file());
+                throw invalid("Found duplicate base file information", entry.file());
             }
             if (entry.type() == 'i' && other.type() == 'i' && entry.number() <= other.number()) {
-                throw wrong("Found a non-monotonic sequence number", entry.file());
+                throw invalid("Found a non-monotonic sequence number", entry.file());
             }
         }
         if (files.contains(entry.file())) {
-            throw wrong("Found the same file twice", entry.file());
+            throw invalid("Found the same file twice", entry.file());
         }
         entries.add(entry);
     }
@@ -79,11 +79,11 @@ record AofManifest(List<Entry> entries) {
                 && words.get(4).equalsIgnoreCase("type")
                 && words.get(5).matches("[bhi]");
         if (words == null || !wellFormed) {
-            throw wrong("Invalid AOF manifest file format", line);
+            throw invalid("Invalid AOF manifest file format", line);
         }
         String file = words.get(1);
         if (file.isEmpty() || file.equals(".") || file.equals("..") || !file.matches("[^/\\\\\\x00]+")) {
-            throw wrong("File can't be a path, just a filename", line);
+            throw invalid("File can't be a path, just a filename", line);
         }
         return new Entry(file, Long.parseLong(words.get(3)), words.get(5).charAt(0));
     }

@@ -24,7 +24,7 @@ final class Arrivals extends ChannelDuplexHandler {
     private NodeNetwork.Route route = NodeNetwork.Route.DIRECT;
     private long waitingBytes;
 
-    /** Guards against re-entry: a delivery can start a slow script, which may call {@link #passDue} again. */
+    /** Guards against re-entry: a delivery can start a slow script, which may call {@link #deliverDue} again. */
     private boolean passing;
 
     private record Arrival(Runnable passing, int bytes, long dueNanos) {}
@@ -68,7 +68,7 @@ final class Arrivals extends ChannelDuplexHandler {
         if (delay == 0 && !route.isCut()) {
             context.fireChannelActive();
         } else {
-            keep(context, context::fireChannelActive, 0, delay);
+            enqueue(context, context::fireChannelActive, 0, delay);
         }
     }
 
@@ -83,7 +83,7 @@ final class Arrivals extends ChannelDuplexHandler {
         // the buffer is used again for the next read
         ByteBuf kept = Unpooled.copiedBuffer(bytes);
         bytes.release();
-        keep(context, () -> context.fireChannelRead(kept), kept.readableBytes(), delay);
+        enqueue(context, () -> context.fireChannelRead(kept), kept.readableBytes(), delay);
         context.channel().config().setAutoRead(waitingBytes < MAX_BYTES);
     }
 
@@ -92,25 +92,25 @@ final class Arrivals extends ChannelDuplexHandler {
         if (waiting.isEmpty() && !route.isCut()) {
             context.fireChannelInactive();
         } else {
-            keep(context, context::fireChannelInactive, 0, 0);
+            enqueue(context, context::fireChannelInactive, 0, 0);
         }
     }
 
-    private void keep(ChannelHandlerContext context, Runnable passing, int bytes, long delayMicros) {
+    private void enqueue(ChannelHandlerContext context, Runnable passing, int bytes, long delayMicros) {
         long delayNanos = TimeUnit.MICROSECONDS.toNanos(delayMicros);
         waiting.add(new Arrival(passing, bytes, System.nanoTime() + delayNanos));
         waitingBytes += bytes;
         if (waiting.size() == 1) {
-            lookAgain(context, route.isCut() ? POLL_NANOS : delayNanos);
+            scheduleDelivery(context, route.isCut() ? POLL_NANOS : delayNanos);
         }
     }
 
-    private void lookAgain(ChannelHandlerContext context, long afterNanos) {
-        context.executor().schedule(() -> letPass(context), afterNanos, TimeUnit.NANOSECONDS);
+    private void scheduleDelivery(ChannelHandlerContext context, long afterNanos) {
+        context.executor().schedule(() -> deliverAndReschedule(context), afterNanos, TimeUnit.NANOSECONDS);
     }
 
     /** Delivers all queued events that are due, unless the route is cut. */
-    void passDue() {
+    void deliverDue() {
         boolean isCut = route.isCut();
         long now = System.nanoTime();
         Arrival next = waiting.peek();
@@ -125,11 +125,11 @@ final class Arrivals extends ChannelDuplexHandler {
         }
     }
 
-    private void letPass(ChannelHandlerContext context) {
-        passDue();
+    private void deliverAndReschedule(ChannelHandlerContext context) {
+        deliverDue();
         Arrival next = waiting.peek();
         if (next != null) {
-            lookAgain(context, route.isCut() ? POLL_NANOS : Math.max(0, next.dueNanos() - System.nanoTime()));
+            scheduleDelivery(context, route.isCut() ? POLL_NANOS : Math.max(0, next.dueNanos() - System.nanoTime()));
         } else if (!context.channel().config().isAutoRead()) {
             context.channel().config().setAutoRead(true);
         }

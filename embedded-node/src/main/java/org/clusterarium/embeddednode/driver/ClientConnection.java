@@ -49,18 +49,18 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         limit = subscribed ? new SubscriberLimit(driver.config) : null;
     }
 
-    boolean isSlowerThanAllowed(long pendingBytes) {
+    boolean exceedsSubscriberLimit(long pendingBytes) {
         return limit != null && limit.isExceeded(pendingBytes, driver.nowMicros());
     }
 
     void suspend(boolean wanted) {
         if (suspended != wanted) {
             suspended = wanted;
-            readOrNot();
+            updateAutoRead();
         }
     }
 
-    private void readOrNot() {
+    private void updateAutoRead() {
         if (channel != null) {
             channel.config().setAutoRead(!suspended && channel.isWritable());
         }
@@ -108,7 +108,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        readOrNot();
+        updateAutoRead();
     }
 
     @Override

@@ -47,7 +47,7 @@ final class ClientConnections {
         }
         ChannelOutboundBuffer output = channel.unsafe().outboundBuffer();
         long pending = output == null ? 0 : output.totalPendingWriteBytes();
-        if (pending > MAX_PENDING_OUTPUT || connection.isSlowerThanAllowed(pending)) {
+        if (pending > MAX_PENDING_OUTPUT || connection.exceedsSubscriberLimit(pending)) {
             driver.log(
                     LogLevel.WARNING,
                     "Client " + Sockets.text(channel.remoteAddress())

@@ -36,7 +36,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
     private final IoEventLoopGroup group;
     private final NodeDriver driver;
-    private final CompletableFuture<Integer> gone = new CompletableFuture<>();
+    private final CompletableFuture<Integer> exited = new CompletableFuture<>();
     private volatile @Nullable CountDownLatch paused;
 
     private EmbeddedNode(IoEventLoopGroup group, NodeDriver driver) {
@@ -70,7 +70,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
         /** Parameters with the machine's real network and disk. */
         public Start(ConfigStore config, @Nullable Path configFile, NodeTap tap, long seed, ServerKind kind) {
-            this(config, configFile, tap, seed, kind, NodeNetwork.AS_IT_IS, NodeDisk.AS_IT_IS);
+            this(config, configFile, tap, seed, kind, NodeNetwork.REAL, NodeDisk.REAL);
         }
 
         /** Returns a copy that uses another network and another disk. */
@@ -229,14 +229,14 @@ public final class EmbeddedNode implements AutoCloseable {
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         group.terminationFuture().addListener(done -> {
             driver.readBuffer.release();
-            gone.complete(code);
+            exited.complete(code);
         });
     }
 
     /** Ends the node as SIGKILL does: peers see their connections reset, nothing more is written anywhere. Returns when that is done. */
     public void kill() {
         if (!driver.exit.isDone()) {
-            driver.doom();
+            driver.requestKill();
             onLoop(driver::kill);
             resume();
         }
@@ -284,12 +284,12 @@ public final class EmbeddedNode implements AutoCloseable {
 
     /** Completes with the exit code when the node has ended: 0 orderly, 1 by an error, 137 killed. */
     public CompletableFuture<Integer> onExit() {
-        return gone.copy();
+        return exited.copy();
     }
 
     private boolean awaitExit(long seconds) {
         try {
-            gone.get(seconds, TimeUnit.SECONDS);
+            exited.get(seconds, TimeUnit.SECONDS);
             return true;
         } catch (TimeoutException e) {
             return false;

@@ -26,7 +26,7 @@ final class ImageFile {
     }
 
     void write(byte[] part) throws IOException {
-        disk.needRoom();
+        disk.requireFreeSpace();
         Durable.writeFully(channel, ByteBuffer.wrap(part));
         unsynced += part.length;
         if (unsynced > SYNC_BYTES) {

@@ -56,7 +56,7 @@ final class NodeDriver {
     /** Ends with the exit code, also when the node is killed (137, as a shell reports SIGKILL). */
     final CompletableFuture<Integer> exit = new CompletableFuture<>();
 
-    private final CountDownLatch doomed = new CountDownLatch(1);
+    private final CountDownLatch killRequested = new CountDownLatch(1);
     private Runnable listenersClosing = () -> {};
     private boolean stepping;
     /** Whether the core was told that its AOF cannot be written. */
@@ -103,7 +103,7 @@ final class NodeDriver {
 
     /** Whether a connection to the server may be opened. */
     boolean mayConnectTo(InetSocketAddress server) {
-        return mayTalkTo(server) && network.leadsTo(Sockets.ip(server), server.getPort());
+        return mayTalkTo(server) && network.allowsConnectionTo(Sockets.ip(server), server.getPort());
     }
 
     /** A bootstrap for a connection to another server. With an empty source IP, the system chooses one. */
@@ -153,7 +153,7 @@ final class NodeDriver {
         try {
             Input next = inputs.poll();
             while (next != null && !isEnding()) {
-                performUnlessDoomed(core.step(next, clock.micros()));
+                performUnlessKilled(core.step(next, clock.micros()));
                 next = inputs.poll();
             }
         } catch (RuntimeException | Error e) {
@@ -165,12 +165,12 @@ final class NodeDriver {
 
     /** Called in the middle of a step: performs its effects so far, then passes the admitted queued inputs to the core. */
     void stepInBetween(List<Effect> effects, Predicate<Input> admitted) {
-        performUnlessDoomed(effects);
+        performUnlessKilled(effects);
         List<Input> now = inputs.stream().filter(admitted).toList();
         inputs.removeIf(admitted);
         for (Input input : now) {
             if (!isEnding()) {
-                performUnlessDoomed(core.step(input, clock.micros()));
+                performUnlessKilled(core.step(input, clock.micros()));
             }
         }
         if (!isEnding()) {
@@ -179,7 +179,7 @@ final class NodeDriver {
     }
 
     boolean isEnding() {
-        return ended || doomed.getCount() == 0;
+        return ended || killRequested.getCount() == 0;
     }
 
     private void perform(Effect effect) {
@@ -246,7 +246,7 @@ final class NodeDriver {
         } else if (effect instanceof Effect.RewriteConfigFile rewrite) {
             rewriteConfigFile(rewrite);
         } else if (effect instanceof Effect.ReadDataset read) {
-            handle(new Input.DatasetFound(files.datasetAgain(read.aof())));
+            handle(new Input.DatasetFound(files.rereadDataset(read.aof())));
         } else if (effect instanceof Effect.ReadAclFile) {
             handle(files.readAclFile());
         } else if (effect instanceof Effect.SaveAclFile save) {
@@ -258,7 +258,7 @@ final class NodeDriver {
         } else if (effect instanceof Effect.Sleep sleep) {
             sleep(sleep.micros());
         } else if (effect instanceof Effect.Exit end) {
-            leave(end.code());
+            exitGracefully(end.code());
         } else if (!images.perform(effect)) {
             throw new IllegalStateException("Unknown effect " + effect);
         }
@@ -269,7 +269,7 @@ final class NodeDriver {
             files.saveClusterConfig(save.text().get(), save.fsync());
         } catch (IOException e) {
             log.write(LogLevel.WARNING, "Fatal: can't update cluster config file. " + e);
-            leave(1);
+            exitGracefully(1);
         }
     }
 
@@ -283,9 +283,9 @@ final class NodeDriver {
     }
 
     /** Performs the effects until a kill is requested. The remaining ones are dropped, as in a real process. */
-    private void performUnlessDoomed(List<Effect> effects) {
+    private void performUnlessKilled(List<Effect> effects) {
         for (Effect effect : effects) {
-            if (doomed.getCount() == 0) {
+            if (killRequested.getCount() == 0) {
                 return;
             }
             perform(effect);
@@ -295,7 +295,7 @@ final class NodeDriver {
     /** Sleeps on the node's own thread, as DEBUG SLEEP is meant to; only a kill ends it early. */
     private void sleep(long micros) {
         try {
-            doomed.await(micros, TimeUnit.MICROSECONDS);
+            killRequested.await(micros, TimeUnit.MICROSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -354,7 +354,7 @@ final class NodeDriver {
     }
 
     /** Exits gracefully: flushes pending replies, syncs the AOF and closes everything. */
-    private void leave(int code) {
+    private void exitGracefully(int code) {
         flusher.flush();
         try {
             files.aof().sync();
@@ -366,8 +366,8 @@ final class NodeDriver {
     }
 
     /** Announces a kill, so that no further input or effect is processed. May be called from any thread. */
-    void doom() {
-        doomed.countDown();
+    void requestKill() {
+        killRequested.countDown();
     }
 
     /** Ends the node abruptly: connections are reset and nothing more is written. */

@@ -70,7 +70,7 @@ final class NodeFiles implements Closeable {
     }
 
     /** The AOF with all writes so far, or the RDB file; empty if it cannot be read. */
-    StoredDataset datasetAgain(boolean ofAof) {
+    StoredDataset rereadDataset(boolean ofAof) {
         try {
             aof.write();
             return ofAof
@@ -87,7 +87,7 @@ final class NodeFiles implements Closeable {
 
     void saveClusterConfig(String text, boolean fsync) throws IOException {
         if (clusterConfig != null) {
-            disk.needRoom();
+            disk.requireFreeSpace();
             clusterConfig.replace(text, fsync);
             if (fsync) {
                 disk.awaitSync();
@@ -146,7 +146,7 @@ final class NodeFiles implements Closeable {
     }
 
     private void replace(Path file, String text) throws IOException {
-        disk.needRoom();
+        disk.requireFreeSpace();
         Durable.replace(file, text.getBytes(StandardCharsets.UTF_8), true);
         disk.awaitSync();
     }

@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 /** A hook that lets labs delay or cut a node's incoming traffic and restrict its outgoing connections. The node calls it on its own thread, so no method may block. */
 public interface NodeNetwork {
     /** The machine's real network, without faults. */
-    NodeNetwork AS_IT_IS = new NodeNetwork() {};
+    NodeNetwork REAL = new NodeNetwork() {};
 
     /** The inbound direction of one connection. */
     interface Route {
@@ -37,7 +37,7 @@ public interface NodeNetwork {
     }
 
     /** Whether the node may connect to another server. Asked each time, just before the socket is opened. */
-    default boolean leadsTo(String ip, int port) {
+    default boolean allowsConnectionTo(String ip, int port) {
         return true;
     }
 }

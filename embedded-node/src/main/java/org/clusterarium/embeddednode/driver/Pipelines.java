@@ -55,7 +55,7 @@ final class Pipelines {
         return new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel channel) {
-                if (network != NodeNetwork.AS_IT_IS) {
+                if (network != NodeNetwork.REAL) {
                     channel.pipeline().addLast(new Arrivals(network));
                 }
                 if (isSecured && tls != null) {

@@ -82,7 +82,7 @@ final class ProcessFacts implements HostFacts {
     /** The machine's total memory; 0 on systems other than Linux. */
     @Override
     public long systemMemoryBytes() {
-        Matcher total = TOTAL_MEMORY.matcher(ofLinux("meminfo"));
+        Matcher total = TOTAL_MEMORY.matcher(readProcFile("meminfo"));
         return total.find() ? Long.parseLong(total.group(1)) * 1024 : 0;
     }
 
@@ -107,7 +107,7 @@ final class ProcessFacts implements HostFacts {
 
     /** The fields utime, stime, cutime and cstime of proc(5) in microseconds, or none. */
     private static long[] cpuTimes(String task) {
-        String stat = ofLinux(task + "/stat");
+        String stat = readProcFile(task + "/stat");
         // the name in brackets can contain spaces
         return Arrays.stream(stat.substring(stat.lastIndexOf(')') + 1).split(" "))
                 .skip(12)
@@ -117,7 +117,7 @@ final class ProcessFacts implements HostFacts {
     }
 
     /** The content of a file in {@code /proc}; empty if it cannot be read, as on systems other than Linux. */
-    private static String ofLinux(String file) {
+    private static String readProcFile(String file) {
         try {
             return Files.readString(Path.of("/proc", file), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {

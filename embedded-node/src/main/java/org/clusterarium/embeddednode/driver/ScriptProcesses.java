@@ -35,14 +35,14 @@ final class ScriptProcesses {
             running.put(script.script(), process);
             inputs.accept(new Input.ScriptStarted(script.script(), process.pid()));
             process.getOutputStream().close();
-            process.onExit().thenAccept(ended -> tell(script.script(), ended.exitValue()));
+            process.onExit().thenAccept(ended -> reportExit(script.script(), ended.exitValue()));
         } catch (IOException e) {
             log.write(LogLevel.WARNING, "A script cannot be started: " + e.getMessage());
             inputs.accept(new Input.ScriptEnded(script.script(), NOT_STARTED));
         }
     }
 
-    private void tell(long script, int exitCode) {
+    private void reportExit(long script, int exitCode) {
         try {
             loop.execute(() -> {
                 running.remove(script);

@@ -32,7 +32,7 @@ final class SlowScripts implements ScriptHost {
     }
 
     @Override
-    public long mostSteps() {
+    public long maxSteps() {
         return Long.MAX_VALUE;
     }
 
@@ -61,7 +61,7 @@ final class SlowScripts implements ScriptHost {
             }
             Arrivals arrivals = socket.pipeline().get(Arrivals.class);
             if (arrivals != null) {
-                arrivals.passDue();
+                arrivals.deliverDue();
             }
         }
     }

@@ -53,20 +53,20 @@ final class Args {
         return number.todouble();
     }
 
-    long whole(int at) {
+    long longValue(int at) {
         return Values.toLong(number(at));
     }
 
-    long whole(int at, long absent) {
-        return get(at).isnil() ? absent : whole(at);
+    long longValue(int at, long absent) {
+        return get(at).isnil() ? absent : longValue(at);
     }
 
     int integer(int at) {
-        return (int) whole(at);
+        return (int) longValue(at);
     }
 
     int integer(int at, int absent) {
-        return (int) whole(at, absent);
+        return (int) longValue(at, absent);
     }
 
     LuaString string(int at) {
@@ -112,15 +112,15 @@ final class Args {
 
     void check(boolean condition, int at, String problem) {
         if (!condition) {
-            throw bad(at, problem);
+            throw badArgument(at, problem);
         }
     }
 
     ScriptError expected(int at, String type) {
-        return bad(at, type + " expected, got " + (at > values.length ? "no value" : get(at).typename()));
+        return badArgument(at, type + " expected, got " + (at > values.length ? "no value" : get(at).typename()));
     }
 
-    ScriptError bad(int at, String problem) {
+    ScriptError badArgument(int at, String problem) {
         return error("bad argument #" + at + " to '" + (fromLua ? name : "?") + "' (" + problem + ")");
     }
 

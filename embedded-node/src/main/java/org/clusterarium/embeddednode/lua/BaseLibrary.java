@@ -12,7 +12,7 @@ import org.luaj.vm2.Varargs;
 final class BaseLibrary {
     private static final int LONGEST_CHUNK_NAME = 43;
     private static final Builtin NEXT =
-            new Builtin("next", args -> args.table(1).after(args.get(2), args.lua.meter));
+            new Builtin("next", args -> args.table(1).nextEntry(args.get(2), args.lua.meter));
     private static final Builtin NEXT_ITEM = new Builtin("?", BaseLibrary::nextItem);
 
     private BaseLibrary() {}
@@ -78,7 +78,7 @@ final class BaseLibrary {
             case "step" -> LuaValue.TRUE;
             case "collect", "stop", "restart" -> LuaValue.ZERO;
             case "setpause", "setstepmul" -> LuaValue.valueOf(200);
-            default -> throw args.bad(1, "invalid option '" + option + "'");
+            default -> throw args.badArgument(1, "invalid option '" + option + "'");
         };
     }
 

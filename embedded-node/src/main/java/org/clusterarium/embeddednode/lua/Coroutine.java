@@ -24,7 +24,7 @@ final class Coroutine extends Numbered {
 
     /** Its own innermost frame while it is suspended, that of its resumer while it runs. */
     @Nullable
-    Frame otherSide;
+    Frame savedFrame;
 
     @Nullable
     Coroutine resumer;
@@ -100,9 +100,9 @@ final class Coroutine extends Numbered {
             throw lua.raise(Values.string("cannot resume " + statusFor(lua) + " coroutine"));
         }
         lua.nest();
-        Frame suspended = otherSide;
+        Frame suspended = savedFrame;
         Frame outer = lua.frame;
-        otherSide = outer;
+        savedFrame = outer;
         resumer = lua.coroutine;
         nesting = lua.nesting;
         status = "running";
@@ -121,7 +121,7 @@ final class Coroutine extends Numbered {
             return yielded.values;
         } finally {
             status = stopped == null ? "dead" : "suspended";
-            otherSide = stopped;
+            savedFrame = stopped;
             lua.coroutine = resumer;
             resumer = null;
             lua.frame = outer;

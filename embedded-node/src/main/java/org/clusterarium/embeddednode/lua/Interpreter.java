@@ -40,8 +40,8 @@ final class Interpreter {
 
     private int numbered;
 
-    Interpreter(long mostBytes) {
-        meter = new Meter(mostBytes, this);
+    Interpreter(long maxBytes) {
+        meter = new Meter(maxBytes, this);
     }
 
     /** A new identity number, used in place of a value's address. */
@@ -247,7 +247,7 @@ final class Interpreter {
                 r[a] = r[b].toboolean() == (c != 0) ? r[b] : r[a];
                 skipUnless(f, r[b].toboolean(), c);
             }
-            case Lua.OP_FORPREP -> beginCounting(f, a, Lua.GETARG_sBx(i));
+            case Lua.OP_FORPREP -> prepareForLoop(f, a, Lua.GETARG_sBx(i));
             case Lua.OP_TFORCALL -> f.store(a + 3, c, call(r[a], f.values(a + 1, 2), true));
             case Lua.OP_TFORLOOP -> {
                 r[a] = r[a + 1];
@@ -273,7 +273,7 @@ final class Interpreter {
         }
     }
 
-    private void beginCounting(Frame f, int a, int distance) {
+    private void prepareForLoop(Frame f, int a, int distance) {
         LuaValue[] r = f.registers;
         double first = forValue(r[a], "initial value");
         r[a + 1] = LuaValue.valueOf(forValue(r[a + 1], "limit"));

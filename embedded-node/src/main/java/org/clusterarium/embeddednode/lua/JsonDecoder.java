@@ -40,19 +40,19 @@ final class JsonDecoder {
 
     private final Args args;
     private final String json;
-    private final int mostDepth;
-    private final boolean takesInvalidNumbers;
+    private final int maxDepth;
+    private final boolean acceptsInvalidNumbers;
     private int at;
     private int tokenAt;
     private LuaValue scalar = Values.NIL;
     private String problem = "";
 
-    JsonDecoder(Args args, int mostDepth, boolean takesInvalidNumbers) {
+    JsonDecoder(Args args, int maxDepth, boolean acceptsInvalidNumbers) {
         args.check(args.count() == 1, 1, "expected 1 argument");
         this.args = args;
         this.json = args.text(1);
-        this.mostDepth = mostDepth;
-        this.takesInvalidNumbers = takesInvalidNumbers;
+        this.maxDepth = maxDepth;
+        this.acceptsInvalidNumbers = acceptsInvalidNumbers;
     }
 
     LuaValue decode() {
@@ -74,7 +74,7 @@ final class JsonDecoder {
     }
 
     private LuaValue table(Token end, int depth) {
-        if (depth > mostDepth) {
+        if (depth > maxDepth) {
             throw args.error("Found too many nested data structures (" + depth + ") at character " + at);
         }
         Table table = args.lua.table();
@@ -144,7 +144,7 @@ final class JsonDecoder {
 
     private Token number(boolean beginsAsNumber) {
         java.util.regex.Matcher number = NUMBER.matcher(json).region(at, json.length());
-        boolean refused = !takesInvalidNumbers
+        boolean refused = !acceptsInvalidNumbers
                 && INVALID_NUMBER.matcher(json).region(at, json.length()).lookingAt();
         if (refused || letter(at) == '.' || !number.lookingAt()) {
             return error(beginsAsNumber ? "invalid number" : "invalid token");

@@ -25,10 +25,10 @@ final class JsonLibrary {
             this.value = value;
         }
 
-        LuaValue number(Args args, int at, int least, int most) {
+        LuaValue number(Args args, int at, int min, int max) {
             if (!args.get(at).isnil()) {
                 int wanted = args.integer(at);
-                args.check(wanted >= least && wanted <= most, 1, "expected integer between " + least + " and " + most);
+                args.check(wanted >= min && wanted <= max, 1, "expected integer between " + min + " and " + max);
                 value = wanted;
             }
             return LuaValue.valueOf(value);
@@ -58,7 +58,7 @@ final class JsonLibrary {
     private final Setting decodesInvalid = new Setting(1);
 
     Table library(Interpreter lua) {
-        int most = Integer.MAX_VALUE;
+        int max = Integer.MAX_VALUE;
         return lua.table()
                 .with("null", NULL)
                 .with("_NAME", Values.string("cjson"))
@@ -69,8 +69,8 @@ final class JsonLibrary {
                         "decode",
                         args -> new JsonDecoder(args, Math.min(decodeDepth.value, MAX_DEPTH), decodesInvalid.value == 1)
                                 .decode())
-                .with("encode_max_depth", args -> encodeDepth.number(args, 1, 1, most))
-                .with("decode_max_depth", args -> decodeDepth.number(args, 1, 1, most))
+                .with("encode_max_depth", args -> encodeDepth.number(args, 1, 1, max))
+                .with("decode_max_depth", args -> decodeDepth.number(args, 1, 1, max))
                 .with("encode_number_precision", args -> digits.number(args, 1, 1, MAX_DIGITS))
                 .with("encode_keep_buffer", args -> keepsBuffer.choice(args, "off", "on"))
                 .with("encode_invalid_numbers", args -> encodesInvalid.choice(args, "off", "on", "null"))
@@ -79,8 +79,8 @@ final class JsonLibrary {
                         "encode_sparse_array",
                         args -> LuaValue.varargsOf(
                                 convertsSparse.choice(args, "off", "on"),
-                                sparseRatio.number(args, 2, 0, most),
-                                sparseSafe.number(args, 3, 0, most)));
+                                sparseRatio.number(args, 2, 0, max),
+                                sparseSafe.number(args, 3, 0, max)));
     }
 
     private Varargs encode(Args args) {

@@ -45,7 +45,7 @@ public final class LuaEngine implements ScriptEngine {
         lua = new Interpreter(config.get(Directives.CLUSTERARIUM_SCRIPT_MEMORY));
         redis = new RedisLibrary(lua, config.get(Directives.ANSWER_AS).redisVersion());
         Table strings = StringLibrary.of(lua);
-        lua.operators.ofStrings = lua.table().with("__index", strings).protect();
+        lua.operators.stringMetatable = lua.table().with("__index", strings).protect();
         scriptGlobals = globals(strings, redis.complete().with("replicate_commands", args -> LuaValue.TRUE));
         functionGlobals = globals(strings, redis.complete());
         libraryLookup = lua.table().with("__index", functionGlobals);
@@ -258,7 +258,7 @@ public final class LuaEngine implements ScriptEngine {
                 require(
                         args.get(1).istable(),
                         "calling redis.register_function with a single argument is only applicable to Lua table (representing named arguments).");
-                args.table(1).forEach(this::take);
+                args.table(1).forEach(this::parseNamedArgument);
                 require(named, "redis.register_function must get a function name argument");
                 require(!callback.isnil(), "redis.register_function must get a callback argument");
             }
@@ -267,7 +267,7 @@ public final class LuaEngine implements ScriptEngine {
                     "Library names can only contain letters, numbers, or underscores(_) and must be at least one character long");
         }
 
-        private void take(LuaValue key, LuaValue value) {
+        private void parseNamedArgument(LuaValue key, LuaValue value) {
             require(key.isstring(), "named argument key given to redis.register_function is not a string");
             switch (key.tojstring().toLowerCase(Locale.ROOT)) {
                 case "function_name" -> {
@@ -276,12 +276,12 @@ public final class LuaEngine implements ScriptEngine {
                 }
                 case "description" -> description = Values.bytes(string(value, "description"));
                 case "callback" -> callback = function(value, "callback");
-                case "flags" -> takeFlags(value);
+                case "flags" -> parseFlags(value);
                 default -> throw RedisLibrary.failure(lua, "unknown argument given to redis.register_function");
             }
         }
 
-        private void takeFlags(LuaValue words) {
+        private void parseFlags(LuaValue words) {
             require(
                     words.istable(),
                     "flags argument to redis.register_function must be a table representing function flags");

@@ -101,23 +101,23 @@ final class MessagePack {
     }
 
     /** Unpacks values from an offset. Returns the offset of the remaining data (-1 if there is none), followed by the values. */
-    private Varargs readFrom(int offset, int most) {
-        if (offset < 0 || most < 0) {
+    private Varargs readFrom(int offset, int maxValues) {
+        if (offset < 0 || maxValues < 0) {
             throw args.error(
                     "Invalid request to unpack with offset of " + offset + " and limit of " + data.m_length + ".");
         } else if (offset > data.m_length) {
             throw args.error("Start offset " + offset + " greater than input length " + data.m_length + ".");
-        } else if (offset == 0 && most == 0) {
+        } else if (offset == 0 && maxValues == 0) {
             return LuaValue.varargsOf(read(Integer.MAX_VALUE));
         }
         at = offset;
-        LuaValue[] values = read(most);
+        LuaValue[] values = read(maxValues);
         return LuaValue.varargsOf(Values.prepend(LuaValue.valueOf(at == data.m_length ? -1 : at), values));
     }
 
-    private LuaValue[] read(int most) {
+    private LuaValue[] read(int maxValues) {
         List<LuaValue> values = new ArrayList<>();
-        while (at < data.m_length && values.size() < most) {
+        while (at < data.m_length && values.size() < maxValues) {
             if (values.size() >= Args.MAX_RESULTS) {
                 throw args.error(
                         "stack overflow (too many return values at once; use unpack_one or unpack_limit instead.)");

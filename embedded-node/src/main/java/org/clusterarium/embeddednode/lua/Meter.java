@@ -35,7 +35,7 @@ final class Meter {
         public void log(LogLevel level, String text) {}
     };
 
-    private final long mostBytes;
+    private final long maxBytes;
     private final Interpreter lua;
     private ScriptServer.Supervisor supervisor = IDLE;
     private Account account = new Account();
@@ -47,14 +47,14 @@ final class Meter {
     /** Bytes allocated by running builtins that no variable references yet. */
     long unfinished;
 
-    Meter(long mostBytes, Interpreter lua) {
-        this.mostBytes = mostBytes;
+    Meter(long maxBytes, Interpreter lua) {
+        this.maxBytes = maxBytes;
         this.lua = lua;
     }
 
     void begin(Account charged, ScriptServer.Supervisor watching) {
         account = charged;
-        account.measureAbove = Math.max(account.measureAbove, mostBytes);
+        account.measureAbove = Math.max(account.measureAbove, maxBytes);
         supervisor = watching;
         steps = ScriptServer.Supervisor.STEPS;
         held = 0;
@@ -83,11 +83,11 @@ final class Meter {
         account.bytes += bytes;
         if (account.bytes > account.measureAbove) {
             account.bytes = measure() + bytes;
-            if (account.bytes > mostBytes) {
-                throw new ScriptException("ERR Script used more than " + mostBytes
+            if (account.bytes > maxBytes) {
+                throw new ScriptException("ERR Script used more than " + maxBytes
                         + " bytes of memory and was ended. The limit is 'clusterarium-script-memory'.");
             }
-            account.measureAbove = Math.max(mostBytes, account.bytes + mostBytes / SLACK);
+            account.measureAbove = Math.max(maxBytes, account.bytes + maxBytes / SLACK);
         }
         work(bytes / BYTES_PER_STEP);
     }

@@ -19,7 +19,7 @@ final class Operators {
 
     /** The metatable of all strings. */
     @Nullable
-    Table ofStrings;
+    Table stringMetatable;
 
     Operators(Interpreter lua) {
         this.lua = lua;
@@ -27,7 +27,7 @@ final class Operators {
 
     @Nullable
     Table metatable(LuaValue value) {
-        return value instanceof Table table ? table.metatable : value instanceof LuaString ? ofStrings : null;
+        return value instanceof Table table ? table.metatable : value instanceof LuaString ? stringMetatable : null;
     }
 
     /** The value's metamethod for the event; nil if there is none. */

@@ -86,7 +86,7 @@ final class PatternMatch {
                 s = frontier(s, p + 2);
                 p = classEnd(p + 2);
             } else if (letter(p) == '%' && next >= '0' && next <= '9') {
-                s = again(s, next - '1');
+                s = backReference(s, next - '1');
                 p += 2;
             } else {
                 int end = classEnd(p);
@@ -109,9 +109,9 @@ final class PatternMatch {
             }
             return found;
         }
-        int most = letter(end) == '?' ? 1 : Integer.MAX_VALUE;
+        int maxTimes = letter(end) == '?' ? 1 : Integer.MAX_VALUE;
         int times = 0;
-        while (times < most && single(s + times, p, end)) {
+        while (times < maxTimes && single(s + times, p, end)) {
             times++;
         }
         int found = -1;
@@ -148,7 +148,7 @@ final class PatternMatch {
         return end;
     }
 
-    private int again(int s, int capture) {
+    private int backReference(int s, int capture) {
         if (capture < 0 || capture >= count || lengths[capture] == UNFINISHED) {
             throw args.error("invalid capture index");
         }

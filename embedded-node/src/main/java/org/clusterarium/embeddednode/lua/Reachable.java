@@ -75,7 +75,7 @@ final class Reachable {
             addAll(builtin.held);
         } else if (value instanceof Coroutine coroutine) {
             add(coroutine.body);
-            add(coroutine.otherSide);
+            add(coroutine.savedFrame);
             add(coroutine.resumer == null ? Values.NIL : coroutine.resumer);
         }
     }

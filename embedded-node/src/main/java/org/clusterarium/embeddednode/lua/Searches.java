@@ -13,8 +13,8 @@ final class Searches {
     static Varargs find(Args args, boolean positions) {
         LuaString subject = args.string(1);
         LuaString pattern = args.string(2);
-        int start =
-                (int) Math.min(subject.m_length, Math.max(0, StringLibrary.absolute(args.whole(3, 1), subject) - 1));
+        int start = (int) Math.min(
+                subject.m_length, Math.max(0, StringLibrary.absolute(args.longValue(3, 1), subject) - 1));
         if (positions && (args.get(4).toboolean() || isPlain(pattern))) {
             return findPlain(args.lua.meter, subject, pattern, start);
         }
@@ -76,12 +76,12 @@ final class Searches {
                 with.isstring() || with.istable() || with.type() == LuaValue.TFUNCTION,
                 3,
                 "string/function/table expected");
-        int most = args.integer(4, Integer.MAX_VALUE);
+        int maxCount = args.integer(4, Integer.MAX_VALUE);
         Text result = new Text(args.lua);
         int at = 0;
         int count = 0;
         boolean more = true;
-        while (more && count < most) {
+        while (more && count < maxCount) {
             int end = match.at(at, match.isAnchored() ? 1 : 0);
             if (end >= 0) {
                 count++;

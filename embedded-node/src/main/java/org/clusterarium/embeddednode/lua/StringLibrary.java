@@ -41,16 +41,16 @@ final class StringLibrary {
 
     private static Varargs part(Args args) {
         LuaString string = args.string(1);
-        long first = Math.max(1, absolute(args.whole(2), string));
-        long last = Math.min(string.m_length, absolute(args.whole(3, -1), string));
+        long first = Math.max(1, absolute(args.longValue(2), string));
+        long last = Math.min(string.m_length, absolute(args.longValue(3, -1), string));
         return first > last ? LuaValue.EMPTYSTRING : args.lua.substring(string, (int) first - 1, (int) last);
     }
 
     private static Varargs codes(Args args) {
         LuaString string = args.string(1);
-        long given = absolute(args.whole(2, 1), string);
+        long given = absolute(args.longValue(2, 1), string);
         long first = Math.max(1, given);
-        long count = Math.min(string.m_length, absolute(args.whole(3, given), string)) - first + 1;
+        long count = Math.min(string.m_length, absolute(args.longValue(3, given), string)) - first + 1;
         if (count > Args.MAX_RESULTS) {
             throw args.error("stack overflow (string slice too long)");
         }
@@ -114,7 +114,7 @@ final class StringLibrary {
         char kind = (conversion.group(4) + " ").charAt(0);
         switch (kind) {
             case 'c' -> text.add(printf.string(String.valueOf((char) (args.integer(at) & 0xff))));
-            case 'd', 'i' -> text.add(printf.integer(kind, args.whole(at)));
+            case 'd', 'i' -> text.add(printf.integer(kind, args.longValue(at)));
             case 'o', 'u', 'x', 'X' -> text.add(printf.integer(kind, unsigned(args.number(at))));
             case 'e', 'E', 'f', 'g', 'G' -> text.add(printf.floating(kind, args.number(at)));
             case 's' -> text.add(printf.string(args.text(at)));

@@ -78,7 +78,7 @@ final class StructLibrary {
             case 'i', 'I' -> number(4);
             case 'c' -> number(1);
             case 's' -> 0;
-            default -> throw args.bad(1, "invalid format option '" + option + "'");
+            default -> throw args.badArgument(1, "invalid format option '" + option + "'");
         };
         if (option != 'c' && bytes > MAX_INTEGER_BYTES) {
             throw args.error("integral size " + bytes + " is larger than limit of " + MAX_INTEGER_BYTES);
@@ -136,7 +136,7 @@ final class StructLibrary {
 
     private Varargs unpack() {
         LuaString data = args.string(2);
-        long position = args.whole(3, 1) - 1;
+        long position = args.longValue(3, 1) - 1;
         args.check(position >= 0, 3, "offset must be 1 or greater");
         List<LuaValue> values = new ArrayList<>();
         while (next()) {

@@ -39,11 +39,11 @@ final class Table extends Numbered {
     /**
      * Creates an empty table.
      *
-     * @param room the initial capacity of the array part
+     * @param capacity the initial capacity of the array part
      */
-    Table(int number, int room) {
+    Table(int number, int capacity) {
         super(number, TTABLE);
-        items = room == 0 ? Values.NOTHING : new LuaValue[room];
+        items = capacity == 0 ? Values.NOTHING : new LuaValue[capacity];
     }
 
     @Override
@@ -65,9 +65,9 @@ final class Table extends Numbered {
     public void rawset(int key, LuaValue value) {
         if (key > 0 && key <= size) {
             items[key - 1] = value;
-        } else if (key == size + 1 && !value.isnil() && !leavesArray()) {
+        } else if (key == size + 1 && !value.isnil() && !migrateSparseArray()) {
             append(value);
-            adopt();
+            extendArrayFromHash();
         } else {
             hash(valueOf(key), value);
         }
@@ -86,7 +86,7 @@ final class Table extends Numbered {
     void construct(int key, LuaValue value) {
         if (key == size + 1) {
             append(value);
-            adopt();
+            extendArrayFromHash();
         } else {
             rawset(key, value);
         }
@@ -100,7 +100,7 @@ final class Table extends Numbered {
     }
 
     /** Moves the keys that continue the array out of the hash table. */
-    private void adopt() {
+    private void extendArrayFromHash() {
         for (LuaValue next = rawget(size + 1); !next.isnil(); next = rawget(size + 1)) {
             hash(valueOf(size + 1), NIL);
             append(next);
@@ -108,7 +108,7 @@ final class Table extends Numbered {
     }
 
     /** Moves a full array part that is mostly nil, such as a queue's, into the hash table instead of growing it. Returns whether it did. */
-    private boolean leavesArray() {
+    private boolean migrateSparseArray() {
         if (size < items.length
                 || size < 64
                 || !items[0].isnil()
@@ -191,7 +191,7 @@ final class Table extends Numbered {
      * @param key nil to get the first
      * @throws ScriptError if the key is not in the table
      */
-    Varargs after(LuaValue key, Meter meter) {
+    Varargs nextEntry(LuaValue key, Meter meter) {
         int position;
         if (key.isnil() || (key instanceof LuaInteger index && index.v > 0 && index.v <= size)) {
             position = key.toint();

@@ -42,10 +42,10 @@ final class TableLibrary {
         Table table = args.table(1);
         LuaValue visitor = args.function(2);
         LuaValue result = Values.NIL;
-        Varargs entry = table.after(Values.NIL, args.lua.meter);
+        Varargs entry = table.nextEntry(Values.NIL, args.lua.meter);
         while (result.isnil() && !entry.arg1().isnil()) {
             result = args.lua.call(visitor, entry.arg1(), entry.arg(2)).arg1();
-            entry = table.after(entry.arg1(), args.lua.meter);
+            entry = table.nextEntry(entry.arg1(), args.lua.meter);
         }
         return result;
     }

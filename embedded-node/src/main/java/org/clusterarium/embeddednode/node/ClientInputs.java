@@ -39,8 +39,8 @@ final class ClientInputs {
             opened(opened);
         } else if (input instanceof Input.ClientClosed closed) {
             closed(closed.client());
-        } else if (input instanceof Input.ClientProtocolError broken) {
-            broken(broken);
+        } else if (input instanceof Input.ClientProtocolError protocolError) {
+            protocolError(protocolError);
         } else {
             return false;
         }
@@ -54,9 +54,11 @@ final class ClientInputs {
         client.reply().shortestDoubles(server.config().get(Directives.ANSWER_AS).isNewerThanRedis7());
         boolean open = server.access().isOpen();
         if (server.clients().size() >= server.config().get(Directives.MAXCLIENTS)) {
-            turnAway(client, "ERR max number of clients reached");
-        } else if (open && server.config().get(Directives.PROTECTED_MODE) && !Client.isLoopback(opened.remoteAddress())) {
-            turnAway(client, PROTECTED);
+            rejectConnection(client, "ERR max number of clients reached");
+        } else if (open
+                && server.config().get(Directives.PROTECTED_MODE)
+                && !Client.isLoopback(opened.remoteAddress())) {
+            rejectConnection(client, PROTECTED);
         } else {
             server.stats().add(Count.TOTAL_CONNECTIONS_RECEIVED, 1);
             server.clients().add(client);
@@ -64,7 +66,7 @@ final class ClientInputs {
         }
     }
 
-    private void turnAway(Client client, String error) {
+    private void rejectConnection(Client client, String error) {
         server.stats().add(Count.REJECTED_CONNECTIONS, 1);
         byte[] line = Arguments.bytes("-" + error + "\r\n");
         server.emit(new Effect.Reply(client.id(), line, 0, line.length));
@@ -78,13 +80,13 @@ final class ClientInputs {
         }
     }
 
-    private void broken(Input.ClientProtocolError broken) {
-        Client client = server.clients().byId(broken.client());
+    private void protocolError(Input.ClientProtocolError protocolError) {
+        Client client = server.clients().byId(protocolError.client());
         if (client == null) {
             return;
         }
-        if (!broken.error().isEmpty() && client.waiting.isEmpty()) {
-            client.reply().error(broken.error());
+        if (!protocolError.error().isEmpty() && client.waiting.isEmpty()) {
+            client.reply().error(protocolError.error());
             server.stats().error("ERR");
         }
         server.clients().close(client);
@@ -102,12 +104,12 @@ final class ClientInputs {
         for (; done < commands.size() && !client.closing; done++) {
             client.waiting.add(commands.get(done));
         }
-        settle(client);
+        afterCommands(client);
     }
 
     /** Runs commands until one has to wait; returns how many are done. */
     private int run(Client client, List<byte[][]> commands) {
-        runner.expect(client, commands);
+        runner.prefetch(client, commands);
         int done = 0;
         while (done < commands.size() && !client.blocked && !client.closing) {
             byte[][] args = commands.get(done);
@@ -121,7 +123,7 @@ final class ClientInputs {
     }
 
     /** After commands have run, closes the client if requested. Otherwise flushes its replies and suspends reading while it has commands waiting. */
-    private void settle(Client client) {
+    private void afterCommands(Client client) {
         if (client.closing) {
             server.clients().close(client);
         } else {
@@ -140,7 +142,7 @@ final class ClientInputs {
                 }
                 client.waiting.poll();
             }
-            settle(client);
+            afterCommands(client);
         }
     }
 

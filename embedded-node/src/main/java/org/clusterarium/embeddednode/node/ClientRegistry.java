@@ -117,10 +117,10 @@ final class ClientRegistry implements Clients {
     public void unpause() {
         pausedUntilMillis = 0;
         pausedAll = false;
-        goOn();
+        resumeWaitingClients();
     }
 
-    private void goOn() {
+    private void resumeWaitingClients() {
         for (Client client : clients.values()) {
             if (!client.waiting.isEmpty() && !client.blocked) {
                 ready.add(client);
@@ -136,7 +136,7 @@ final class ClientRegistry implements Clients {
     @Override
     public void release() {
         held = false;
-        goOn();
+        resumeWaitingClients();
     }
 
     @Override

@@ -9,5 +9,5 @@ interface CommandRunner {
     boolean dispatch(Client client, byte[][] args);
 
     /** Announces a client's next commands, so that their keys can be prefetched. */
-    default void expect(Client client, List<byte[][]> commands) {}
+    default void prefetch(Client client, List<byte[][]> commands) {}
 }

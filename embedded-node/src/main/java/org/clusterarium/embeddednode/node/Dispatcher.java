@@ -32,7 +32,7 @@ final class Dispatcher implements CommandRunner {
     private final Execution queued;
 
     /** Executes the commands of other clients in the middle of a slow script. */
-    private final Execution inBetween;
+    private final Execution duringSlowScript;
     /** When the previous command ended. It serves as the next one's start time, so each command needs only one clock reading. */
     private long doneNanos;
 
@@ -41,11 +41,11 @@ final class Dispatcher implements CommandRunner {
         this.table = table;
         this.execution = new Execution(kernel, false);
         this.queued = new Execution(kernel, true);
-        this.inBetween = new Execution(kernel, false);
+        this.duringSlowScript = new Execution(kernel, false);
         this.transactions = transactions;
         this.gate = new Gate(kernel, this::find);
 
-        kernel.blocked.wire(this::runAgain, this::elsewhere);
+        kernel.blocked.wire(this::runAgain, this::redirection);
         kernel.keyspace().onExpired((db, key) -> {
             kernel.propagation.add(db, new byte[][] {DEL, key});
             touched(db, key);
@@ -97,8 +97,8 @@ final class Dispatcher implements CommandRunner {
     }
 
     @Override
-    public void expect(Client client, List<byte[][]> commands) {
-        kernel.keyspace().db(client.db).expect(commands);
+    public void prefetch(Client client, List<byte[][]> commands) {
+        kernel.keyspace().db(client.db).prefetch(commands);
     }
 
     @Override
@@ -109,9 +109,9 @@ final class Dispatcher implements CommandRunner {
             return true;
         }
         kernel.memory.evict();
-        Command judged = kernel.scripts.judged(command, args);
-        String refusal = gate.refusal(client, command, judged, args);
-        if (refusal == null && gate.mustWait(client, judged)) {
+        Command effectiveCommand = kernel.scripts.withDeclaredFlags(command, args);
+        String refusal = gate.refusal(client, command, effectiveCommand, args);
+        if (refusal == null && gate.mustWait(client, effectiveCommand)) {
             return false;
         }
         boolean asked = client.asking;
@@ -121,7 +121,7 @@ final class Dispatcher implements CommandRunner {
             refuse(client, command, refusal);
         } else if (transaction != null && !command.isNeverQueued) {
             int mark = client.reply().length();
-            Transactions.queue(client, transaction, judged, args);
+            Transactions.queue(client, transaction, effectiveCommand, args);
             suppressIfAsked(client, mark);
         } else {
             run(client, command, args);
@@ -157,7 +157,7 @@ final class Dispatcher implements CommandRunner {
     void execute(Client client, byte[][] args) {
         long errors = kernel.stats().get(Count.TOTAL_ERROR_REPLIES);
         try {
-            NewerWrites.older(args, kernel.keyspace()).forEach(command -> executeUnchecked(client, command));
+            NewerWrites.translate(args, kernel.keyspace()).forEach(command -> executeUnchecked(client, command));
         } catch (CommandError malformed) {
             reject(client, malformed.text());
         }
@@ -181,10 +181,10 @@ final class Dispatcher implements CommandRunner {
     private void run(Client client, Command command, byte[][] args) {
         int mark = client.reply().length();
         client.running = args;
-        call(kernel.scripts.isRunning() ? inBetween : execution, client, command, args);
+        call(kernel.scripts.isRunning() ? duringSlowScript : execution, client, command, args);
         kernel.tracking.sendFlush();
         client.running = NOTHING;
-        suppressIfAsked(client, command.answersByMessages ? client.reply().length() : mark);
+        suppressIfAsked(client, command.repliesWithMessages ? client.reply().length() : mark);
         if (!client.pushes.isEmpty()) {
             client.pushes.forEach(client.reply()::raw);
             client.pushes.clear();
@@ -199,9 +199,9 @@ final class Dispatcher implements CommandRunner {
         }
     }
 
-    private @Nullable String elsewhere(Client client, byte[][] args) {
+    private @Nullable String redirection(Client client, byte[][] args) {
         Command command = find(args);
-        return command == null ? null : gate.elsewhere(client, command, args);
+        return command == null ? null : gate.redirection(client, command, args);
     }
 
     /** Runs a command of a transaction, which was checked when it was queued. */
@@ -251,19 +251,19 @@ final class Dispatcher implements CommandRunner {
         if (client.tracking != null) {
             kernel.tracking.executed(client, client.tracking, command, command.keys(args));
         }
-        passOn(call, db, command, args);
+        reportChanges(call, db, command, args);
     }
 
     /** Reports a command's changes to WATCH, blocked clients, keyspace event subscribers, replicas and the AOF. */
-    private void passOn(Execution call, int db, Command command, byte[][] args) {
+    private void reportChanges(Execution call, int db, Command command, byte[][] args) {
         Client client = call.client();
-        if (call.hasChanges() && kernel.events.isWanted()) {
+        if (call.hasChanges() && kernel.events.isEnabled()) {
             new CommandEvents(kernel.keyspace(), db).executed(command, args, call.instead());
         }
         if (call.breaksWatches()) {
             transactions.changed(db, command, args, call.unchangedKey);
         }
-        if (call.hasChanges() && !kernel.blocked.isEmpty() && command.wakes) {
+        if (call.hasChanges() && !kernel.blocked.isEmpty() && command.wakesBlockedClients) {
             kernel.blocked.changed(db, command.keys(args));
         }
         if (call.isForReplicas()) {

@@ -17,7 +17,7 @@ final class Execution implements CommandCall {
     private byte[][] args = {};
     private int changes;
     private boolean silent;
-    private boolean message;
+    private boolean replicasOnly;
     private boolean errorCounted;
     private boolean keepsWatchers;
     private final List<byte[][]> instead = new ArrayList<>();
@@ -46,7 +46,7 @@ final class Execution implements CommandCall {
         args = arguments;
         changes = 0;
         silent = false;
-        message = false;
+        replicasOnly = false;
         errorCounted = false;
         keepsWatchers = false;
         unchangedKey = null;
@@ -98,12 +98,12 @@ final class Execution implements CommandCall {
 
     @Override
     public void propagateToReplicas() {
-        message = true;
+        replicasOnly = true;
     }
 
     /** Whether the call is propagated only to replicas and not to the AOF, as PUBLISH is. */
     boolean isForReplicas() {
-        return message;
+        return replicasOnly;
     }
 
     @Override

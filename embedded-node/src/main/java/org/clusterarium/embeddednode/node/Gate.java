@@ -14,7 +14,7 @@ import org.clusterarium.embeddednode.core.Transaction;
 import org.clusterarium.embeddednode.data.command.Command;
 import org.clusterarium.embeddednode.data.command.CommandError;
 import org.clusterarium.embeddednode.data.command.CommandList;
-import org.clusterarium.embeddednode.data.command.NotOfferedCommands;
+import org.clusterarium.embeddednode.data.command.UnsupportedCommands;
 import org.clusterarium.embeddednode.data.keyspace.ExpiryMode;
 import org.jspecify.annotations.Nullable;
 
@@ -42,10 +42,10 @@ final class Gate {
         if (!command.acceptsCount(args.length)) {
             return CommandError.arity(command.spec().name()).text();
         }
-        boolean stranger = !client.authenticated
+        boolean unauthenticated = !client.authenticated
                 && !command.needsNoAuthentication
                 && !server.access().isOpen();
-        return stranger ? "NOAUTH Authentication required." : null;
+        return unauthenticated ? "NOAUTH Authentication required." : null;
     }
 
     /**
@@ -64,18 +64,18 @@ final class Gate {
             return "ERR Command not allowed inside a transaction";
         }
         String refusal = kernel.access().refusal(client, listed, args, false);
-        if (refusal == null && command.isNotOffered) {
-            refusal = NotOfferedCommands.refusal(command.spec().name());
+        if (refusal == null && command.isUnsupported) {
+            refusal = UnsupportedCommands.refusal(command.spec().name());
         }
         if (refusal == null) {
-            refusal = elsewhere(client, command, args);
+            refusal = redirection(client, command, args);
         }
-        if (refusal == null && needsMemory(client, command) && kernel.memory.isShort()) {
+        if (refusal == null && needsMemory(client, command) && kernel.memory.isOverLimit()) {
             refusal = OUT_OF_MEMORY;
         }
-        String unsaved = refusal == null ? kernel.persistence().refusalOfWrites() : null;
-        if (unsaved != null && isRefusedUnsaved(client, command)) {
-            refusal = unsaved;
+        String persistenceError = refusal == null ? kernel.persistence().refusalOfWrites() : null;
+        if (persistenceError != null && isRefusedAfterFailedSave(client, command)) {
+            refusal = persistenceError;
         }
         if (refusal == null) {
             refusal = replicationRefusal(client, command);
@@ -97,7 +97,7 @@ final class Gate {
 
     /** Returns the cluster's redirection error, or null if this node serves the command. EXEC is routed by the keys of all queued commands. */
     @Nullable
-    String elsewhere(Client client, Command command, byte[][] args) {
+    String redirection(Client client, Command command, byte[][] args) {
         ClusterService cluster = kernel.cluster();
         if (cluster == null) {
             return null;
@@ -155,7 +155,7 @@ final class Gate {
                         + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context";
     }
 
-    private static boolean isRefusedUnsaved(Client client, Command command) {
+    private static boolean isRefusedAfterFailedSave(Client client, Command command) {
         return command.isWrite
                 || isExecThat(client, command, transaction -> transaction.writes)
                 || command.spec().name().equals("ping");

@@ -19,9 +19,9 @@ final class Memory {
         this.kernel = kernel;
     }
 
-    boolean isShort() {
-        long most = kernel.config().get(Directives.MAXMEMORY);
-        if (most == 0) {
+    boolean isOverLimit() {
+        long maxBytes = kernel.config().get(Directives.MAXMEMORY);
+        if (maxBytes == 0) {
             return false;
         }
         if (kernel.nowMicros() - sampledMicros >= SAMPLE_MICROS
@@ -29,13 +29,13 @@ final class Memory {
             sampledMicros = kernel.nowMicros();
             used = Math.max(EMPTY_BYTES, kernel.keyspace().memoryBytes());
         }
-        return used > most;
+        return used > maxBytes;
     }
 
     /** Evicts keys; call it between commands. A replica waits for its master's DEL instead, and a paused master must not change its keys. */
     void evict() {
-        long most = kernel.config().get(Directives.MAXMEMORY);
-        if (most == 0) {
+        long maxBytes = kernel.config().get(Directives.MAXMEMORY);
+        if (maxBytes == 0) {
             return;
         }
         String policy = kernel.config().get(Directives.MAXMEMORY_POLICY);
@@ -43,7 +43,7 @@ final class Memory {
                 || kernel.replication().isReplica()
                 || kernel.clients().writesPaused()
                 || kernel.scripts.isRunning()
-                || !isShort()) {
+                || !isOverLimit()) {
             return;
         }
         Eviction eviction = new Eviction(kernel.keyspace(), kernel.random()::nextInt);
@@ -51,6 +51,6 @@ final class Memory {
         do {
             freed = eviction.evictOne(policy);
             used -= freed;
-        } while (freed > 0 && used > most);
+        } while (freed > 0 && used > maxBytes);
     }
 }

@@ -17,7 +17,7 @@ final class NewerWrites {
     private NewerWrites() {}
 
     /** Returns the commands to execute instead: the command itself if it needs no translation, none if it changes no data that this node stores. */
-    static List<byte[][]> older(byte[][] args, Keyspace keyspace) {
+    static List<byte[][]> translate(byte[][] args, Keyspace keyspace) {
         if (args.length < 2) {
             return List.<byte[][]>of(args);
         }
@@ -28,7 +28,7 @@ final class NewerWrites {
             case "xadd" -> add(args);
             case "xcfgset", "xidmprecord" -> List.of();
             case "trimslots" -> deleteSlots(args, keyspace);
-            case "cluster" -> isNote(args) ? List.of() : List.<byte[][]>of(args);
+            case "cluster" -> isMigrationNotice(args) ? List.of() : List.<byte[][]>of(args);
             default -> List.<byte[][]>of(args);
         };
     }
@@ -106,7 +106,7 @@ final class NewerWrites {
     }
 
     /** Whether this is CLUSTER SYNCSLOTS CONF, which informs replicas about slot migrations. */
-    private static boolean isNote(byte[][] args) {
+    private static boolean isMigrationNotice(byte[][] args) {
         return args.length > 2 && Arguments.is(args[1], "syncslots") && Arguments.is(args[2], "conf");
     }
 }

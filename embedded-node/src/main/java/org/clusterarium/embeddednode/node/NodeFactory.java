@@ -22,8 +22,8 @@ import org.clusterarium.embeddednode.data.command.DisabledClusterCommands;
 import org.clusterarium.embeddednode.data.command.InfoCommand;
 import org.clusterarium.embeddednode.data.command.IntrospectionCommands;
 import org.clusterarium.embeddednode.data.command.MigrateCommand;
-import org.clusterarium.embeddednode.data.command.NotOfferedCommands;
 import org.clusterarium.embeddednode.data.command.PubSubCommands;
+import org.clusterarium.embeddednode.data.command.UnsupportedCommands;
 
 /** Builds nodes: the one place that knows all parts. */
 public final class NodeFactory {
@@ -68,7 +68,7 @@ public final class NodeFactory {
         rows.addAll(cluster == null ? DisabledClusterCommands.specs() : cluster.commands());
         AclFileCommands aclFiles = new AclFileCommands(kernel, kernel.access());
         rows.addAll(new AclCommands(kernel, kernel.access(), aclFiles).specs());
-        rows.addAll(NotOfferedCommands.besides(rows, boot.config().get(Directives.ANSWER_AS)));
+        rows.addAll(UnsupportedCommands.missingFrom(rows, boot.config().get(Directives.ANSWER_AS)));
         CommandTable table = new CommandTable(rows);
         kernel.access().start(table, boot.config());
         introspection.table(table);

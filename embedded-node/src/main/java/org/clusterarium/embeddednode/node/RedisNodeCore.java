@@ -63,7 +63,7 @@ public final class RedisNodeCore implements NodeCore {
 
     /** Whether an input is handled during a slow script. Clients get BUSY and other nodes get their PONG; timers, the master link and files wait. */
     static boolean isAdmittedWhileBusy(Input input) {
-        return isOfBus(input)
+        return isBusInput(input)
                 || input instanceof Input.ClientOpened
                 || input instanceof Input.ClientCommands
                 || input instanceof Input.ClientProtocolError
@@ -81,37 +81,37 @@ public final class RedisNodeCore implements NodeCore {
         if (input instanceof Input.Tick) {
             tick(input);
 
-        } else if (isOfBus(input)) {
+        } else if (isBusInput(input)) {
             clusterHandles(input);
-        } else if (isOfMasterLink(input)) {
+        } else if (isMasterLinkInput(input)) {
             if (input instanceof Input.MasterLinkReceived received) {
                 kernel.stats().replicationInput.add(received.bytes().length);
             }
             kernel.replication().handle(input);
-        } else if (isOfPeerLink(input)) {
+        } else if (isPeerLinkInput(input)) {
             migrate.handle(input);
             clusterHandles(input);
         } else if (input instanceof Input.AclFileRead || input instanceof Input.AclFileSaved) {
             aclFiles.handle(input);
         } else {
-            files(input);
+            handleFileInput(input);
         }
     }
 
-    private static boolean isOfBus(Input input) {
+    private static boolean isBusInput(Input input) {
         return input instanceof Input.BusReceived
                 || input instanceof Input.BusAccepted
                 || input instanceof Input.BusConnected
                 || input instanceof Input.BusClosed;
     }
 
-    private static boolean isOfMasterLink(Input input) {
+    private static boolean isMasterLinkInput(Input input) {
         return input instanceof Input.MasterLinkReceived
                 || input instanceof Input.MasterLinkConnected
                 || input instanceof Input.MasterLinkClosed;
     }
 
-    private static boolean isOfPeerLink(Input input) {
+    private static boolean isPeerLinkInput(Input input) {
         return input instanceof Input.PeerLinkReceived
                 || input instanceof Input.PeerLinkConnected
                 || input instanceof Input.PeerLinkClosed;
@@ -124,7 +124,7 @@ public final class RedisNodeCore implements NodeCore {
         }
     }
 
-    private void files(Input input) {
+    private void handleFileInput(Input input) {
         if (input instanceof Input.DatasetFound) {
             kernel.keyspace().mode(ExpiryMode.IGNORE);
         }

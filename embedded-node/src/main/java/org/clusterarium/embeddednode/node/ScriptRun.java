@@ -12,7 +12,7 @@ import org.clusterarium.embeddednode.core.ScriptHost;
 import org.clusterarium.embeddednode.core.ScriptServer;
 import org.clusterarium.embeddednode.data.command.Command;
 import org.clusterarium.embeddednode.data.command.CommandError;
-import org.clusterarium.embeddednode.data.command.NotOfferedCommands;
+import org.clusterarium.embeddednode.data.command.UnsupportedCommands;
 import org.clusterarium.embeddednode.data.script.Script;
 import org.clusterarium.embeddednode.data.script.Scripting;
 import org.clusterarium.embeddednode.resp.Decimal;
@@ -20,14 +20,14 @@ import org.clusterarium.model.topology.HashSlot;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a script: which commands it may send, and what happens when it is slow (script.c). */
-final class ScriptRun extends ScriptWatch implements ScriptServer {
+final class ScriptRun extends ScriptWatchdog implements ScriptServer {
     private static final int ARGUMENT_BYTES = 32;
 
     private final Client caller;
     private final byte[][] command;
     private final Script script;
     private final boolean readOnlyCommand;
-    private final boolean memoryIsShort;
+    private final boolean overMemoryLimit;
 
     /** Sends the commands of the script, with the rights of the caller. */
     private final Client client;
@@ -45,7 +45,7 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
         this.command = call.args();
         this.script = script;
         this.readOnlyCommand = readOnlyCommand;
-        this.memoryIsShort = !caller.isMasterLink && kernel.memory.isShort();
+        this.overMemoryLimit = !caller.isMasterLink && kernel.memory.isOverLimit();
         client = caller.forScript();
         client.reply().shortestDoubles(kernel.config().get(Directives.ANSWER_AS).isNewerThanRedis7());
         if (kernel.cluster() != null && Decimal.toLong(command[2]) > 0) {
@@ -66,7 +66,7 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
         if (refusal == null && readOnlyCommand) {
             refusal = "ERR Can not execute a script with write flag using *_ro command.";
         }
-        return refusal == null && memoryIsShort && !script.has(ScriptFlag.ALLOW_OOM)
+        return refusal == null && overMemoryLimit && !script.has(ScriptFlag.ALLOW_OOM)
                 ? "OOM allow-oom flag is not set on the script, can not run it when used memory > 'maxmemory'"
                 : refusal;
     }
@@ -138,7 +138,7 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
                 kernel.tracking.executed(caller, caller.tracking, called, trackedKeys(called, args));
             }
             if (called.mayReplicate || !kernel.monitors.isEmpty()) {
-                hold(args);
+                countHeldBytes(args);
             }
         }
         return client.reply().take();
@@ -152,7 +152,7 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
     }
 
     /** Counts the bytes of a command that stays buffered for replicas, subscribers and monitors until the script ends. */
-    private void hold(byte[][] args) {
+    private void countHeldBytes(byte[][] args) {
         for (byte[] argument : args) {
             heldBytes += ARGUMENT_BYTES + argument.length;
         }
@@ -160,8 +160,8 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
 
     /** The checks of scriptCall (script.c) in its order. */
     private @Nullable String refusal(Command called, byte[][] args) {
-        if (called.isNotOffered && !called.forbiddenInScripts) {
-            return NotOfferedCommands.refusal(called.spec().name());
+        if (called.isUnsupported && !called.forbiddenInScripts) {
+            return UnsupportedCommands.refusal(called.spec().name());
         } else if (!called.acceptsCount(args.length)) {
             return "ERR Wrong number of args calling Redis command from script";
         } else if (called.forbiddenInScripts && !kernel.debug.allowsInScripts(called)) {
@@ -179,7 +179,7 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
         if (refusal == null && called.isWrite && !written) {
             refusal = writeRefusal();
         }
-        if (refusal == null && called.needsMemory && memoryIsShort && !written && !script.has(ScriptFlag.ALLOW_OOM)) {
+        if (refusal == null && called.needsMemory && overMemoryLimit && !written && !script.has(ScriptFlag.ALLOW_OOM)) {
             refusal = Gate.OUT_OF_MEMORY;
         }
         return refusal == null ? clusterRefusal(called, args) : refusal;
@@ -189,8 +189,10 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
         if (caller.isMasterLink) {
             return null;
         }
-        String unsaved = kernel.persistence().refusalOfWrites();
-        return unsaved != null ? unsaved : kernel.dispatcher().gate().roleRefusalOfWrites();
+        String persistenceError = kernel.persistence().refusalOfWrites();
+        return persistenceError != null
+                ? persistenceError
+                : kernel.dispatcher().gate().roleRefusalOfWrites();
     }
 
     private @Nullable String clusterRefusal(Command called, byte[][] args) {
@@ -199,12 +201,12 @@ final class ScriptRun extends ScriptWatch implements ScriptServer {
         if (cluster == null || keys.isEmpty()) {
             return null;
         }
-        String elsewhere = cluster.redirect(client, called.spec(), keys);
-        if (elsewhere != null && elsewhere.startsWith("CLUSTERDOWN The cluster is down")) {
-            return elsewhere.endsWith("down")
+        String redirection = cluster.redirect(client, called.spec(), keys);
+        if (redirection != null && redirection.startsWith("CLUSTERDOWN The cluster is down")) {
+            return redirection.endsWith("down")
                     ? "ERR Script attempted to execute a command while the cluster is down"
                     : "ERR Script attempted to execute a write command while the cluster is down and readonly";
-        } else if (elsewhere != null) {
+        } else if (redirection != null) {
             return "ERR Script attempted to access a non local key in a cluster node";
         } else if (script.flags() == null || script.has(ScriptFlag.ALLOW_CROSS_SLOT_KEYS)) {
             return null;

@@ -59,7 +59,7 @@ final class Scripts implements Scripting {
     }
 
     /** The command with the flags that its script declares in place of its own (scriptFlagsToCmdFlags, script.c). */
-    Command judged(Command command, byte[][] args) {
+    Command withDeclaredFlags(Command command, byte[][] args) {
         if (!command.runsScript || !command.acceptsCount(args.length)) {
             return command;
         }
@@ -124,7 +124,7 @@ final class Scripts implements Scripting {
 
     @Override
     public ScriptServer.Supervisor loading(boolean ofClient) {
-        return new ScriptWatch(kernel, host()) {
+        return new ScriptWatchdog(kernel, host()) {
             /** The first check starts the clock: loading the interpreter's classes must not count. */
             private long firstMillis = -1;
 

@@ -124,7 +124,7 @@ public final class SentinelNode implements NodeCore {
         sections.put("clients", common::clients);
         sections.put("stats", text -> {
             common.traffic(text);
-            common.audience(text);
+            common.pubsubAndErrors(text);
         });
         sections.put("cpu", common::cpu);
         sections.put("sentinel", text -> text.append(sentinel.infoSection()));
@@ -135,7 +135,7 @@ public final class SentinelNode implements NodeCore {
         if (!Arrays.equals(call.args()[1], HELLO)) {
             throw new CommandError("ERR Only HELLO messages are accepted by Sentinel instances.");
         }
-        sentinel.greeted(call.args()[2]);
+        sentinel.helloReceived(call.args()[2]);
         call.reply().integer(1);
     }
 

@@ -41,8 +41,8 @@ abstract class ServerFrame implements ServerEnvironment {
     }
 
     /** Registers a listener that is called when a client is closed. */
-    void onClientClosed(Consumer<Client> told) {
-        closedListeners.add(told);
+    void onClientClosed(Consumer<Client> callback) {
+        closedListeners.add(callback);
     }
 
     void clientClosed(Client client) {

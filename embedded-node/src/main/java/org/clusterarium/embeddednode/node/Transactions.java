@@ -90,7 +90,7 @@ final class Transactions {
         if (transaction == null) {
             throw new CommandError("ERR EXEC without MULTI");
         }
-        boolean broken = client.watchBroken || watched.lostOne(client);
+        boolean broken = client.watchBroken || watched.hasLostKey(client);
         forget(client);
         if (transaction.aborted) {
             throw new CommandError("EXECABORT Transaction discarded because of previous errors.");
@@ -214,12 +214,12 @@ final class Transactions {
     /** Which client watches which keys (multi.c: watchForKey, touchWatchedKey, isWatchedKeyExpired). */
     static final class WatchedKeys {
         /** @param existed whether the key was visible to clients when the watch began; removing an already expired key must not break the watch */
-        private record Watch(Client client, Place place, boolean existed) {}
+        private record Watch(Client client, DbKey place, boolean existed) {}
 
-        private record Place(int db, byte[] key) {}
+        private record DbKey(int db, byte[] key) {}
 
         private final Databases keyspace;
-        private final Map<Place, List<Watch>> byPlace = new TreeMap<>(Comparator.comparingInt(Place::db)
+        private final Map<DbKey, List<Watch>> byPlace = new TreeMap<>(Comparator.comparingInt(DbKey::db)
                 .thenComparing((one, other) -> Arrays.compareUnsigned(one.key(), other.key())));
         private final Map<Long, List<Watch>> byClient = new TreeMap<>();
 
@@ -232,12 +232,12 @@ final class Transactions {
         }
 
         void watch(Client client, byte[] key) {
-            Place place = new Place(client.db, key);
+            DbKey place = new DbKey(client.db, key);
             List<Watch> here = byPlace.computeIfAbsent(place, at -> new ArrayList<>());
             if (here.stream().anyMatch(watch -> watch.client() == client)) {
                 return;
             }
-            Watch watch = new Watch(client, place, isThere(place));
+            Watch watch = new Watch(client, place, exists(place));
             here.add(watch);
             byClient.computeIfAbsent(client.id(), id -> new ArrayList<>()).add(watch);
         }
@@ -258,14 +258,14 @@ final class Transactions {
 
         /** The key was changed, stored or deleted. */
         void touched(int db, byte[] key) {
-            List<Watch> here = byPlace.get(new Place(db, key));
+            List<Watch> here = byPlace.get(new DbKey(db, key));
             if (here != null) {
                 here.forEach(this::touched);
             }
         }
 
         private void touched(Watch watch) {
-            if (watch.existed() || isThere(watch.place())) {
+            if (watch.existed() || exists(watch.place())) {
                 watch.client().watchBroken = true;
             }
         }
@@ -280,13 +280,13 @@ final class Transactions {
         }
 
         /** Whether a watched key that existed at WATCH has since expired or been removed with its slot. */
-        boolean lostOne(Client client) {
+        boolean hasLostKey(Client client) {
             return byClient.getOrDefault(client.id(), List.of()).stream()
-                    .anyMatch(watch -> watch.existed() && !isThere(watch.place()));
+                    .anyMatch(watch -> watch.existed() && !exists(watch.place()));
         }
 
-        private boolean isThere(Place place) {
-            return keyspace.db(place.db()).holds(place.key());
+        private boolean exists(DbKey place) {
+            return keyspace.db(place.db()).containsLive(place.key());
         }
     }
 }

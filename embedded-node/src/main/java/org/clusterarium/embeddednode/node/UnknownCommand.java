@@ -44,8 +44,8 @@ final class UnknownCommand {
     }
 
     /** As C's {@code %.*s}: ends at a NUL byte. */
-    private static void shorten(ByteArrayOutputStream text, byte[] bytes, int most) {
-        for (int i = 0; i < bytes.length && i < most && bytes[i] != 0; i++) {
+    private static void shorten(ByteArrayOutputStream text, byte[] bytes, int maxBytes) {
+        for (int i = 0; i < bytes.length && i < maxBytes && bytes[i] != 0; i++) {
             text.write(bytes[i]);
         }
     }

@@ -33,7 +33,7 @@ class HostileScriptsTest {
                     }
 
                     @Override
-                    public long mostSteps() {
+                    public long maxSteps() {
                         return 3_000_000;
                     }
                 };

@@ -120,7 +120,7 @@ public final class BeliefMatrix {
         List<BitSet> holders = new ArrayList<>();
         asked.forEach((observer, view) -> {
             ClusterNode described = view.get(nodes.get(subject));
-            beliefs[index(observer, subject)] = (byte) life(described).ordinal();
+            beliefs[index(observer, subject)] = (byte) liveness(described).ordinal();
             int kind = indexOf(kinds, described);
             if (kind == kinds.size()) {
                 kinds.add(described);
@@ -141,22 +141,22 @@ public final class BeliefMatrix {
     }
 
     private void judge(int subject, List<@Nullable ClusterNode> kinds, List<BitSet> holders) {
-        int most = 0;
+        int commonest = 0;
         for (int i = 1; i < kinds.size(); i++) {
-            int more = holders.get(i).cardinality() - holders.get(most).cardinality();
-            boolean isMilder = more == 0 && life(kinds.get(i)).compareTo(life(kinds.get(most))) < 0;
-            most = more > 0 || isMilder ? i : most;
+            int more = holders.get(i).cardinality() - holders.get(commonest).cardinality();
+            boolean isMilder = more == 0 && liveness(kinds.get(i)).compareTo(liveness(kinds.get(commonest))) < 0;
+            commonest = more > 0 || isMilder ? i : commonest;
         }
-        common.add(kinds.isEmpty() ? null : kinds.get(most));
+        common.add(kinds.isEmpty() ? null : kinds.get(commonest));
         for (int i = 0; i < kinds.size(); i++) {
-            if (i != most) {
+            if (i != commonest) {
                 disputed.set(subject);
                 holders.get(i).stream().forEach(observer -> deviating.set(index(observer, subject)));
             }
         }
     }
 
-    private static Belief life(@Nullable ClusterNode described) {
+    private static Belief liveness(@Nullable ClusterNode described) {
         return described == null ? Belief.UNKNOWN : Belief.of(described);
     }
 

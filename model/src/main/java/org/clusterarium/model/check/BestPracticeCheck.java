@@ -31,9 +31,9 @@ public final class BestPracticeCheck {
                             master.id(), master.slots().size(), share)));
         }
         // Sentinel deployments have their own check for this
-        List<NodeId> forgetful = having(observation, ConfigurationCheck::keepsNothing);
-        if (merged.has(Capability.BUS) && !forgetful.isEmpty()) {
-            findings.add(new ConfigurationFinding.NothingSaved(forgetful));
+        List<NodeId> withoutPersistence = having(observation, ConfigurationCheck::hasNoPersistence);
+        if (merged.has(Capability.BUS) && !withoutPersistence.isEmpty()) {
+            findings.add(new ConfigurationFinding.NothingSaved(withoutPersistence));
         }
         List<NodeId> unlimited = having(observation, settings -> "0".equals(settings.get("maxmemory")));
         if (!unlimited.isEmpty()) {

@@ -16,7 +16,7 @@ public final class Completeness {
     public static boolean isWhole(DeploymentSnapshot snapshot) {
         return snapshot.health().ok()
                 && isServed(snapshot)
-                && snapshot.topology().nodes().stream().allMatch(node -> isWell(node, snapshot));
+                && snapshot.topology().nodes().stream().allMatch(node -> isHealthy(node, snapshot));
     }
 
     /** Whether the deployment is complete except for killed nodes that no longer serve any slot. */
@@ -24,7 +24,7 @@ public final class Completeness {
         return snapshot.health().ok()
                 && isServed(snapshot)
                 && snapshot.topology().nodes().stream()
-                        .allMatch(node -> isWell(node, snapshot) || isKilled(node, snapshot));
+                        .allMatch(node -> isHealthy(node, snapshot) || isKilled(node, snapshot));
     }
 
     private static boolean isKilled(ClusterNode node, DeploymentSnapshot snapshot) {
@@ -58,7 +58,7 @@ public final class Completeness {
                 == 1;
     }
 
-    private static boolean isWell(ClusterNode node, DeploymentSnapshot snapshot) {
+    private static boolean isHealthy(ClusterNode node, DeploymentSnapshot snapshot) {
         NodeStatus status = snapshot.nodes().get(node.id());
         return status != null
                 && status.reachable()

@@ -71,7 +71,7 @@ public final class ConfigurationCheck {
     private ConfigurationCheck() {}
 
     /** All parameters that a detailed poll requests with CONFIG GET. */
-    public static List<String> asked() {
+    public static List<String> polledParameters() {
         return Stream.concat(
                         PARAMETERS.stream(),
                         Stream.of(
@@ -88,7 +88,7 @@ public final class ConfigurationCheck {
     }
 
     /** Whether these settings disable both RDB and AOF; false if they are unknown. */
-    static boolean keepsNothing(Map<String, String> settings) {
+    static boolean hasNoPersistence(Map<String, String> settings) {
         return "".equals(settings.get(SAVE)) && "no".equals(settings.get("appendonly"));
     }
 
@@ -110,7 +110,7 @@ public final class ConfigurationCheck {
         facts.forEach((node, known) -> {
             if (!known.version().isEmpty()) {
                 byVersion
-                        .computeIfAbsent(ReportedVersion.words(known.version()), first -> new ArrayList<>())
+                        .computeIfAbsent(ReportedVersion.displayText(known.version()), first -> new ArrayList<>())
                         .add(node);
             }
         });

@@ -26,7 +26,7 @@ public final class ConvergenceHistory {
 
     /** The state of agreement at a time; empty before the first snapshot with views. */
     public Optional<Convergence> at(long timeMicros) {
-        readOn();
+        readNewSnapshots();
         Map.Entry<Long, Boolean> change = changes.floorEntry(timeMicros);
         if (change == null) {
             return Optional.empty();
@@ -40,7 +40,7 @@ public final class ConvergenceHistory {
         return begin == null ? OptionalLong.empty() : OptionalLong.of(end - begin);
     }
 
-    private void readOn() {
+    private void readNewSnapshots() {
         if (timeline.revision() == revision) {
             return;
         }

@@ -46,10 +46,10 @@ public record Light(Question question, Answer answer, long figure) {
             int missing = HashSlot.COUNT - snapshot.health().coveredSlots().size();
             lights.add(new Light(Question.SERVED, Answer.of(missing == 0), missing));
             int doubled = RivalOwners.of(snapshot).disputed().size();
-            boolean isTold = !snapshot.views().isEmpty();
-            lights.add(new Light(Question.ONE_MASTER, isTold ? Answer.of(doubled == 0) : Answer.UNKNOWN, doubled));
+            boolean hasViews = !snapshot.views().isEmpty();
+            lights.add(new Light(Question.ONE_MASTER, hasViews ? Answer.of(doubled == 0) : Answer.UNKNOWN, doubled));
             boolean agreed = BeliefMatrix.isAgreed(snapshot.views());
-            lights.add(new Light(Question.AGREED, isTold ? Answer.of(agreed) : Answer.UNKNOWN, 0));
+            lights.add(new Light(Question.AGREED, hasViews ? Answer.of(agreed) : Answer.UNKNOWN, 0));
         } else if (!snapshot.sentinels().isEmpty()) {
             boolean isSplit = isSplit(snapshot);
             Answer sole = answeringMasters(snapshot) == 0 ? Answer.UNKNOWN : Answer.of(!isSplit);

@@ -29,7 +29,7 @@ import org.clusterarium.model.topology.SlotSet;
  * @param shards the outcome for every shard that loses its master, ordered by lowest slot
  * @param unprotected surviving or promoted masters with slots that have no live replica afterwards
  */
-public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, List<NodeId> unprotected) {
+public record LossForecast(Set<NodeId> lost, Voters votes, List<ShardOutcome> shards, List<NodeId> unprotected) {
     public LossForecast {
         lost = java.util.Collections.unmodifiableSet(new TreeSet<>(lost));
         shards = List.copyOf(shards);
@@ -42,8 +42,8 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
      * @param candidates live replicas that may be promoted, the most likely first; empty if the slots stay unserved
      * @param lagBytes how far the most likely candidate is behind its master, which is the data that would be lost; empty if unknown
      */
-    public record Fate(NodeId master, SlotSet slots, List<NodeId> candidates, OptionalLong lagBytes) {
-        public Fate {
+    public record ShardOutcome(NodeId master, SlotSet slots, List<NodeId> candidates, OptionalLong lagBytes) {
+        public ShardOutcome {
             candidates = List.copyOf(candidates);
         }
     }
@@ -58,12 +58,12 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
         List<ClusterNode> owners =
                 topology.owners().stream().sorted(ClusterNode.BY_LOWEST_SLOT).toList();
         Voters votes = Voters.of(topology, owner -> !lost.contains(owner.id()));
-        List<Fate> fates = new ArrayList<>();
+        List<ShardOutcome> fates = new ArrayList<>();
         for (ClusterNode owner : owners) {
             if (lost.contains(owner.id())) {
                 List<NodeId> candidates =
                         votes.hasMajority() ? candidates(topology, facts, lost, owner.id()) : List.of();
-                fates.add(new Fate(owner.id(), owner.slots(), candidates, lag(facts, owner.id(), candidates)));
+                fates.add(new ShardOutcome(owner.id(), owner.slots(), candidates, lag(facts, owner.id(), candidates)));
             }
         }
         return new LossForecast(lost, votes, fates, unprotected(topology, facts, owners, lost, fates));
@@ -142,7 +142,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
             Map<NodeId, ServerState> facts,
             List<ClusterNode> owners,
             Set<NodeId> lost,
-            List<Fate> fates) {
+            List<ShardOutcome> fates) {
         List<NodeId> unprotected = new ArrayList<>();
         for (ClusterNode owner : owners) {
             long replicas = topology.replicasOf(owner.id()).stream()
@@ -176,10 +176,10 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<Fate> shards, Li
         return slots(false);
     }
 
-    private SlotSet slots(boolean withHeir) {
+    private SlotSet slots(boolean withCandidate) {
         return shards.stream()
-                .filter(fate -> fate.candidates().isEmpty() != withHeir)
-                .map(Fate::slots)
+                .filter(fate -> fate.candidates().isEmpty() != withCandidate)
+                .map(ShardOutcome::slots)
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 

@@ -29,7 +29,7 @@ public final class Membership {
     private final Pairs pairs;
 
     /** What is missing between two nodes, the most severe first. */
-    public enum Lack {
+    public enum GapKind {
         /** One does not list the other, or only in handshake: they have not met yet, or one refuses the other after CLUSTER FORGET. */
         UNLISTED,
         /** One lists the other without an address. */
@@ -43,7 +43,7 @@ public final class Membership {
      *
      * @param with the members that are affected, in order of id; at least one
      */
-    public record Gap(NodeId node, Lack lack, List<NodeId> with) {
+    public record Gap(NodeId node, GapKind lack, List<NodeId> with) {
         public Gap {
             with = List.copyOf(with);
         }
@@ -51,9 +51,9 @@ public final class Membership {
 
     private Membership(Pairs pairs) {
         this.pairs = pairs;
-        members.addAll(pairs.whole());
+        members.addAll(pairs.fullyConnected());
         for (NodeId node : pairs.nodes()) {
-            Map<Lack, List<NodeId>> byLack = new EnumMap<>(Lack.class);
+            Map<GapKind, List<NodeId>> byLack = new EnumMap<>(GapKind.class);
             pairs.lacks(node).forEach((other, lack) -> {
                 if (members.contains(other)) {
                     byLack.computeIfAbsent(lack, key -> new ArrayList<>()).add(other);
@@ -96,15 +96,15 @@ public final class Membership {
     }
 
     /** What is missing between two nodes; empty if nothing is. */
-    public Optional<Lack> between(NodeId one, NodeId other) {
+    public Optional<GapKind> between(NodeId one, NodeId other) {
         return pairs.nodes().contains(one) && pairs.nodes().contains(other)
                 ? Optional.ofNullable(pairs.lacks(one).get(other))
-                : Optional.of(Lack.UNLISTED);
+                : Optional.of(GapKind.UNLISTED);
     }
 
     /** Records what is missing between each pair of nodes, and finds a fully connected subset of them. */
     private static final class Pairs {
-        private final Map<NodeId, Map<NodeId, Lack>> lacks = new TreeMap<>();
+        private final Map<NodeId, Map<NodeId, GapKind>> lacks = new TreeMap<>();
         private final Map<NodeId, Integer> slots = new TreeMap<>();
 
         Pairs(List<NodeView> views) {
@@ -132,31 +132,31 @@ public final class Membership {
             }
         }
 
-        private void note(NodeId one, NodeId other, Lack lack) {
+        private void note(NodeId one, NodeId other, GapKind lack) {
             lacks(one).merge(other, lack, (known, more) -> known.compareTo(more) <= 0 ? known : more);
         }
 
-        private static Optional<Lack> lack(Optional<ClusterNode> described) {
+        private static Optional<GapKind> lack(Optional<ClusterNode> described) {
             if (described.filter(ClusterNode::isMember).isEmpty()) {
-                return Optional.of(Lack.UNLISTED);
+                return Optional.of(GapKind.UNLISTED);
             }
             ClusterNode node = described.get();
             if (node.has(NodeFlag.NOADDR) || node.address().port() == 0) {
-                return Optional.of(Lack.NO_ADDRESS);
+                return Optional.of(GapKind.NO_ADDRESS);
             }
-            return node.linkConnected() && node.isUsable() ? Optional.empty() : Optional.of(Lack.UNLINKED);
+            return node.linkConnected() && node.isUsable() ? Optional.empty() : Optional.of(GapKind.UNLINKED);
         }
 
         Set<NodeId> nodes() {
             return lacks.keySet();
         }
 
-        Map<NodeId, Lack> lacks(NodeId node) {
+        Map<NodeId, GapKind> lacks(NodeId node) {
             return lacks.getOrDefault(node, Map.of());
         }
 
         /** A fully connected subset, found by repeatedly dropping the node with the most gaps. In a tie, the node with fewer slots is dropped. */
-        Set<NodeId> whole() {
+        Set<NodeId> fullyConnected() {
             Set<NodeId> left = new TreeSet<>(lacks.keySet());
             Map<NodeId, Integer> missing = new TreeMap<>();
             lacks.forEach((node, with) -> missing.put(node, with.size()));
@@ -190,8 +190,8 @@ public final class Membership {
      */
     public static boolean areRivals(ClusterTopology one, ClusterTopology other) {
         return !locatedSlots(one).and(locatedSlots(other)).isEmpty()
-                && ownsForStrangers(one, other)
-                && ownsForStrangers(other, one);
+                && hasNoOwnerListedIn(one, other)
+                && hasNoOwnerListedIn(other, one);
     }
 
     /** The slots whose owners have an address. An owner without an address cannot meet other nodes. */
@@ -202,7 +202,7 @@ public final class Membership {
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
-    private static boolean ownsForStrangers(ClusterTopology one, ClusterTopology other) {
+    private static boolean hasNoOwnerListedIn(ClusterTopology one, ClusterTopology other) {
         return one.nodes().stream()
                 .filter(node -> !node.slots().isEmpty())
                 .noneMatch(owner -> isListed(other, owner.id()));

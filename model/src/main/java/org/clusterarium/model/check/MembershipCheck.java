@@ -97,7 +97,7 @@ public final class MembershipCheck {
                     continue;
                 }
                 knownBy.computeIfAbsent(node.id(), id -> new ArrayList<>()).add(view.observer());
-                if (node.has(NodeFlag.NOADDR) || isSoughtElsewhere(node, view, merged)) {
+                if (node.has(NodeFlag.NOADDR) || hasStaleAddress(node, view, merged)) {
                     lostBy.computeIfAbsent(node.id(), id -> new ArrayList<>()).add(view.observer());
                 }
             }
@@ -130,7 +130,7 @@ public final class MembershipCheck {
      * @param listed the node as the observer lists it
      * @param merged the topology with the current address of each node that replies
      */
-    public static boolean isSoughtElsewhere(ClusterNode listed, NodeView view, ClusterTopology merged) {
+    public static boolean hasStaleAddress(ClusterNode listed, NodeView view, ClusterTopology merged) {
         return !listed.isReached()
                 && !listed.id().equals(view.observer())
                 && !listed.address().host().isEmpty()
@@ -164,7 +164,7 @@ public final class MembershipCheck {
         for (NodeView view : views) {
             List<ClusterNode> down = unlinked(view);
             down.stream()
-                    .filter(node -> !isSoughtElsewhere(node, view, merged))
+                    .filter(node -> !hasStaleAddress(node, view, merged))
                     .forEach(node -> unlinked.computeIfAbsent(node.id(), first -> new ArrayList<>())
                             .add(node));
             if (down.isEmpty()
@@ -208,7 +208,7 @@ public final class MembershipCheck {
     /** Finds nodes that others list with a port but no host. A node that was never met has no port either and is skipped. */
     private void checkRedirects() {
         for (ClusterNode node : merged.nodes()) {
-            List<NodeId> ignorant = views.stream()
+            List<NodeId> withoutHost = views.stream()
                     .filter(view -> !view.observer().equals(node.id())
                             && view.topology()
                                     .node(node.id())
@@ -218,8 +218,8 @@ public final class MembershipCheck {
                                     .isPresent())
                     .map(NodeView::observer)
                     .toList();
-            if (!ignorant.isEmpty()) {
-                findings.add(new MembershipFinding.NoRedirects(node.id(), ignorant));
+            if (!withoutHost.isEmpty()) {
+                findings.add(new MembershipFinding.NoRedirects(node.id(), withoutHost));
             }
         }
     }
@@ -230,14 +230,14 @@ public final class MembershipCheck {
         for (ClusterNode node : merged.nodes()) {
             // a failed node may be the previous user of the address
             boolean isLost = node.has(NodeFlag.HANDSHAKE) || node.has(NodeFlag.NOADDR) || node.has(NodeFlag.FAIL);
-            String address = told(node, observation);
+            String address = clientEndpoint(node, observation);
             if (!isLost && !address.isEmpty()) {
                 nodes.computeIfAbsent(address, first -> new ArrayList<>()).add(node.id());
             }
         }
         List<Finding> findings = new ArrayList<>();
         List<NodeId> nameless = merged.nodes().stream()
-                .filter(node -> node.isUsable() && node.hostname().isEmpty() && tellsNames(observation))
+                .filter(node -> node.isUsable() && node.hostname().isEmpty() && prefersHostnames(observation))
                 .map(ClusterNode::id)
                 .toList();
         if (!nameless.isEmpty()) {
@@ -251,14 +251,14 @@ public final class MembershipCheck {
         return findings;
     }
 
-    private static boolean tellsNames(ClusterObservation observation) {
+    private static boolean prefersHostnames(ClusterObservation observation) {
         return observation.configuration().values().stream()
                 .anyMatch(settings -> "hostname".equals(settings.get(ConfigurationCheck.ENDPOINT)));
     }
 
     /** The endpoint that clients are given for a node: by host name if configured so, otherwise by IP. Empty if it has no address. */
-    private static String told(ClusterNode node, ClusterObservation observation) {
-        String host = tellsNames(observation) && !node.hostname().isEmpty()
+    private static String clientEndpoint(ClusterNode node, ClusterObservation observation) {
+        String host = prefersHostnames(observation) && !node.hostname().isEmpty()
                 ? node.hostname()
                 : node.address().host();
         int port = node.address().port();
@@ -299,8 +299,8 @@ public final class MembershipCheck {
         silent.forEach((master, replicas) -> findings.add(new MembershipFinding.MasterSilent(
                 master,
                 canElect ? replicas : List.of(),
-                silence(replicas, observation),
-                canElect ? usualSeconds(replicas, observation) : 0)));
+                maxLinkDownSeconds(replicas, observation),
+                canElect ? expectedFailoverSeconds(replicas, observation) : 0)));
         return findings;
     }
 
@@ -311,9 +311,10 @@ public final class MembershipCheck {
                 .anyMatch(node -> node.id().equals(master) && !node.linkConnected());
     }
 
-    private static long silence(List<NodeId> replicas, ClusterObservation observation) {
+    private static long maxLinkDownSeconds(List<NodeId> replicas, ClusterObservation observation) {
         return replicas.stream()
-                .mapToLong(replica -> observation.factsOf(replica).copies().linkDownSeconds())
+                .mapToLong(
+                        replica -> observation.factsOf(replica).syncStatistics().linkDownSeconds())
                 .max()
                 .orElse(0);
     }
@@ -322,7 +323,7 @@ public final class MembershipCheck {
      * The expected failover time in seconds: 1.5 node timeouts plus one second, rounded up; 0 if unknown.
      * Measured on redis 7.0 and Valkey 9.1 with node timeouts of 1, 5 and 15 s: 1.4 to 2.4, 7.3 to 8.6 and 19.6 to 22.9 s.
      */
-    private static long usualSeconds(List<NodeId> replicas, ClusterObservation observation) {
+    private static long expectedFailoverSeconds(List<NodeId> replicas, ClusterObservation observation) {
         return replicas.stream()
                 .map(replica -> observation.settingsOf(replica))
                 .mapToLong(settings -> WriteCheck.number(settings, "cluster-node-timeout"))

@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeId;
 /** Whether the cluster would survive the loss of one host. */
 public final class PlacementCheck {
     /** The minimum number of masters that survives the loss of one: with two voters, one is no majority. */
-    private static final int FEWEST = 3;
+    private static final int MIN_MASTERS = 3;
 
     private final ClusterTopology topology;
     private final Function<ClusterNode, String> hostOf;
@@ -39,7 +39,7 @@ public final class PlacementCheck {
                 .toList();
         boolean isReplicated = voters.stream()
                 .anyMatch(master -> !topology.replicasOf(master.id()).isEmpty());
-        if (isReplicated && voters.size() < FEWEST) {
+        if (isReplicated && voters.size() < MIN_MASTERS) {
             findings = Stream.concat(
                             findings.stream()
                                     .filter(finding -> !(finding instanceof PlacementFinding.MajorityOnOneHost)),

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.check.Finding.Remedy;
-import org.clusterarium.model.parse.NodeInfo.CopyFigures;
+import org.clusterarium.model.parse.NodeInfo.SyncStatistics;
 import org.clusterarium.model.topology.NodeId;
 
 /** Compares two surveys of a deployment. A finding may be left to resolve itself only if it has visibly improved; all others need an operator. */
@@ -13,12 +13,12 @@ public final class Progress {
 
     /** Whether a finding that can resolve itself has become smaller since an earlier survey. */
     public static boolean isImproving(Finding finding, List<Finding> earlier) {
-        OptionalLong left = left(finding);
+        OptionalLong remaining = remaining(finding);
         return finding.remedy() == Remedy.WAIT
-                && left.isPresent()
+                && remaining.isPresent()
                 && before(finding, earlier)
-                        .map(Progress::left)
-                        .filter(then -> then.isPresent() && then.getAsLong() > left.getAsLong())
+                        .map(Progress::remaining)
+                        .filter(then -> then.isPresent() && then.getAsLong() > remaining.getAsLong())
                         .isPresent();
     }
 
@@ -40,9 +40,9 @@ public final class Progress {
 
     private static Finding judge(
             Finding finding, NodeId replica, NodeId master, ClusterObservation earlier, ClusterObservation now) {
-        CopyFigures before = earlier.factsOf(master).copies();
-        CopyFigures after = now.factsOf(master).copies();
-        boolean copied = earlier.factsOf(replica).copying();
+        SyncStatistics before = earlier.factsOf(master).syncStatistics();
+        SyncStatistics after = now.factsOf(master).syncStatistics();
+        boolean copied = earlier.factsOf(replica).isSyncing();
         // the first full sync of a new replica may just have begun
         int usual = copied ? 0 : 1;
         return before.started() > 0 && after.started() - before.started() > usual
@@ -72,7 +72,7 @@ public final class Progress {
     }
 
     /** A measure that shrinks as the finding resolves, in any unit; empty for kinds without one. */
-    private static OptionalLong left(Finding finding) {
+    private static OptionalLong remaining(Finding finding) {
         return switch (finding) {
             case ReplicationFinding.ReplicaCopies f -> OptionalLong.of(-f.receivedBytes());
             case ReplicationFinding.ReplicaLags f -> OptionalLong.of(f.bytes());

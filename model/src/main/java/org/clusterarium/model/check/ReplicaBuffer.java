@@ -26,8 +26,8 @@ public record ReplicaBuffer(long bytes, String text) {
         }
         long hard = Long.parseLong(limits.group(1));
         long soft = Long.parseLong(limits.group(2));
-        long least = hard == 0 ? soft : soft == 0 ? hard : Math.min(hard, soft);
-        return least == 0 ? Optional.empty() : Optional.of(new ReplicaBuffer(least, limits.group()));
+        long smallest = hard == 0 ? soft : soft == 0 ? hard : Math.min(hard, soft);
+        return smallest == 0 ? Optional.empty() : Optional.of(new ReplicaBuffer(smallest, limits.group()));
     }
 
     boolean isSmall() {

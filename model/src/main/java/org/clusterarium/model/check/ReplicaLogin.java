@@ -17,7 +17,7 @@ import org.clusterarium.model.deployment.SecretLabels;
  */
 public final class ReplicaLogin {
     /** The commands to send to each server. All replies must come through one gateway, so that their password labels can be compared. */
-    public static final List<NodeCommand> QUESTIONS = List.of(
+    public static final List<NodeCommand> COMMANDS = List.of(
             NodeCommand.of("CONFIG", "GET", "masterauth"),
             NodeCommand.of("CONFIG", "GET", "masteruser"),
             NodeCommand.of("CONFIG", "GET", "requirepass"),
@@ -33,10 +33,10 @@ public final class ReplicaLogin {
     /**
      * The login that a server sends and the logins it accepts, as settings entries. Unknown values are absent.
      *
-     * @param replies to {@link #QUESTIONS}; fewer if the server stopped replying
+     * @param replies to {@link #COMMANDS}; fewer if the server stopped replying
      */
     public static Map<String, String> settings(List<NodeReply> replies) {
-        if (replies.size() < QUESTIONS.size()) {
+        if (replies.size() < COMMANDS.size()) {
             return Map.of();
         }
         Map<String, String> settings = new HashMap<>();

@@ -16,7 +16,7 @@ public final class ReplicaSettingCheck {
     private static final String BULK_LIMIT = "proto-max-bulk-len";
     private static final String QUERY_LIMIT = "client-query-buffer-limit";
 
-    /** What to ask for with CONFIG GET, besides {@link ConfigurationCheck#asked}. */
+    /** What to ask for with CONFIG GET, besides {@link ConfigurationCheck#polledParameters}. */
     public static final List<String> PARAMETERS = List.of(BACKLOG, BULK_LIMIT, QUERY_LIMIT);
 
     private final ClusterObservation observation;

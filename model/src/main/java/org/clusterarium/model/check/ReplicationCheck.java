@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Replicas that are cut off, behind, lack writes, or could not serve clients as masters. */
 public final class ReplicationCheck {
     /** The full syncs that are normal for each replica: one when it joins, and one after an interruption. */
-    private static final int NORMAL_COPIES = 2;
+    private static final int NORMAL_FULL_SYNCS = 2;
 
     private ReplicationCheck() {}
 
@@ -45,9 +45,9 @@ public final class ReplicationCheck {
             if (isTooOld) {
                 findings.add(new ReplicationFinding.ReplicaTooOld(
                         replica.id(),
-                        ReportedVersion.words(own.version()),
+                        ReportedVersion.displayText(own.version()),
                         master,
-                        ReportedVersion.words(known.version())));
+                        ReportedVersion.displayText(known.version())));
             }
             if (own.isTooSmallFor(known)) {
                 findings.add(new ReplicationFinding.ReplicaTooSmall(
@@ -55,7 +55,7 @@ public final class ReplicationCheck {
             }
             if (!own.masterLinkUp()) {
                 if (!isLost(master, merged)) {
-                    boolean isCopying = own.copying() && !isTooOld && isServed(master, facts, merged);
+                    boolean isCopying = own.isSyncing() && !isTooOld && hasSyncingReplica(master, facts, merged);
                     findings.add(cutOff(replica.id(), master, observation, isCopying));
                 }
             } else if (masters != null
@@ -64,7 +64,7 @@ public final class ReplicationCheck {
                         replica.id(), master, masters.replicationOffset() - own.replicationOffset()));
             }
             long refused = own.info().map(NodeInfo::refusedWrites).orElse(0L);
-            if (refused > 0 && !isOfItsOwnFile(own, masters)) {
+            if (refused > 0 && !isMiscountedByDefect(own, masters)) {
                 findings.add(new ReplicationFinding.ReplicaRefusesWrites(replica.id(), master, refused));
             } else if (own.lacksKeysOf(known)) {
                 findings.add(new ReplicationFinding.ReplicaLacksKeys(replica.id(), master, own.keys(), known.keys()));
@@ -81,17 +81,17 @@ public final class ReplicationCheck {
         ServerState masters = observation.factsOf(master);
         ReplicationFinding.CopyRepeats repeats = ReplicationFinding.CopyRepeats.of(replica, master, observation);
         boolean hasCause = repeats.overflows() > 0 || repeats.bufferBytes() > 0;
-        if (hasCause && repeats.copies() > Math.max(1, masters.replicas().size()) * NORMAL_COPIES) {
+        if (hasCause && repeats.copies() > Math.max(1, masters.replicas().size()) * NORMAL_FULL_SYNCS) {
             return repeats;
         }
-        long received = observation.factsOf(replica).copies().receivedBytes();
+        long received = observation.factsOf(replica).syncStatistics().receivedBytes();
         return isCopying
                 ? new ReplicationFinding.ReplicaCopies(replica, master, repeats.copies(), received)
                 : new ReplicationFinding.ReplicaLinkDown(replica, master);
     }
 
     /** Whether the master lists a replica whose link is not up yet. A replica that fails to authenticate sometimes reports a sync too, but is not listed. */
-    private static boolean isServed(NodeId master, Map<NodeId, ServerState> facts, ClusterTopology merged) {
+    private static boolean hasSyncingReplica(NodeId master, Map<NodeId, ServerState> facts, ClusterTopology merged) {
         long linked = merged.replicasOf(master).stream()
                 .flatMap(replica -> Stream.ofNullable(facts.get(replica.id())))
                 .filter(ServerState::masterLinkUp)
@@ -110,7 +110,7 @@ public final class ReplicationCheck {
     }
 
     private static Set<String> histories(NodeId node, Map<NodeId, ServerState> facts) {
-        return facts.getOrDefault(node, ServerState.UNKNOWN).histories();
+        return facts.getOrDefault(node, ServerState.UNKNOWN).replicationIds();
     }
 
     /**
@@ -181,7 +181,7 @@ public final class ReplicationCheck {
     }
 
     /** Whether the error count comes from a known server defect. A replica understands all commands of a master with the same version. */
-    private static boolean isOfItsOwnFile(ServerState own, @Nullable ServerState masters) {
+    private static boolean isMiscountedByDefect(ServerState own, @Nullable ServerState masters) {
         return masters != null
                 && masters.version().equals(own.version())
                 && ReportedVersion.named(own.version())

@@ -4,7 +4,7 @@ import java.util.List;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.operation.Remedy;
-import org.clusterarium.model.parse.NodeInfo.CopyFigures;
+import org.clusterarium.model.parse.NodeInfo.SyncStatistics;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -68,7 +68,7 @@ public sealed interface ReplicationFinding extends Finding {
             implements ReplicationFinding {
         /** Creates the finding from the master's sync counters and buffer limit. */
         static CopyRepeats of(NodeId replica, NodeId master, ClusterObservation observation) {
-            CopyFigures served = observation.factsOf(master).copies();
+            SyncStatistics served = observation.factsOf(master).syncStatistics();
             long bytes = ReplicaBuffer.of(observation.settingsOf(master))
                     .filter(buffer -> served.overflows() > 0 || buffer.isSmall())
                     .map(ReplicaBuffer::bytes)

@@ -20,7 +20,7 @@ import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.OrderTrial;
+import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.Opinion;
@@ -31,7 +31,7 @@ public final class SentinelCheck {
     /** INFO older than this counts as missing; a Sentinel polls it every ten seconds. */
     private static final long INFO_MISSING_MILLIS = 60_000;
 
-    private static final int FEWEST = 3;
+    private static final int MIN_SENTINELS = 3;
 
     private final SentinelReports reports;
     private final Optional<ClusterObservation> servers;
@@ -87,7 +87,7 @@ public final class SentinelCheck {
             NodeId server = master.id();
             boolean isWatched = known.containsKey(server)
                     || !reports.trials()
-                            .getOrDefault(server, OrderTrial.FINE)
+                            .getOrDefault(server, PromotionCheck.FINE)
                             .user()
                             .isEmpty()
                     || known.values().stream()
@@ -177,7 +177,7 @@ public final class SentinelCheck {
                 findings.add(new SentinelFinding.OutOfReach(name, idOf(replica.instance())));
             }
         }
-        if (!master.replicas().isEmpty() && keepsNothing(master.instance())) {
+        if (!master.replicas().isEmpty() && hasNoPersistence(master.instance())) {
             findings.add(new SentinelFinding.RestartsEmpty(name, idOf(master.instance())));
         }
         InstanceReport instance = master.instance();
@@ -214,22 +214,23 @@ public final class SentinelCheck {
                 .filter(instance -> instance.address().hostAndPort().equals(address))
                 .allMatch(instance -> instance.state() != DownState.UP && !instance.isRefusing());
         return isDownForAll
-                && servers.filter(seen -> works(seen, replica.instance().address()))
+                && servers.filter(
+                                seen -> isReplicatingAt(seen, replica.instance().address()))
                         .isPresent();
     }
 
     /** Whether a polled server that has or announces this address reports its master link as up. */
-    static boolean works(ClusterObservation seen, NodeAddress address) {
+    static boolean isReplicatingAt(ClusterObservation seen, NodeAddress address) {
         return seen.facts().entrySet().stream()
                 .filter(server -> server.getValue().masterLinkUp())
                 .anyMatch(server -> server.getKey().equals(AddressId.of(address))
                         || ConfigurationCheck.announces(seen.settingsOf(server.getKey()), address));
     }
 
-    private boolean keepsNothing(InstanceReport server) {
+    private boolean hasNoPersistence(InstanceReport server) {
         return servers.map(ClusterObservation::configuration)
                 .map(configuration -> configuration.get(idOf(server)))
-                .filter(ConfigurationCheck::keepsNothing)
+                .filter(ConfigurationCheck::hasNoPersistence)
                 .isPresent();
     }
 
@@ -241,12 +242,12 @@ public final class SentinelCheck {
         // on localhost the clients would fail with the host too
         boolean isLocal = hosts.stream().allMatch(NodeAddress::isLoopback);
         boolean isTooHigh = master.settings().quorum() > master.voters();
-        if (!isTooHigh && (master.voters() < FEWEST || hosts.size() < FEWEST && !isLocal)) {
+        if (!isTooHigh && (master.voters() < MIN_SENTINELS || hosts.size() < MIN_SENTINELS && !isLocal)) {
             findings.add(new SentinelFinding.Few(name, master.voters(), hosts.size()));
         } else if (isTooHigh || master.settings().quorum() == master.voters()) {
             findings.add(
                     new SentinelFinding.QuorumTooHigh(name, master.settings().quorum(), master.voters()));
-        } else if (hosts.size() > 1 && hosts.stream().anyMatch(host -> isNeeded(host, name))) {
+        } else if (hosts.size() > 1 && hosts.stream().anyMatch(host -> isCriticalHost(host, name))) {
             findings.add(new SentinelFinding.Few(name, master.voters(), hosts.size()));
         } else if (master.voters() % 2 == 0) {
             findings.add(new SentinelFinding.Even(name, master.voters()));
@@ -254,7 +255,7 @@ public final class SentinelCheck {
     }
 
     /** Whether several Sentinels share the host, and the others would be too few for a failover. */
-    private boolean isNeeded(String host, String name) {
+    private boolean isCriticalHost(String host, String name) {
         List<Opinion> there = reports.opinions(name).stream()
                 .filter(one -> one.sentinel().address().host().equals(host))
                 .toList();
@@ -279,7 +280,7 @@ public final class SentinelCheck {
                 .orElseThrow();
         for (InstanceReport other : listed.values()) {
             NodeId id = sentinelId(other);
-            Optional<SentinelReport> idle = reports.idle(other, master);
+            Optional<SentinelReport> idle = reports.nonVoting(other, master);
             if (idle.isPresent()) {
                 // checkAddresses names one that watches another server under this name
                 if (idle.get().master(name).isEmpty()) {
@@ -331,14 +332,14 @@ public final class SentinelCheck {
 
     /** Finds a master that is also monitored under another name. */
     private void checkNames() {
-        Set<String> told = new TreeSet<>();
+        Set<String> reportedNames = new TreeSet<>();
         for (String name : reports.masterNames()) {
             reports.leading(name)
                     .map(leading -> leading.master().instance())
                     .ifPresent(master -> reports.otherName(name, master.address())
-                            .filter(other -> !told.contains(other))
+                            .filter(other -> !reportedNames.contains(other))
                             .ifPresent(other -> {
-                                told.add(name);
+                                reportedNames.add(name);
                                 findings.add(new SentinelFinding.WatchedTwice(name, other, idOf(master)));
                             }));
         }
@@ -380,7 +381,7 @@ public final class SentinelCheck {
                 findings.add(new SentinelFinding.CutOff(one.key(), unreached));
             }
             List<NodeId> strangers = answering.values().stream()
-                    .filter(other -> !other.key().equals(one.key()) && isStrange(one, other))
+                    .filter(other -> !other.key().equals(one.key()) && isUnknownTo(one, other))
                     .map(SentinelReport::key)
                     .toList();
             if (!strangers.isEmpty()) {
@@ -400,7 +401,7 @@ public final class SentinelCheck {
     }
 
     /** Whether the other watches the same server under the same name, and does not know of this one. */
-    private boolean isStrange(SentinelReport one, SentinelReport other) {
+    private boolean isUnknownTo(SentinelReport one, SentinelReport other) {
         return one.masters().stream()
                 .anyMatch(mine -> other.master(mine.name())
                         .filter(theirs -> theirs.instance()

@@ -26,7 +26,7 @@ public sealed interface SentinelFinding extends Finding {
     record MasterDown(
             String master,
             NodeId server,
-            FailoverOutlook.Hindrance hindrance,
+            FailoverOutlook.Obstacle hindrance,
             List<NodeId> successors,
             long downAfterMillis)
             implements SentinelFinding {

@@ -10,7 +10,7 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.NodeInfo;
-import org.clusterarium.model.parse.NodeInfo.CopyFigures;
+import org.clusterarium.model.parse.NodeInfo.SyncStatistics;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -124,7 +124,7 @@ public record ServerState(
     }
 
     /** Whether this replica is receiving a full sync. */
-    public boolean copying() {
+    public boolean isSyncing() {
         return newest(NodeStatus::copying, NodeInfo::synchronising, false);
     }
 
@@ -164,13 +164,13 @@ public record ServerState(
     }
 
     /** The current and the previous replication ID. */
-    public Set<String> histories() {
+    public Set<String> replicationIds() {
         return info.map(NodeInfo::histories).orElse(Set.of());
     }
 
     /** The counters of full syncs. */
-    public CopyFigures copies() {
-        return info.map(NodeInfo::copies).orElse(CopyFigures.NONE);
+    public SyncStatistics syncStatistics() {
+        return info.map(NodeInfo::copies).orElse(SyncStatistics.NONE);
     }
 
     /** {@code min-replicas-to-write}; 0 if it is off. */
@@ -195,7 +195,7 @@ public record ServerState(
 
     /** The memory that the server will use when its replication backlog has its full size. */
     public long bytesWithFullBacklog() {
-        return usedMemoryBytes() + copies().unfilledBacklogBytes();
+        return usedMemoryBytes() + syncStatistics().unfilledBacklogBytes();
     }
 
     /** Whether this master refuses writes with this value of {@code min-replicas-to-write}. */
@@ -218,7 +218,7 @@ public record ServerState(
     public boolean lacksKeysOf(ServerState master) {
         long lag = master.replicationOffset() - replicationOffset();
         boolean isCountKnown = !version().isEmpty() && !obstacles().contains(WriteObstacle.LOADING);
-        boolean isInSync = masterLinkUp() && !copying() && replicationOffset() > 0;
+        boolean isInSync = masterLinkUp() && !isSyncing() && replicationOffset() > 0;
         return isCountKnown && isInSync && lag >= 0 && master.keys() - keys() > lag + keys();
     }
 

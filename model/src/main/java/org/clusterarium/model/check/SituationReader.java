@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.clusterarium.model.check.LossForecast.Fate;
+import org.clusterarium.model.check.LossForecast.ShardOutcome;
 import org.clusterarium.model.check.Situation.Split.Writes;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
@@ -87,13 +87,13 @@ final class SituationReader {
 
     /** The situation when masters are lost. A running failover takes precedence over shards that cannot recover. */
     private Situation ofLost(LossForecast forecast) {
-        List<Fate> waiting = forecast.shards().stream()
+        List<ShardOutcome> waiting = forecast.shards().stream()
                 .filter(fate -> !fate.candidates().isEmpty())
                 .toList();
         if (waiting.isEmpty()) {
             return new Situation.Abandoned(masters(forecast.shards()), forecast.gone());
         }
-        for (Fate fate : waiting) {
+        for (ShardOutcome fate : waiting) {
             Optional<StoryStep> election =
                     last(step -> OF_ELECTION.contains(step.kind()) && isCandidate(step, fate.master()));
             if (election.isPresent() && !hasReturned(fate.master())) {
@@ -108,7 +108,7 @@ final class SituationReader {
         return beforeElection(waiting, forecast.votes());
     }
 
-    private Situation beforeElection(List<Fate> waiting, Voters voters) {
+    private Situation beforeElection(List<ShardOutcome> waiting, Voters voters) {
         List<NodeId> failed = masters(waiting).stream()
                 .filter(master -> agreement(master).isPresent() || has(master, NodeFlag.FAIL))
                 .toList();
@@ -172,8 +172,8 @@ final class SituationReader {
                 .orElseGet(Situation.Served::new);
     }
 
-    private static List<NodeId> masters(List<Fate> fates) {
-        return fates.stream().map(Fate::master).toList();
+    private static List<NodeId> masters(List<ShardOutcome> fates) {
+        return fates.stream().map(ShardOutcome::master).toList();
     }
 
     private boolean has(NodeId node, NodeFlag flag) {

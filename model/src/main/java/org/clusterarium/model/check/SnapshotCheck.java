@@ -55,11 +55,11 @@ public final class SnapshotCheck {
     }
 
     private void checkSilent() {
-        Set<NodeId> told = new HashSet<>();
+        Set<NodeId> alreadyReported = new HashSet<>();
         for (Finding finding : findings) {
             switch (finding) {
-                case MembershipFinding.NodeFailed f -> told.add(f.node());
-                case MembershipFinding.NodeSuspected f -> told.add(f.node());
+                case MembershipFinding.NodeFailed f -> alreadyReported.add(f.node());
+                case MembershipFinding.NodeSuspected f -> alreadyReported.add(f.node());
                 default -> {}
             }
         }
@@ -69,13 +69,13 @@ public final class SnapshotCheck {
             }
             List<NodeId> witnesses = witnesses(node);
             boolean isDown = hasEnded(node) || !witnesses.isEmpty();
-            if (isDown && !told.contains(node.id())) {
+            if (isDown && !alreadyReported.contains(node.id())) {
                 findings.remove(new MembershipFinding.NotAsked(node.id()));
                 findings.add(new MembershipFinding.NodeFailed(node.id(), witnesses));
-            } else if (!told.contains(node.id())) {
+            } else if (!alreadyReported.contains(node.id())) {
                 findings.add(new MembershipFinding.NotAsked(node.id()));
             }
-            if ((isDown || told.contains(node.id())) && !node.slots().isEmpty()) {
+            if ((isDown || alreadyReported.contains(node.id())) && !node.slots().isEmpty()) {
                 findings.add(new SlotFinding.SlotsOfFailedOwner(node.id(), node.slots()));
             }
         }
@@ -108,7 +108,7 @@ public final class SnapshotCheck {
             }
         }
         if (witnesses.isEmpty()) {
-            now.sentinels().holdingDown(silent.address()).forEach(sentinel -> witnesses.add(sentinel.key()));
+            now.sentinels().reportingDown(silent.address()).forEach(sentinel -> witnesses.add(sentinel.key()));
         }
         return witnesses;
     }
@@ -155,10 +155,10 @@ public final class SnapshotCheck {
                 .filter(node -> node.masterId().filter(now::answers).isEmpty())
                 .map(ClusterNode::id)
                 .toList();
-        boolean isTold = findings.stream()
+        boolean isReported = findings.stream()
                 .anyMatch(finding ->
                         finding instanceof ServiceFinding.NoMaster || finding instanceof SentinelFinding.MasterDown);
-        if (masters.size() < wanted && !orphans.isEmpty() && !isTold) {
+        if (masters.size() < wanted && !orphans.isEmpty() && !isReported) {
             findings.add(new ServiceFinding.NoMaster(orphans));
         }
         if (Light.isSplit(now) && findings.stream().noneMatch(ReplicationFinding.SplitMasters.class::isInstance)) {

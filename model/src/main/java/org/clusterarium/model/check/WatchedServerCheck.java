@@ -16,7 +16,7 @@ import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.OrderTrial;
+import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
@@ -45,7 +45,7 @@ final class WatchedServerCheck {
         WatchedServerCheck check = new WatchedServerCheck(reports, servers, name, master);
         check.checkMaster();
         check.checkReplicas();
-        check.checkOrders();
+        check.checkFailoverCommands();
         return check.findings;
     }
 
@@ -109,7 +109,7 @@ final class WatchedServerCheck {
 
     /** Whether a server replies neither to us nor to any Sentinel. Sentinels without a recent report are not counted. */
     private boolean isSilent(InstanceReport server, Function<MasterReport, InstanceReport> seenBy) {
-        boolean worksElsewhere = servers.filter(seen -> SentinelCheck.works(seen, server.address()))
+        boolean worksElsewhere = servers.filter(seen -> SentinelCheck.isReplicatingAt(seen, server.address()))
                 .isPresent();
         return !answers(idOf(server))
                 && !worksElsewhere
@@ -126,11 +126,11 @@ final class WatchedServerCheck {
     }
 
     /** Finds servers that would refuse the Sentinels' failover commands because of missing rights or renamed commands. */
-    private void checkOrders() {
+    private void checkFailoverCommands() {
         Map<String, List<NodeId>> renamed = new TreeMap<>();
         for (NodeAddress address : master.servers()) {
             NodeId server = AddressId.of(address);
-            OrderTrial trial = reports.trials().getOrDefault(server, OrderTrial.FINE);
+            PromotionCheck trial = reports.trials().getOrDefault(server, PromotionCheck.FINE);
             if (!trial.denied().isEmpty()) {
                 findings.add(new SentinelFinding.RightsMissing(name, server, trial.user(), trial.grant()));
             }

@@ -54,12 +54,12 @@ public final class WriteCheck {
         WriteCheck check = new WriteCheck(observation);
         check.checkWhetherAnyIsMaster(merged);
         check.checkReadOnly(merged);
-        List<NodeId> untold = observation.facts().entrySet().stream()
+        List<NodeId> withoutInfo = observation.facts().entrySet().stream()
                 .filter(node -> node.getValue().obstacles().contains(WriteObstacle.UNTOLD))
                 .map(Map.Entry::getKey)
                 .toList();
-        if (!untold.isEmpty()) {
-            check.findings.add(new ServiceFinding.FiguresHidden(untold));
+        if (!withoutInfo.isEmpty()) {
+            check.findings.add(new ServiceFinding.FiguresHidden(withoutInfo));
         }
         observation.facts().forEach((node, facts) -> {
             if (facts.hiddenKeys() > 0) {

@@ -12,31 +12,31 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.investigate.KeyPlaces;
+import org.clusterarium.model.investigate.KeyPositions;
 
 /** The commands of a server, those of its modules among them, as it lists them itself. */
 public final class CommandTable {
     /** The commands that fetch the table. They take 2 ms, even on a server with all modules. */
-    public static final List<NodeCommand> QUESTIONS =
+    public static final List<NodeCommand> QUERIES =
             List.of(NodeCommand.of("COMMAND"), NodeCommand.of("COMMAND", "DOCS"));
 
     /** Before the server has answered. */
-    public static final CommandTable EMPTY = new CommandTable(Map.of(), KeyPlaces.NONE);
+    public static final CommandTable EMPTY = new CommandTable(Map.of(), KeyPositions.NONE);
 
     private static final int FLAGS = 2;
     private static final int CATEGORIES = 6;
     private static final int SUBCOMMANDS = 9;
 
     private final Map<String, CommandInfo> commands;
-    private final KeyPlaces keys;
+    private final KeyPositions keys;
 
-    private CommandTable(Map<String, CommandInfo> commands, KeyPlaces keys) {
+    private CommandTable(Map<String, CommandInfo> commands, KeyPositions keys) {
         this.commands = commands;
         this.keys = keys;
     }
 
     /**
-     * Reads the answers to {@link #QUESTIONS}.
+     * Reads the answers to {@link #QUERIES}.
      *
      * @param docs not an array for servers before 7.0, which have no descriptions
      */
@@ -58,7 +58,7 @@ public final class CommandTable {
             CommandInfo info = CommandDescription.of(upper(name).replace('|', ' '), traits(command), text);
             commands.put(info.name(), info);
         }
-        return new CommandTable(commands, KeyPlaces.parse(new NodeReply.Array(all)));
+        return new CommandTable(commands, KeyPositions.parse(new NodeReply.Array(all)));
     }
 
     private static void collect(NodeReply listed, List<NodeReply> all) {

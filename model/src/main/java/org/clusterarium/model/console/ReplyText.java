@@ -26,16 +26,16 @@ public final class ReplyText {
 
     private static String text(NodeReply reply, Function<NodeReply.Text, String> content) {
         return reply instanceof NodeReply.Text value && value.bytes().length > 0
-                ? AnnouncedHost.hiddenIn(content.apply(value))
+                ? AnnouncedHost.maskSecrets(content.apply(value))
                 : item(reply, "");
     }
 
     private static String item(NodeReply reply, String indent) {
         return switch (reply) {
-            case NodeReply.Text value -> '"' + PlainText.line(escaped(AnnouncedHost.hiddenIn(value.exact()))) + '"';
+            case NodeReply.Text value -> '"' + PlainText.line(escaped(AnnouncedHost.maskSecrets(value.exact()))) + '"';
             case NodeReply.Int number -> "(integer) " + number.value();
             case NodeReply.Nil nothing -> "(nil)";
-            case NodeReply.Error failure -> "(error) " + AnnouncedHost.hiddenIn(failure.message());
+            case NodeReply.Error failure -> "(error) " + AnnouncedHost.maskSecrets(failure.message());
             case NodeReply.Unreachable lost -> "(no answer) " + lost.reason();
             case NodeReply.Array sequence -> list(sequence.items(), indent);
         };
@@ -69,7 +69,7 @@ public final class ReplyText {
         String inner = end.isEmpty() ? "" : end + "  ";
 
         return switch (reply) {
-            case NodeReply.Text value -> jsonText(AnnouncedHost.hiddenIn(value.exact()));
+            case NodeReply.Text value -> jsonText(AnnouncedHost.maskSecrets(value.exact()));
             case NodeReply.Int number -> Long.toString(number.value());
             case NodeReply.Nil nothing -> "null";
             case NodeReply.Error failure -> "{\"error\": " + jsonText(failure.message()) + "}";

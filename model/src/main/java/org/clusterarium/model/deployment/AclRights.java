@@ -38,7 +38,7 @@ public final class AclRights {
     private static final String NODE = "0000000000000000000000000000000000000000";
 
     /** A command for each right, for ACL DRYRUN. It is not executed, so only the number of arguments must be right. */
-    private static final Map<String, String> ASKED = byRight(
+    private static final Map<String, String> DRYRUN_COMMANDS = byRight(
             "asking",
             "client kill type normal",
             "client pause 0 write",
@@ -104,7 +104,7 @@ public final class AclRights {
      * A harmless command for each right, for servers without ACL DRYRUN. Each only reads, or fails after the ACL check.
      * The keys, nodes and slots do not exist, nothing listens on port 1, port 0 is invalid, and {@code value} is no valid dump, port, parameter or option.
      */
-    private static final Map<String, String> SENT = byRight(
+    private static final Map<String, String> HARMLESS_COMMANDS = byRight(
             "cluster addslotsrange 16384 16384",
             "cluster countkeysinslot 0",
             "cluster delslotsrange 16384 16384",
@@ -138,7 +138,7 @@ public final class AclRights {
 
     private static Map<String, String> byRight(String... commands) {
         return Stream.of(commands)
-                .collect(Collectors.toUnmodifiableMap(text -> command(text).right(), Function.identity()));
+                .collect(Collectors.toUnmodifiableMap(text -> command(text).aclName(), Function.identity()));
     }
 
     private static NodeCommand command(String text) {
@@ -150,7 +150,7 @@ public final class AclRights {
      *
      * @throws IllegalArgumentException if no test command is known for the right
      */
-    public static NodeCommand question(String user, String right) {
+    public static NodeCommand dryRun(String user, String right) {
         return NodeCommand.of(
                 "ACL",
                 Stream.concat(Stream.of("DRYRUN", user), words(right).stream()).toArray(String[]::new));
@@ -167,7 +167,7 @@ public final class AclRights {
     }
 
     private static List<String> words(String right) {
-        String command = ASKED.get(right);
+        String command = DRYRUN_COMMANDS.get(right);
         if (command == null) {
             throw new IllegalArgumentException("No question is known for the right " + right);
         }
@@ -176,7 +176,7 @@ public final class AclRights {
 
     /** A harmless command that needs the right; empty if the right cannot be tested this way. */
     public static Optional<NodeCommand> harmless(String right) {
-        return Optional.ofNullable(SENT.get(right)).map(AclRights::command);
+        return Optional.ofNullable(HARMLESS_COMMANDS.get(right)).map(AclRights::command);
     }
 
     /** Whether the right is subject to the user's key and database restrictions. */

@@ -42,8 +42,8 @@ public record AddressMap(List<Entry> entries) {
     }
 
     /** Builds the map of all nodes that were found at another address than they announce. */
-    public static AddressMap of(List<NodeRoute> ways) {
-        return new AddressMap(ways.stream()
+    public static AddressMap of(List<NodeRoute> routes) {
+        return new AddressMap(routes.stream()
                 .filter(NodeRoute::isMapped)
                 .map(way -> new Entry(
                         Optional.of(way.node()),

@@ -61,15 +61,15 @@ public interface ClusterGateway extends AutoCloseable {
                 .thenApply(replies -> replies.get(0) instanceof NodeReply.Text
                         ? replies.subList(1, replies.size() - 1)
                         : commands.stream()
-                                .map(command -> unchosen(command, replies.get(0)))
+                                .map(command -> replyAfterFailedSelect(command, replies.get(0)))
                                 .toList());
     }
 
     /** The reply to a command whose SELECT failed. Cluster nodes may differ in their number of databases, so a missing database counts as empty. */
-    static NodeReply unchosen(NodeCommand command, NodeReply refusal) {
-        boolean isMissing = refusal instanceof NodeReply.Error said
-                && (said.message().contains("DB index is out of range")
-                        || said.message().contains("SELECT is not allowed in cluster mode"));
+    static NodeReply replyAfterFailedSelect(NodeCommand command, NodeReply refusal) {
+        boolean isMissing = refusal instanceof NodeReply.Error error
+                && (error.message().contains("DB index is out of range")
+                        || error.message().contains("SELECT is not allowed in cluster mode"));
         return !isMissing
                 ? refusal
                 : switch (command.words()) {
@@ -84,7 +84,7 @@ public interface ClusterGateway extends AutoCloseable {
      *
      * @return {@link NodeReply.Nil} if there is no reply within a second
      */
-    default CompletionStage<NodeReply> askAside(NodeAddress node, NodeCommand question) {
+    default CompletionStage<NodeReply> sendOnSeparateConnection(NodeAddress node, NodeCommand question) {
         return send(node, question);
     }
 
@@ -96,7 +96,7 @@ public interface ClusterGateway extends AutoCloseable {
      * @param groups commands that must arrive together
      * @return the replies to the commands that were sent, in order
      */
-    default CompletionStage<List<NodeReply>> sendInTurn(NodeAddress node, List<List<NodeCommand>> groups) {
+    default CompletionStage<List<NodeReply>> sendPaced(NodeAddress node, List<List<NodeCommand>> groups) {
         return sendAll(node, flat(groups));
     }
 
@@ -125,17 +125,17 @@ public interface ClusterGateway extends AutoCloseable {
      *
      * @param histories the node's replication ids, which a master shares with its replicas
      */
-    default void heard(NodeAddress node, ClusterTopology view, Set<String> histories) {}
+    default void reportView(NodeAddress node, ClusterTopology view, Set<String> histories) {}
 
     /**
      * Marks addresses as guessed: the user did not name them and no server lists them. The gateway restricts sending its password there.
      *
      * @param areLikely whether a server is known to be there; one at a time may then prove that it belongs to the deployment
      */
-    default void guessed(Collection<NodeAddress> addresses, boolean areLikely) {}
+    default void markGuessed(Collection<NodeAddress> addresses, boolean areLikely) {}
 
     /** The counts of commands that a node has executed so far for all users of this gateway. Cheap to call. */
-    default OwnCommands own(NodeAddress node) {
+    default OwnCommands ownCommands(NodeAddress node) {
         return OwnCommands.NONE;
     }
 

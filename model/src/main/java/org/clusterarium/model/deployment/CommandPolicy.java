@@ -207,7 +207,7 @@ public final class CommandPolicy {
     }
 
     /** Like {@link #permits}, but also allows SELECT, which a read-only connection needs to count the keys of every database. */
-    public static boolean permitsLook(ConnectionMode mode, NodeCommand command) {
+    public static boolean permitsWithSelect(ConnectionMode mode, NodeCommand command) {
         return permits(mode, command) || command.name().equals("SELECT");
     }
 
@@ -219,7 +219,7 @@ public final class CommandPolicy {
 
     /** Whether a person who has asked to see or change a single key may send the command. The program chooses how much of a value it reads. */
     public static boolean permitsOnKey(ConnectionMode mode, NodeCommand command) {
-        return permitsLook(mode, command)
+        return permitsWithSelect(mode, command)
                 || VALUES.contains(command.name())
                 || mode != ConnectionMode.OBSERVE && EDITS.contains(command.name());
     }
@@ -230,13 +230,13 @@ public final class CommandPolicy {
     }
 
     /** Whether the reply can contain user values, which must not be logged. */
-    public static boolean tellsValues(NodeCommand command) {
+    public static boolean returnsValues(NodeCommand command) {
         return VALUES.contains(command.name()) || EDITS.contains(command.name());
     }
 
     /** The size limit for the reply to a command. */
     public static ReplyBound bound(NodeCommand command) {
-        boolean isShort = changesNothing(command) && !tellsValues(command) && !GROWING.contains(command.words());
+        boolean isShort = changesNothing(command) && !returnsValues(command) && !GROWING.contains(command.words());
         return isShort || isGreeting(command) ? ReplyBound.QUESTION : ReplyBound.DATA;
     }
 
@@ -256,8 +256,8 @@ public final class CommandPolicy {
     static boolean isHarmless(NodeCommand command) {
         return isNamed(OBSERVE, command) && !clearsLog(command)
                 || command.subcommand().equals("HELP")
-                || asksOfMigrations(command)
-                || hearsSentinels(command)
+                || isMigrationStatus(command)
+                || subscribesToSentinelChannels(command)
                 || command.name().equals("EVAL")
                         && command.text(1).equals(AclRights.SCRIPT)
                         && command.text(2).equals("0");
@@ -269,7 +269,7 @@ public final class CommandPolicy {
     }
 
     /** Whether this is CLUSTER MIGRATION STATUS, the only read-only sub-command of CLUSTER MIGRATION. */
-    private static boolean asksOfMigrations(NodeCommand command) {
+    private static boolean isMigrationStatus(NodeCommand command) {
         return command.name().equals("CLUSTER")
                 && command.subcommand().equals("MIGRATION")
                 && command.size() > 2
@@ -277,7 +277,7 @@ public final class CommandPolicy {
     }
 
     /** Whether the command subscribes only to Sentinel channels. Other channels may carry user data. */
-    private static boolean hearsSentinels(NodeCommand command) {
+    private static boolean subscribesToSentinelChannels(NodeCommand command) {
         Set<String> channels = switch (command.name()) {
             case "SUBSCRIBE" -> Set.of(SentinelChannels.HELLO);
             case "PSUBSCRIBE" -> Set.copyOf(SentinelChannels.EVENTS);
@@ -320,13 +320,13 @@ public final class CommandPolicy {
          *
          * @param word the keyword before the number; empty for a positional argument
          * @param first the position where the keyword and value pairs begin
-         * @param least the smallest permitted value; smaller ones would request too much or everything
+         * @param min the smallest permitted value; smaller ones would request too much or everything
          */
-        private record Option(String word, int first, int least) {}
+        private record Option(String word, int first, int min) {}
 
         /** The limit that a command exceeds; empty if it exceeds none. Labs have no limits. */
         static Optional<ArgumentLimit> exceeded(ConnectionMode mode, NodeCommand command) {
-            int most = mode == ConnectionMode.OPERATE ? OPERATE : OBSERVE;
+            int max = mode == ConnectionMode.OPERATE ? OPERATE : OBSERVE;
             if (mode == ConnectionMode.LAB) {
                 return Optional.empty();
             }
@@ -341,8 +341,8 @@ public final class CommandPolicy {
                 int number = command.text(i + 1).matches("-?[0-9]{1,9}")
                         ? Integer.parseInt(command.text(i + 1))
                         : Integer.MAX_VALUE;
-                if (isMeant && (number < option.least() || number > most)) {
-                    return Optional.of(new ArgumentLimit(option.word().isEmpty() ? "the count" : option.word(), most));
+                if (isMeant && (number < option.min() || number > max)) {
+                    return Optional.of(new ArgumentLimit(option.word().isEmpty() ? "the count" : option.word(), max));
                 }
             }
             return Optional.empty();

@@ -171,7 +171,7 @@ public final class CommandText {
         static List<String> texts(List<NodeCommand> commands) {
             List<CommandSeries> all = new ArrayList<>();
             for (NodeCommand command : commands) {
-                if (!isTaken(command, all)) {
+                if (!addToSeries(command, all)) {
                     all.add(new CommandSeries(command));
                 }
             }
@@ -183,7 +183,7 @@ public final class CommandText {
         }
 
         /** Adds a command to one of the last two series if it fits. At most two interleave: clearing a slot's mark and setting its owner. */
-        private static boolean isTaken(NodeCommand command, List<CommandSeries> all) {
+        private static boolean addToSeries(NodeCommand command, List<CommandSeries> all) {
             for (int i = all.size() - 1; i >= Math.max(0, all.size() - 2); i--) {
                 if (all.get(i).isLike(command)) {
                     all.get(i).add(command);

@@ -106,8 +106,8 @@ public record DeploymentSnapshot(
     }
 
     /** Returns a copy with the bus connections that the nodes have reported. */
-    public DeploymentSnapshot withLinks(Map<NodeId, List<BusLink>> told) {
-        return new DeploymentSnapshot(timeMicros, topology, hosts, nodes, health, probe, views, told, sentinels);
+    public DeploymentSnapshot withLinks(Map<NodeId, List<BusLink>> reported) {
+        return new DeploymentSnapshot(timeMicros, topology, hosts, nodes, health, probe, views, reported, sentinels);
     }
 
     /** Returns a copy with another topology. */

@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.NodeId;
 public sealed interface Fault {
     /**
      * Example lines for this fault in an experiment script. {@code host01} stands for any host, and the numbers are the defaults offered in menus.
-     * Times are milliseconds, or seconds if they have a sign. A line without the numbers means the repair ({@link #heals()}) of such a fault.
+     * Times are milliseconds, or seconds if they have a sign. A line without the numbers means the repair ({@link #healedBy()}) of such a fault.
      */
     @Retention(RetentionPolicy.RUNTIME)
     @Target(ElementType.TYPE)
@@ -28,7 +28,7 @@ public sealed interface Fault {
     }
 
     /** The fault that repairs this one; empty if there is none, as for a repair itself. */
-    default Optional<Fault> heals() {
+    default Optional<Fault> healedBy() {
         return Optional.empty();
     }
 
@@ -152,7 +152,7 @@ public sealed interface Fault {
         }
 
         @Override
-        default Optional<Fault> heals() {
+        default Optional<Fault> healedBy() {
             return Optional.of(new HealPartition());
         }
     }
@@ -192,7 +192,7 @@ public sealed interface Fault {
     @Does(Change.KILL)
     record KillHost(String host) implements OfHost {
         @Override
-        public Optional<Fault> heals() {
+        public Optional<Fault> healedBy() {
             return Optional.of(new BootHost(host));
         }
     }
@@ -209,7 +209,7 @@ public sealed interface Fault {
     @Does(Change.PAUSE)
     record PauseHost(String host) implements OfHost {
         @Override
-        public Optional<Fault> heals() {
+        public Optional<Fault> healedBy() {
             return Optional.of(new ResumeHost(host));
         }
     }
@@ -237,7 +237,7 @@ public sealed interface Fault {
     @Does(Change.KILL)
     record KillNode(NodeId node) implements OfNode {
         @Override
-        public Optional<Fault> heals() {
+        public Optional<Fault> healedBy() {
             return Optional.of(new BootNode(node));
         }
     }
@@ -253,7 +253,7 @@ public sealed interface Fault {
     @Does(Change.PAUSE)
     record PauseNode(NodeId node) implements OfNode {
         @Override
-        public Optional<Fault> heals() {
+        public Optional<Fault> healedBy() {
             return Optional.of(new ResumeNode(node));
         }
     }
@@ -309,16 +309,16 @@ public sealed interface Fault {
     record SlowLine(String host, long minMicros, long maxMicros, int lossPerMillion) implements OfLine {
         /** @throws IllegalArgumentException if a value is out of its range */
         public SlowLine {
-            new Weather(minMicros, maxMicros, lossPerMillion);
+            new NetworkLatency(minMicros, maxMicros, lossPerMillion);
         }
 
         /** The latency and loss added to each message. */
-        public Weather delay() {
-            return new Weather(minMicros, maxMicros, lossPerMillion);
+        public NetworkLatency delay() {
+            return new NetworkLatency(minMicros, maxMicros, lossPerMillion);
         }
 
         @Override
-        public Optional<Fault> heals() {
+        public Optional<Fault> healedBy() {
             return Optional.of(new HealLine(host));
         }
     }
@@ -339,7 +339,7 @@ public sealed interface Fault {
         }
 
         @Override
-        public Optional<Fault> heals() {
+        public Optional<Fault> healedBy() {
             return Optional.of(new HealLine(host));
         }
     }
@@ -353,7 +353,7 @@ public sealed interface Fault {
     @Line("disk host01 full")
     record FullDisk(String host) implements OfDisk {
         @Override
-        public Optional<Fault> heals() {
+        public Optional<Fault> healedBy() {
             return Optional.of(new HealDisk(host));
         }
     }
@@ -374,7 +374,7 @@ public sealed interface Fault {
         }
 
         @Override
-        public Optional<Fault> heals() {
+        public Optional<Fault> healedBy() {
             return Optional.of(new HealDisk(host));
         }
     }
@@ -392,7 +392,7 @@ public sealed interface Fault {
     @Line({"clock host01 +30", "clock host01 ok"})
     record WrongClock(String host, long aheadMicros) implements OfClock {
         @Override
-        public Optional<Fault> heals() {
+        public Optional<Fault> healedBy() {
             return aheadMicros == 0 ? Optional.empty() : Optional.of(new WrongClock(host, 0));
         }
     }
@@ -406,9 +406,9 @@ public sealed interface Fault {
      */
     @WireName("Weather")
     @Line({"delay 80 120", "delay 80 120 2%", "delay off"})
-    record Weather(long minMicros, long maxMicros, int lossPerMillion) implements OfNetwork {
+    record NetworkLatency(long minMicros, long maxMicros, int lossPerMillion) implements OfNetwork {
         /** A quiet data centre: 100 to 400 µs one way, nothing lost. */
-        public static final Weather QUIET = new Weather(100, 400, 0);
+        public static final NetworkLatency QUIET = new NetworkLatency(100, 400, 0);
 
         private static final int MILLION = 1_000_000;
 
@@ -418,7 +418,7 @@ public sealed interface Fault {
         }
 
         /** @throws IllegalArgumentException if a value is out of its range */
-        public Weather {
+        public NetworkLatency {
             if (minMicros < 1 || maxMicros < minMicros || lossPerMillion < 0 || lossPerMillion > MILLION) {
                 throw new IllegalArgumentException("Not a latency: " + minMicros + " to " + maxMicros + " µs, loss "
                         + lossPerMillion + " per million");
@@ -426,7 +426,7 @@ public sealed interface Fault {
         }
 
         @Override
-        public Optional<Fault> heals() {
+        public Optional<Fault> healedBy() {
             return equals(QUIET) ? Optional.empty() : Optional.of(QUIET);
         }
     }

@@ -81,7 +81,7 @@ public interface Lab {
      * Isolates the lab until it ends: its nodes and its probe then connect only to nodes of the lab.
      * Call it before you execute untrusted commands. Safe to call from any thread.
      */
-    default void closeBorder() {
+    default void isolate() {
         // a simulated lab has no sockets
     }
 

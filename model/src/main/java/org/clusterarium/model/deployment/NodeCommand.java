@@ -133,7 +133,7 @@ public final class NodeCommand {
     }
 
     /** The command as ACL rules name it, such as {@code cluster|nodes}. */
-    public String right() {
+    public String aclName() {
         return words().toLowerCase(Locale.ROOT).replace(' ', '|');
     }
 

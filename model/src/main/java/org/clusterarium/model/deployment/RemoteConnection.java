@@ -12,7 +12,9 @@ public interface RemoteConnection {
 
     /** The first of the {@link #troubles()} that a different user or password would fix. */
     default Optional<Trouble> loginTrouble() {
-        return troubles().stream().filter(trouble -> trouble.kind().isOfLogin()).findFirst();
+        return troubles().stream()
+                .filter(trouble -> trouble.kind().isLoginFailure())
+                .findFirst();
     }
 
     /** Whether a migration of this program uses these servers. It can make them read-only at any moment. */

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RespReader {
     private static final int BUFFER_BYTES = 64 << 10;
-    private static final int LONGEST_LINE = 64 << 10;
+    private static final int MAX_LINE_BYTES = 64 << 10;
     /** Redis nests three deep (COMMAND INFO, CLUSTER SHARDS). */
-    private static final int DEEPEST = 32;
+    private static final int MAX_DEPTH = 32;
     /** Maximum initial capacity of an array. Longer arrays grow as their items arrive. */
-    private static final int MAX_AT_ONCE = 1_024;
+    private static final int MAX_INITIAL_CAPACITY = 1_024;
 
     private static final int QUOTED_BYTES = 20;
     private static final int TEN = 10;
@@ -115,7 +115,7 @@ public final class RespReader {
     /** Reads the first line of an item. Returns the item if that is all of it. */
     private @Nullable NodeReply head(ReplyBound bound) throws TroubleException {
         byte type = buffer[next];
-        if ("+-:$*".indexOf(type) < 0 || open.size() > DEEPEST) {
+        if ("+-:$*".indexOf(type) < 0 || open.size() > MAX_DEPTH) {
             throw notResp(next);
         }
         int from = next + 1;
@@ -126,7 +126,7 @@ public final class RespReader {
         bytes = bound.require(bytes + next - from + 1, elements);
         return switch (type) {
             case '+' -> isOk(from, to) ? NodeReply.Text.OK : new NodeReply.Text(Arrays.copyOfRange(buffer, from, to));
-            case '-' -> new NodeReply.Error(AnnouncedHost.hiddenIn(text(from, to)));
+            case '-' -> new NodeReply.Error(AnnouncedHost.maskSecrets(text(from, to)));
             case ':' -> new NodeReply.Int(number(from, to));
             default -> begin(type, Math.min(number(from, to), Integer.MAX_VALUE), bound);
         };
@@ -145,7 +145,7 @@ public final class RespReader {
         }
         elements += length;
         bound.require(bytes, elements);
-        open.push(new OpenArray((int) length, new ArrayList<>((int) Math.min(length, MAX_AT_ONCE))));
+        open.push(new OpenArray((int) length, new ArrayList<>((int) Math.min(length, MAX_INITIAL_CAPACITY))));
         return null;
     }
 
@@ -209,7 +209,7 @@ public final class RespReader {
                 return to;
             }
         }
-        if (end - next > LONGEST_LINE) {
+        if (end - next > MAX_LINE_BYTES) {
             throw notResp(next);
         }
         return -1;

@@ -16,7 +16,7 @@ public final class SecretParameters {
     /** Index of the command's arguments within a SLOWLOG entry. */
     private static final int WORDS = 3;
 
-    private static final Set<String> TELLING = Set.of("ACL", "COMMANDLOG", "CONFIG", "SENTINEL", "SLOWLOG");
+    private static final Set<String> REVEALING_COMMANDS = Set.of("ACL", "COMMANDLOG", "CONFIG", "SENTINEL", "SLOWLOG");
     private static final Pattern HASH = Pattern.compile("#([0-9a-f]{64})");
 
     private SecretParameters() {}
@@ -59,9 +59,9 @@ public final class SecretParameters {
         }
         for (int i = 1; i < count && (command.equals("HELLO") || command.equals("MIGRATE")); i++) {
             String word = word(count, words, i);
-            boolean isAlone = word.equals("AUTH") && command.equals("MIGRATE");
+            boolean isPasswordOnly = word.equals("AUTH") && command.equals("MIGRATE");
             if (word.equals("AUTH") || word.equals("AUTH2")) {
-                secret.set(i + 1, Math.min(count, i + (isAlone ? 2 : 3)));
+                secret.set(i + 1, Math.min(count, i + (isPasswordOnly ? 2 : 3)));
             }
         }
     }
@@ -77,7 +77,7 @@ public final class SecretParameters {
      * @param labels replace passwords of the configuration and of ACL LIST
      */
     public static List<NodeReply> masked(List<NodeReply> replies, List<NodeCommand> commands, SecretLabels labels) {
-        if (commands.stream().noneMatch(command -> TELLING.contains(command.name()))) {
+        if (commands.stream().noneMatch(command -> REVEALING_COMMANDS.contains(command.name()))) {
             // fast path: moving slots sends thousands of commands per second
             return replies;
         }

@@ -1,11 +1,11 @@
 package org.clusterarium.model.deployment;
 
-import java.util.regex.Pattern;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 
@@ -51,7 +51,8 @@ public final class SeedText {
     /** @throws IllegalArgumentException naming what cannot be read, never a password */
     public static Parsed parse(String text) {
         if (SPLIT_LOGIN.matcher(text).find()) {
-            throw new IllegalArgumentException("In a URI, write a space, comma or semicolon of the password as %20, %2C or %3B");
+            throw new IllegalArgumentException(
+                    "In a URI, write a space, comma or semicolon of the password as %20, %2C or %3B");
         }
         SeedText parser = new SeedText();
         for (String word : text.strip().split("[\\s,;]+")) {

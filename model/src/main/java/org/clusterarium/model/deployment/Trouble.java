@@ -72,7 +72,7 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         OTHER;
 
         /** Whether this is an authentication failure. */
-        public boolean isOfLogin() {
+        public boolean isLoginFailure() {
             return this == PASSWORD_NEEDED || this == WRONG_PASSWORD || this == PASSWORD_NOT_WANTED;
         }
 

@@ -33,13 +33,13 @@ public enum Verdict {
      * @param traits flags and ACL categories of the command, such as {@code readonly} and {@code @dangerous}; empty if the server does not know it
      */
     public static Verdict of(ConnectionMode mode, NodeCommand command, Set<String> traits) {
-        boolean isQuestion = CommandPolicy.isHarmless(command);
+        boolean isHarmlessQuery = CommandPolicy.isHarmless(command);
         if (STREAMS.contains(command.name()) || command.name().endsWith("SUBSCRIBE")) {
             return ENDLESS;
-        } else if (!isQuestion && isOfConnection(traits)) {
+        } else if (!isHarmlessQuery && changesConnectionState(traits)) {
             return OWN_CONNECTION;
         } else if (CommandPolicy.permits(mode, command)) {
-            return isQuestion || mode == ConnectionMode.LAB ? SEND : ASK;
+            return isHarmlessQuery || mode == ConnectionMode.LAB ? SEND : ASK;
         } else if (ArgumentLimit.exceeded(mode, command).isPresent()) {
             return TOO_MUCH;
         } else if (CommandPolicy.permits(ConnectionMode.OPERATE, command)) {
@@ -66,7 +66,7 @@ public enum Verdict {
         return SEND;
     }
 
-    private static boolean isOfConnection(Set<String> traits) {
+    private static boolean changesConnectionState(Set<String> traits) {
         boolean isState = traits.contains("@connection") || traits.contains("@transaction");
         return isState && !traits.contains("admin") && !traits.contains("blocking");
     }

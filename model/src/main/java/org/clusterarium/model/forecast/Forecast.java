@@ -82,7 +82,7 @@ public record Forecast(int wanted, int writesPerSecond, double writeFactor, List
     /** Returns the seed of the first run whose outage falls into the given bar; -1 if there is none. */
     public long seedIn(Histogram histogram, int bar) {
         return runs.stream()
-                .filter(run -> run.longestMicros() / histogram.stretchMicros() == bar)
+                .filter(run -> run.longestMicros() / histogram.barWidthMicros() == bar)
                 .mapToLong(ForecastRun::seed)
                 .findFirst()
                 .orElse(-1);

@@ -7,23 +7,23 @@ public final class Histogram {
     private static final long[] ROUND = {1, 2, 5};
     private static final long SMALLEST_MICROS = 1_000;
 
-    private final long stretchMicros;
+    private final long barWidthMicros;
     private final int[] bars;
 
-    private Histogram(long stretchMicros, int[] bars) {
-        this.stretchMicros = stretchMicros;
+    private Histogram(long barWidthMicros, int[] bars) {
+        this.barWidthMicros = barWidthMicros;
         this.bars = bars;
     }
 
-    /** @param most maximum number of bars */
-    static Histogram of(long[] micros, int most) {
+    /** @param maxBars maximum number of bars */
+    static Histogram of(long[] micros, int maxBars) {
         long longest = Arrays.stream(micros).max().orElse(0);
-        long stretch = roundAbove(longest / most + 1);
-        int[] bars = new int[(int) (longest / stretch) + 1];
+        long barWidth = roundAbove(longest / maxBars + 1);
+        int[] bars = new int[(int) (longest / barWidth) + 1];
         for (long value : micros) {
-            bars[(int) (value / stretch)]++;
+            bars[(int) (value / barWidth)]++;
         }
-        return new Histogram(stretch, bars);
+        return new Histogram(barWidth, bars);
     }
 
     /** Rounds up to 1, 2, 5, 10, 20, 50 … milliseconds. Argument and result are in microseconds. */
@@ -38,8 +38,8 @@ public final class Histogram {
     }
 
     /** Width of a bar. */
-    public long stretchMicros() {
-        return stretchMicros;
+    public long barWidthMicros() {
+        return barWidthMicros;
     }
 
     /** Runs in each bar. */
@@ -49,6 +49,6 @@ public final class Histogram {
 
     @Override
     public String toString() {
-        return stretchMicros + " µs: " + Arrays.toString(bars);
+        return barWidthMicros + " µs: " + Arrays.toString(bars);
     }
 }

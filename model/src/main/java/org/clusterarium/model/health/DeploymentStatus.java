@@ -20,7 +20,7 @@ import org.clusterarium.model.incident.Incident;
  */
 public record DeploymentStatus(
         String name,
-        HealthVerdict standing,
+        HealthVerdict verdict,
         long sinceMicros,
         DeploymentSnapshot snapshot,
         Figures figures,
@@ -34,14 +34,14 @@ public record DeploymentStatus(
     /** Creates a status without per-master statuses. */
     public DeploymentStatus(
             String name,
-            HealthVerdict standing,
+            HealthVerdict verdict,
             long sinceMicros,
             DeploymentSnapshot snapshot,
             Figures figures,
             List<DayLog.Slice> day,
             List<Incident> incidents,
             List<Incident> recorded) {
-        this(name, standing, sinceMicros, snapshot, figures, day, incidents, recorded, List.of());
+        this(name, verdict, sinceMicros, snapshot, figures, day, incidents, recorded, List.of());
     }
 
     /** Returns observed and recorded incidents without duplicates, the oldest first. */
@@ -60,6 +60,6 @@ public record DeploymentStatus(
     }
 
     public HealthState state() {
-        return standing.health().state();
+        return verdict.health().state();
     }
 }

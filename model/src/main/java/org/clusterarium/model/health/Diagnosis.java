@@ -69,14 +69,14 @@ public record Diagnosis(
 
     /** Returns a copy without the findings that the running operation causes, and without a repair, which would interfere with it. */
     public Diagnosis during(OperationState operation) {
-        OwnDoing doing = OwnDoing.of(operation);
+        OperationEffects effects = OperationEffects.of(operation);
         ClusterTopology merged = merged();
         Set<NodeAddress> away = merged.nodes().stream()
-                .filter(node -> doing.away().contains(node.id()))
+                .filter(node -> effects.away().contains(node.id()))
                 .map(ClusterNode::address)
                 .collect(Collectors.toSet());
         Map<Boolean, List<Finding>> explained =
-                findings.stream().collect(Collectors.partitioningBy(finding -> doing.explains(finding, merged)));
+                findings.stream().collect(Collectors.partitioningBy(finding -> effects.explains(finding, merged)));
         return new Diagnosis(
                 timeMicros,
                 observation,
@@ -121,10 +121,10 @@ public record Diagnosis(
      *
      * @param moved slots that the operation moves
      * @param away nodes that are under manual maintenance, rejoining, or changing their role
-     * @param maintains whether this is a maintenance plan, in which masters leave their hosts and come back
+     * @param isMaintenance whether this is a maintenance plan, in which masters leave their hosts and come back
      */
-    private record OwnDoing(SlotSet moved, Set<NodeId> away, boolean maintains) {
-        static OwnDoing of(OperationState operation) {
+    private record OperationEffects(SlotSet moved, Set<NodeId> away, boolean isMaintenance) {
+        static OperationEffects of(OperationState operation) {
             Set<NodeId> away = new TreeSet<>();
             for (OperationStep begun : operation.steps(StepStatus.BEGUN)) {
                 switch (begun.step()) {
@@ -138,7 +138,7 @@ public record Diagnosis(
                 }
             }
             var plan = operation.operation().plan();
-            return new OwnDoing(plan.movedSlots(), away, plan.kind() == PlanKind.MAINTENANCE);
+            return new OperationEffects(plan.movedSlots(), away, plan.kind() == PlanKind.MAINTENANCE);
         }
 
         /** Whether the operation causes this finding. Unserved slots are never attributed to it. */
@@ -160,10 +160,10 @@ public record Diagnosis(
                 case ReplicationFinding.CopyRepeats f -> away.contains(f.replica());
                 case PlacementFinding.MasterWithoutReplica f ->
                     cluster.replicasOf(f.master()).stream().anyMatch(replica -> away.contains(replica.id()));
-                case PlacementFinding.MajorityOnOneHost f -> maintains;
-                case PlacementFinding.ReplicasOnHostOfMaster f -> maintains;
-                case PlacementFinding.ReplicaBesideMaster f -> maintains;
-                case ConfigurationFinding.ConfigurationDiffers f -> maintains;
+                case PlacementFinding.MajorityOnOneHost f -> isMaintenance;
+                case PlacementFinding.ReplicasOnHostOfMaster f -> isMaintenance;
+                case PlacementFinding.ReplicaBesideMaster f -> isMaintenance;
+                case ConfigurationFinding.ConfigurationDiffers f -> isMaintenance;
                 default -> false;
             };
         }

@@ -1,6 +1,5 @@
 package org.clusterarium.model.health;
 
-import org.clusterarium.model.parse.ReportedVersion;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.ClusterNode;
 
 /**
@@ -42,15 +42,15 @@ public record Figures(
         long free = 0;
         boolean isLimited = !masters.isEmpty();
         for (ClusterNode master : masters) {
-            long most = servers.map(known -> known.facts()
+            long maxMemory = servers.map(known -> known.facts()
                             .getOrDefault(master.id(), ServerState.UNKNOWN)
                             .maxMemoryBytes())
                     .orElse(0L);
             NodeStatus status = now.nodes().get(master.id());
-            isLimited &= most > 0 && status != null && status.reachable();
+            isLimited &= maxMemory > 0 && status != null && status.reachable();
             if (isLimited && status != null) {
-                limit += most;
-                free += Math.max(0, most - status.usedMemoryBytes());
+                limit += maxMemory;
+                free += Math.max(0, maxMemory - status.usedMemoryBytes());
             }
         }
         double[] rates = masters.stream()

@@ -40,9 +40,9 @@ public final class HealthEvidence {
     /**
      * Evidence that only continuous polling provides.
      *
-     * @param isOnePicture whether a recording has a single topology in place of the view of each node
+     * @param hasSingleView whether a recording has a single topology in place of the view of each node
      */
-    record Polled(DeploymentSnapshot now, Timeline timeline, boolean isOnePicture) {}
+    record Polled(DeploymentSnapshot now, Timeline timeline, boolean hasSingleView) {}
 
     /**
      * @param servers what the servers report; empty if none answers
@@ -77,7 +77,7 @@ public final class HealthEvidence {
     }
 
     /** Adds the stray keys that a survey has counted, and asks for advice on settings. */
-    public HealthEvidence deepened(ClusterSurvey counted) {
+    public HealthEvidence withDeepCheck(ClusterSurvey counted) {
         strayKeys = counted.picture().topology().has(Capability.SLOTS)
                 ? FixPlanner.strayKeys(counted.observation(), counted.holdings())
                 : List.of();

@@ -44,29 +44,29 @@ public final class HealthJudge {
     private record Surveyed(DeploymentSnapshot then, SurveyResult found, Optional<ClusterObservation> earlier) {}
 
     private final RecentFindings recent = new RecentFindings();
-    private Optional<Surveyed> look = Optional.empty();
+    private Optional<Surveyed> lastSurvey = Optional.empty();
 
     /** Takes a survey of the servers into account. */
-    public void looked(DeploymentSnapshot then, SurveyResult found) {
+    public void acceptSurvey(DeploymentSnapshot then, SurveyResult found) {
         Optional<ClusterObservation> earlier = latest().map(SurveyResult::survey)
                 .filter(before -> found.survey().timeMicros() - before.timeMicros() <= MAX_SURVEY_GAP_MICROS)
                 .map(ClusterSurvey::observation);
-        look = Optional.of(new Surveyed(then, found, earlier));
+        lastSurvey = Optional.of(new Surveyed(then, found, earlier));
     }
 
     /** Forgets the latest survey, because the servers are being changed. */
     void forgetSurvey() {
-        look = Optional.empty();
+        lastSurvey = Optional.empty();
     }
 
     /** The latest survey, even if it is outdated. */
     public Optional<SurveyResult> latest() {
-        return look.map(Surveyed::found);
+        return lastSurvey.map(Surveyed::found);
     }
 
     /** Whether the servers still are as they were at the latest survey. */
     boolean isUpToDate(DeploymentSnapshot now) {
-        return look.filter(last -> SurveyResult.isAlike(last.then(), now)).isPresent();
+        return lastSurvey.filter(last -> SurveyResult.isAlike(last.then(), now)).isPresent();
     }
 
     /**
@@ -97,25 +97,27 @@ public final class HealthJudge {
 
     /** Returns the part of {@link #diagnose} that is slow in a large cluster. The supplier may be called on any thread. */
     public Supplier<Checked> checks(DeploymentSnapshot shown, Deployment deployment, boolean isPresent) {
-        Optional<Surveyed> last = look.filter(one -> isPresent);
+        Optional<Surveyed> last = lastSurvey.filter(one -> isPresent);
         return () -> check(shown, deployment, isPresent, last);
     }
 
     private Checked check(DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Optional<Surveyed> last) {
         Optional<Surveyed> valid = last.filter(one -> SurveyResult.isAlike(one.then(), shown));
         DeploymentSnapshot now = last.map(one -> withTrials(shown, one)).orElse(shown);
-        Optional<ClusterObservation> closer =
+        Optional<ClusterObservation> surveyObservation =
                 last.map(one -> one.found().survey().observation());
-        boolean isOnePicture = deployment.kind() == DeploymentKind.RECORDING
+        boolean hasSingleView = deployment.kind() == DeploymentKind.RECORDING
                 && now.views().isEmpty()
                 && now.topology().has(Capability.BUS);
         Optional<ClusterObservation> observation = valid.isPresent()
-                ? closer.map(one -> one.withFiguresOf(now))
-                : isOnePicture
+                ? surveyObservation.map(one -> one.withFiguresOf(now))
+                : hasSingleView
                         ? ClusterObservation.ofRecorded(now)
-                        : closer.map(one -> one.withViewsOf(now)).orElseGet(() -> ClusterObservation.of(now));
+                        : surveyObservation
+                                .map(one -> one.withViewsOf(now))
+                                .orElseGet(() -> ClusterObservation.of(now));
         HealthEvidence evidence = new HealthEvidence(observation, now.sentinels());
-        evidence.polled = Optional.of(new HealthEvidence.Polled(now, deployment.timeline(), isOnePicture));
+        evidence.polled = Optional.of(new HealthEvidence.Polled(now, deployment.timeline(), hasSingleView));
         evidence.wantsAdvice = deployment.present().remote().isPresent();
         deployment
                 .remote()
@@ -144,7 +146,7 @@ public final class HealthJudge {
                     valid.map(one -> one.found().survey().troubles()).orElse(List.of()),
                     !now.sentinels().isEmpty(),
                     Set.of(),
-                    !isOnePicture);
+                    !hasSingleView);
         };
     }
 
@@ -160,15 +162,15 @@ public final class HealthJudge {
      *
      * @param underWay the operation that changes the deployment, if there is one
      */
-    public static HealthVerdict stand(
-            Diagnosis made, DeploymentSnapshot now, Optional<OperationState> underWay, Allowance allowance) {
-        Diagnosis told = underWay.map(made::during).orElse(made);
+    public static HealthVerdict verdict(
+            Diagnosis diagnosis, DeploymentSnapshot now, Optional<OperationState> underWay, Allowance allowance) {
+        Diagnosis effective = underWay.map(diagnosis::during).orElse(diagnosis);
         boolean isSilent = SnapshotCheck.isSilent(now);
         // a deployment of which no server was ever seen is not healthy
         boolean isUnsure = isSilent || now.nodes().isEmpty();
         Health.Circumstances usual = Health.Circumstances.of(allowance, now.timeMicros(), isUnsure);
         Health health = Health.of(
-                told.findings(),
+                effective.findings(),
                 new Health.Circumstances(
                         isUnsure, usual.acceptedKinds(), usual.inMaintenance() || underWay.isPresent()));
         // an operation passes through states that are a risk, and the state must not flip with each of them
@@ -203,21 +205,21 @@ public final class HealthJudge {
             lags.values()
                     .removeIf(one -> one.lastMicros() > nowMicros || one.lastMicros() < nowMicros - REMEMBER_MICROS);
             lags.keySet()
-                    .removeIf(who -> now.node(who.get(0))
+                    .removeIf(replicaAndMaster -> now.node(replicaAndMaster.get(0))
                             .flatMap(ClusterNode::masterId)
-                            .filter(who.get(1)::equals)
+                            .filter(replicaAndMaster.get(1)::equals)
                             .isEmpty());
             List<List<NodeId>> present = new ArrayList<>();
             for (Finding finding : findings) {
                 if (finding instanceof ReplicationFinding.ReplicaLags lag) {
-                    List<NodeId> who = List.of(lag.replica(), lag.master());
-                    present.add(who);
-                    lags.put(who, new LastSeen(finding, nowMicros));
+                    List<NodeId> replicaAndMaster = List.of(lag.replica(), lag.master());
+                    present.add(replicaAndMaster);
+                    lags.put(replicaAndMaster, new LastSeen(finding, nowMicros));
                 }
             }
             Map<Finding, Long> past = new LinkedHashMap<>();
-            lags.forEach((who, one) -> {
-                if (!present.contains(who)) {
+            lags.forEach((replicaAndMaster, one) -> {
+                if (!present.contains(replicaAndMaster)) {
                     findings.add(one.finding());
                     past.put(one.finding(), one.lastMicros());
                 }

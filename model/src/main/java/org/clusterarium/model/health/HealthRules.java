@@ -75,7 +75,7 @@ public final class HealthRules {
         return switch (finding) {
             // a single topology does not show which nodes reported a failure
             case MembershipFinding.NodeFailed down
-            when polled.isOnePicture() -> new MembershipFinding.NodeFailed(down.node(), List.of());
+            when polled.hasSingleView() -> new MembershipFinding.NodeFailed(down.node(), List.of());
             // a master that has restarted does not remember its replica, and a replay has no survey
             case ReplicationFinding.SeveralMasters several
             when SplitBrain.isAmong(several.masters(), polled.now(), polled.timeline()) ->

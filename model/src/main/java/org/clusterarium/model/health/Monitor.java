@@ -112,7 +112,7 @@ public final class Monitor {
     }
 
     private void follow(SharedSurveys.Run run) {
-        boolean isUnchanged = judge.isUpToDate(run.then());
+        boolean isUnchanged = judge.isUpToDate(run.startSnapshot());
         riskPauseMicros = isUnchanged ? Math.min(CALM_PAUSE_MICROS, 2 * riskPauseMicros) : TROUBLE_PAUSE_MICROS;
         List<Finding> known = strayKeys;
         followed = Optional.of(run);
@@ -129,10 +129,10 @@ public final class Monitor {
             return false;
         }
         pending = Optional.empty();
-        DeploymentSnapshot then = followed.orElseThrow().then();
+        DeploymentSnapshot then = followed.orElseThrow().startSnapshot();
         hasSeenServers |= isAnswering(then);
         try {
-            judge.looked(then, ended.join());
+            judge.acceptSurvey(then, ended.join());
             strayKeys = ended.join().strayKeys();
         } catch (CompletionException | CancellationException failed) {
             failure = Optional.of(Failures.message(failed));
@@ -171,7 +171,7 @@ public final class Monitor {
         return deployment.remote().filter(RemoteConnection::isMigrating).isPresent()
                 || judge.latest().stream()
                         .flatMap(last -> last.survey().observation().facts().values().stream())
-                        .anyMatch(facts -> facts.copies().hasReader());
+                        .anyMatch(facts -> facts.syncStatistics().hasReader());
     }
 
     /** Whether any server answers. */

@@ -40,7 +40,7 @@ public final class StatusLog {
             String name,
             DeploymentSnapshot now,
             Optional<ClusterObservation> servers,
-            HealthVerdict standing,
+            HealthVerdict verdict,
             List<Incident> incidents) {
         List<DeploymentStatus> parts = MasterScope.of(now).stream()
                 .map(scope -> master(scope.name())
@@ -48,21 +48,21 @@ public final class StatusLog {
                                 scope.name(),
                                 now,
                                 Figures.of(scope.narrow(now), servers),
-                                scope.narrow(standing, now.timeMicros()),
+                                scope.narrow(verdict, now.timeMicros()),
                                 scope.narrow(incidents),
                                 List.of()))
                 .toList();
-        return note(name, now, Figures.of(now, servers), standing, incidents, parts);
+        return note(name, now, Figures.of(now, servers), verdict, incidents, parts);
     }
 
     private DeploymentStatus note(
             String name,
             DeploymentSnapshot now,
             Figures figures,
-            HealthVerdict standing,
+            HealthVerdict verdict,
             List<Incident> incidents,
             List<DeploymentStatus> parts) {
-        HealthState next = standing.health().state();
+        HealthState next = verdict.health().state();
         day.note(now.timeMicros(), next, figures.commandsPerSecond());
         if (!state.equals(Optional.of(next))) {
             // the verdict comes seconds after the failure that began the trouble
@@ -76,8 +76,7 @@ public final class StatusLog {
                     .reduce(now.timeMicros(), Math::min);
             state = Optional.of(next);
         }
-        return new DeploymentStatus(
-                name, standing, sinceMicros, now, figures, day.slices(), incidents, recorded, parts);
+        return new DeploymentStatus(name, verdict, sinceMicros, now, figures, day.slices(), incidents, recorded, parts);
     }
 
     private StatusLog master(String name) {

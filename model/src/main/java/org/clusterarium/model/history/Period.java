@@ -8,7 +8,7 @@ public record Period(long fromMicros, long toMicros) {
     /** The retention time of the history. */
     public static final long YEAR = 366 * DAY;
     /** Minimum length when zooming: a shorter period has too few points for a line. */
-    private static final long SHORTEST = 10 * MINUTE;
+    private static final long MIN_SPAN = 10 * MINUTE;
 
     /** @throws IllegalArgumentException unless it begins before it ends */
     public Period {
@@ -31,19 +31,19 @@ public record Period(long fromMicros, long toMicros) {
     }
 
     /** Where a moment lies: 0 at the beginning, 1 at the end. */
-    public double part(long micros) {
+    public double fraction(long micros) {
         return (double) (micros - fromMicros) / spanMicros();
     }
 
-    /** The reverse of {@link #part}. */
-    public long at(double part) {
-        return fromMicros + Math.round(part * spanMicros());
+    /** The reverse of {@link #fraction}. */
+    public long at(double fraction) {
+        return fromMicros + Math.round(fraction * spanMicros());
     }
 
     /** Returns a longer (factor above 1) or shorter period, between ten minutes and a year. {@code aroundMicros} keeps its relative position. */
     public Period zoomed(double factor, long aroundMicros) {
-        long span = Math.clamp(Math.round(spanMicros() * factor), SHORTEST, YEAR);
-        long from = aroundMicros - Math.round(part(aroundMicros) * span);
+        long span = Math.clamp(Math.round(spanMicros() * factor), MIN_SPAN, YEAR);
+        long from = aroundMicros - Math.round(fraction(aroundMicros) * span);
         return new Period(from, from + span);
     }
 

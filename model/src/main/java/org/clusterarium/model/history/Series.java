@@ -49,7 +49,7 @@ public record Series(List<Stretch> stretches) {
                     && points.get(at + 1).timeMicros() - time < (isHour ? 2 * Period.HOUR : MAX_BETWEEN_MINUTES + 1);
             if (!goesOn) {
                 stretches.add(new Stretch(
-                        thinned(points.subList(first, at + 1), columnMicros),
+                        downsampled(points.subList(first, at + 1), columnMicros),
                         time + (isHour ? Period.HOUR : Period.MINUTE)));
                 first = at + 1;
             }
@@ -65,8 +65,8 @@ public record Series(List<Stretch> stretches) {
                 && (at + 1 == points.size() ? at > 0 : points.get(at + 1).timeMicros() - time >= Period.HOUR);
     }
 
-    private static List<Point> thinned(List<Point> points, long columnMicros) {
-        List<Point> thinned = new ArrayList<>();
+    private static List<Point> downsampled(List<Point> points, long columnMicros) {
+        List<Point> downsampled = new ArrayList<>();
         int at = 0;
         while (at < points.size()) {
             int first = at;
@@ -77,9 +77,9 @@ public record Series(List<Stretch> stretches) {
                 sum += points.get(at).average();
                 maximum = Math.max(maximum, points.get(at).maximum());
             }
-            thinned.add(new Point(points.get(first).timeMicros(), Math.round(sum / (at - first)), maximum));
+            downsampled.add(new Point(points.get(first).timeMicros(), Math.round(sum / (at - first)), maximum));
         }
-        return thinned;
+        return downsampled;
     }
 
     /** The point in force at a moment; empty in a gap. */

@@ -31,15 +31,15 @@ final class Episode {
     }
 
     /** The latest time at which a symptom began or ended. */
-    long newsMicros() {
+    long lastChangeMicros() {
         return symptoms.stream()
                 .mapToLong(symptom -> symptom.untilMicros().orElse(symptom.sinceMicros()))
                 .max()
                 .orElse(0);
     }
 
-    boolean takes(long nowMicros) {
-        return nowMicros - newsMicros() <= RELATED_MICROS && symptoms.size() < MAX_SYMPTOMS;
+    boolean acceptsSymptom(long nowMicros) {
+        return nowMicros - lastChangeMicros() <= RELATED_MICROS && symptoms.size() < MAX_SYMPTOMS;
     }
 
     /** Notes the state of the deployment, and the addresses of servers that may be gone when the report is read. */
@@ -53,7 +53,7 @@ final class Episode {
     }
 
     boolean isOver(long nowMicros) {
-        return symptoms.stream().noneMatch(Symptom::lasts) && nowMicros - newsMicros() >= SETTLE_MICROS;
+        return symptoms.stream().noneMatch(Symptom::lasts) && nowMicros - lastChangeMicros() >= SETTLE_MICROS;
     }
 
     /** Builds the incident; empty while none of its symptoms is certain. The start never changes, because it identifies the incident. */
@@ -67,8 +67,8 @@ final class Episode {
         }
         return Optional.of(new Incident(
                 startMicros.orElseThrow(),
-                isOver(nowMicros) ? OptionalLong.of(newsMicros()) : OptionalLong.empty(),
-                certain.stream().map(Symptom::least).reduce(worst, Episode::worse),
+                isOver(nowMicros) ? OptionalLong.of(lastChangeMicros()) : OptionalLong.empty(),
+                certain.stream().map(Symptom::impliedState).reduce(worst, Episode::worse),
                 certain.stream()
                         .flatMap(Symptom::facts)
                         .sorted(Comparator.comparingLong(IncidentFact::timeMicros))

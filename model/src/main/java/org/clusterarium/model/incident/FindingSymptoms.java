@@ -17,11 +17,11 @@ import org.clusterarium.model.check.SlotFinding;
 /** Turns findings that are new into symptoms, one for each kind of finding. */
 final class FindingSymptoms {
     /** How long a pre-existing risk may be absent before it counts as new. It can vanish for a while, for example while its server is down. */
-    private static final long TYPICAL_MICROS = 600_000_000;
+    private static final long BASELINE_EXPIRY_MICROS = 600_000_000;
     /** Risks found within this time after connecting count as pre-existing, because some checks need a while. */
-    private static final long ARRIVAL_MICROS = 20_000_000;
+    private static final long WARM_UP_MICROS = 20_000_000;
     /** Kinds of findings that {@link NodeSymptoms} reports better. */
-    private static final Set<Class<?>> OF_NODES = Set.of(
+    private static final Set<Class<?>> NODE_FINDINGS = Set.of(
             SlotFinding.SlotsOfFailedOwner.class,
             SlotFinding.ClusterDown.class,
             MembershipFinding.NodeFailed.class,
@@ -35,7 +35,7 @@ final class FindingSymptoms {
     private final long startMicros;
     private final Consumer<Symptom> report;
     /** Kinds of pre-existing risks, and when each was last seen. */
-    private final Map<Class<?>, Long> usual = new HashMap<>();
+    private final Map<Class<?>, Long> baseline = new HashMap<>();
 
     private final Map<Class<?>, Symptom> symptoms = new HashMap<>();
     private long lossMicros = Long.MIN_VALUE / 2;
@@ -53,13 +53,13 @@ final class FindingSymptoms {
     void note(Health health, boolean hasLoss, long nowMicros, long changeMicros) {
         Map<Class<?>, Finding> found = kinds(health);
         lossMicros = hasLoss ? nowMicros : lossMicros;
-        if (nowMicros - startMicros < ARRIVAL_MICROS && lossMicros < startMicros) {
+        if (nowMicros - startMicros < WARM_UP_MICROS && lossMicros < startMicros) {
             found.values().stream()
                     .filter(finding -> finding.state() != HealthState.OUTAGE)
-                    .forEach(finding -> usual.put(finding.getClass(), nowMicros));
+                    .forEach(finding -> baseline.put(finding.getClass(), nowMicros));
         }
-        usual.replaceAll((kind, seen) -> found.containsKey(kind) || hasLoss ? nowMicros : seen);
-        usual.values().removeIf(seen -> nowMicros - seen > TYPICAL_MICROS);
+        baseline.replaceAll((kind, seen) -> found.containsKey(kind) || hasLoss ? nowMicros : seen);
+        baseline.values().removeIf(seen -> nowMicros - seen > BASELINE_EXPIRY_MICROS);
         symptoms.values()
                 .removeIf(symptom -> nowMicros - symptom.untilMicros().orElse(nowMicros) >= Episode.SETTLE_MICROS);
         symptoms.forEach((kind, symptom) -> {
@@ -69,11 +69,11 @@ final class FindingSymptoms {
         });
         boolean isCalm = nowMicros - lossMicros >= Episode.SETTLE_MICROS;
         found.forEach((kind, finding) -> {
-            if (!usual.containsKey(kind)) {
+            if (!baseline.containsKey(kind)) {
                 Symptom symptom = symptoms.computeIfAbsent(kind, unseen -> begin(finding, changeMicros));
                 symptom.resume();
                 boolean isOutage = finding.state() == HealthState.OUTAGE;
-                if (isOutage ? isCalm || !OF_NODES.contains(kind) : isCalm && !OF_NODES.contains(kind)) {
+                if (isOutage ? isCalm || !NODE_FINDINGS.contains(kind) : isCalm && !NODE_FINDINGS.contains(kind)) {
                     symptom.seen(nowMicros);
                 }
             }

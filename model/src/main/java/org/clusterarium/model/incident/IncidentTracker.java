@@ -17,7 +17,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
  */
 public final class IncidentTracker {
     /** After a longer time without a poll the program has slept, and does not know what happened. */
-    private static final long LONGEST_PAUSE_MICROS = 30_000_000;
+    private static final long MAX_PAUSE_MICROS = 30_000_000;
 
     private static final int RECENT = 20;
 
@@ -31,37 +31,38 @@ public final class IncidentTracker {
     private final class Watch {
         private final NodeSymptoms nodes = new NodeSymptoms(this::add);
         private final FindingSymptoms findings;
-        private Optional<Symptom> blind = Optional.empty();
-        private Sighting last;
+        private Optional<Symptom> noAnswer = Optional.empty();
+        private PollResult last;
         private long nowMicros;
 
-        Watch(Sighting first) {
+        Watch(PollResult first) {
             last = first;
             findings = new FindingSymptoms(first.timeMicros(), this::add);
         }
 
-        void note(Sighting now, Health health) {
+        void note(PollResult now, Health health) {
             nowMicros = now.timeMicros();
             long change = (last.timeMicros() + nowMicros) / 2;
-            if (now.isBlind()) {
-                long since = now.after(last.timeMicros());
-                if (blind.isEmpty()) {
-                    blind = Optional.of(
+            if (now.hasNoAnswer()) {
+                long since = now.estimatedStopMicros(last.timeMicros());
+                if (noAnswer.isEmpty()) {
+                    noAnswer = Optional.of(
                             Symptom.of(since, HealthState.UNKNOWN, until -> new IncidentFact.NoAnswer(since, until)));
-                    add(blind.get());
+                    add(noAnswer.get());
                 }
-                blind.get().seen(nowMicros);
+                noAnswer.get().seen(nowMicros);
             } else {
-                blind.ifPresent(symptom -> symptom.end(change));
-                blind = Optional.empty();
+                noAnswer.ifPresent(symptom -> symptom.end(change));
+                noAnswer = Optional.empty();
                 nodes.note(last, now, change);
-                findings.note(health, nodes.hasLoss() || last.isBlind(), nowMicros, change);
+                findings.note(health, nodes.hasLoss() || last.hasNoAnswer(), nowMicros, change);
             }
             last = now;
         }
 
         private void add(Symptom symptom) {
-            Episode episode = newest().filter(one -> one.takes(nowMicros)).orElseGet(Episode::new);
+            Episode episode =
+                    newest().filter(one -> one.acceptsSymptom(nowMicros)).orElseGet(Episode::new);
             episode.add(symptom);
             open.add(episode);
         }
@@ -73,14 +74,14 @@ public final class IncidentTracker {
      * @param health of the deployment at that poll
      */
     public void note(DeploymentSnapshot snapshot, Health health) {
-        Sighting now = Sighting.of(snapshot);
+        PollResult now = PollResult.of(snapshot);
         long lastMicros = watch.map(one -> one.last.timeMicros()).orElse(now.timeMicros());
-        if (Math.abs(now.timeMicros() - lastMicros) > LONGEST_PAUSE_MICROS) {
+        if (Math.abs(now.timeMicros() - lastMicros) > MAX_PAUSE_MICROS) {
             recent.replaceAll((start, one) -> one.endMicros().isEmpty() ? one.interrupted(lastMicros) : one);
             open.clear();
             watch = Optional.empty();
         }
-        if (watch.isEmpty() && !now.isBlind()) {
+        if (watch.isEmpty() && !now.hasNoAnswer()) {
             watch = Optional.of(new Watch(now));
         }
         watch.ifPresent(one -> one.note(now, health));
@@ -99,6 +100,6 @@ public final class IncidentTracker {
     }
 
     private Optional<Episode> newest() {
-        return open.stream().max(Comparator.comparingLong(Episode::newsMicros));
+        return open.stream().max(Comparator.comparingLong(Episode::lastChangeMicros));
     }
 }

@@ -25,7 +25,7 @@ final class NodeSymptoms {
     /** Symptoms of refused writes, keyed by the lost master as it was before its failure. */
     private final Map<ClusterNode, Symptom> unserved = new HashMap<>();
 
-    private final Map<NodeId, Symptom> alone = new HashMap<>();
+    private final Map<NodeId, Symptom> withoutReplica = new HashMap<>();
     private Optional<Symptom> clusterDown = Optional.empty();
 
     /** @param report is given each symptom that begins */
@@ -43,7 +43,7 @@ final class NodeSymptoms {
      *
      * @param changeMicros when a change between them probably happened
      */
-    void note(Sighting before, Sighting now, long changeMicros) {
+    void note(PollResult before, PollResult now, long changeMicros) {
         noteLosses(before, now, changeMicros);
         noteTakeovers(now, changeMicros);
         noteService(now, changeMicros);
@@ -51,7 +51,7 @@ final class NodeSymptoms {
         noteReplicas(before, now, changeMicros);
     }
 
-    private void noteLosses(Sighting before, Sighting now, long changeMicros) {
+    private void noteLosses(PollResult before, PollResult now, long changeMicros) {
         Map<NodeId, ClusterNode> earlier = before.topology().byId();
         for (ClusterNode node : now.topology().nodes()) {
             ClusterNode was = earlier.get(node.id());
@@ -59,12 +59,12 @@ final class NodeSymptoms {
                 continue;
             }
             // after a time without any answer, connections come back one by one: a missing reply proves nothing yet
-            boolean isNews = before.isBlind()
-                    ? now.isAccused(node) && !before.isAccused(was)
+            boolean isNewlyLost = before.hasNoAnswer()
+                    ? now.isReportedDown(node) && !before.isReportedDown(was)
                     : now.isLost(node) && !before.isLost(was);
-            if (isNews) {
+            if (isNewlyLost) {
                 boolean isSilent = now.isSilent(node);
-                long since = isSilent && !before.isBlind() ? now.stoppedMicros(node.id()) : changeMicros;
+                long since = isSilent && !before.hasNoAnswer() ? now.stoppedMicros(node.id()) : changeMicros;
                 lose(was, before.topology(), isSilent, since);
             }
         }
@@ -98,7 +98,7 @@ final class NodeSymptoms {
     }
 
     /** Only replicas of a lost master count: a planned failover is no incident. */
-    private void noteTakeovers(Sighting now, long changeMicros) {
+    private void noteTakeovers(PollResult now, long changeMicros) {
         successors.values().removeIf(master -> !lost.containsKey(master));
         for (ClusterNode node : now.topology().masters()) {
             NodeId master = successors.get(node.id());
@@ -125,12 +125,12 @@ final class NodeSymptoms {
                 .end(changeMicros);
     }
 
-    private void noteService(Sighting now, long changeMicros) {
+    private void noteService(PollResult now, long changeMicros) {
         Map<NodeId, ClusterNode> nodes = now.topology().byId();
         unserved.forEach((master, symptom) -> {
             // a master that is only silent here may still serve its clients
             ClusterNode node = nodes.get(master.id());
-            if (node != null && (now.isAccused(node) || now.isOrphaning(node))) {
+            if (node != null && (now.isReportedDown(node) || now.hasLostReplicaLinks(node))) {
                 symptom.confirm();
                 Optional.ofNullable(lost.get(master.id())).ifPresent(Symptom::confirm);
             }
@@ -153,7 +153,7 @@ final class NodeSymptoms {
         }
     }
 
-    private void noteReturns(Sighting now, long changeMicros) {
+    private void noteReturns(PollResult now, long changeMicros) {
         Map<NodeId, ClusterNode> nodes = now.topology().byId();
         lost.keySet().stream().filter(id -> !nodes.containsKey(id)).forEach(removed::add);
         endWhere(lost, (id, symptom) -> !nodes.containsKey(id) || !now.isLost(nodes.get(id)), changeMicros);
@@ -162,21 +162,21 @@ final class NodeSymptoms {
             if (!now.snapshot().answers(id)) {
                 symptom.seen(now.timeMicros());
             }
-            if (nodes.containsKey(id) && now.isAccused(nodes.get(id))) {
+            if (nodes.containsKey(id) && now.isReportedDown(nodes.get(id))) {
                 symptom.confirm();
             }
         });
     }
 
-    private void noteReplicas(Sighting before, Sighting now, long changeMicros) {
+    private void noteReplicas(PollResult before, PollResult now, long changeMicros) {
         ClusterTopology topology = now.topology();
         Set<NodeId> serving = new HashSet<>();
         for (ClusterNode master : topology.masters()) {
             NodeId id = master.id();
             if (topology.isServing(master)) {
                 serving.add(id);
-                if (!alone.containsKey(id) && isLeftAlone(master, before, now)) {
-                    alone.put(
+                if (!withoutReplica.containsKey(id) && isLeftWithoutReplica(master, before, now)) {
+                    withoutReplica.put(
                             id,
                             begin(Symptom.of(
                                     changeMicros,
@@ -185,14 +185,14 @@ final class NodeSymptoms {
                 }
             }
         }
-        endWhere(alone, (id, symptom) -> !serving.contains(id) || now.hasLinkedReplica(id), changeMicros);
+        endWhere(withoutReplica, (id, symptom) -> !serving.contains(id) || now.hasLinkedReplica(id), changeMicros);
         if (lost.values().stream().allMatch(Symptom::isCertain)) {
-            alone.values().forEach(symptom -> symptom.seen(now.timeMicros()));
+            withoutReplica.values().forEach(symptom -> symptom.seen(now.timeMicros()));
         }
     }
 
     /** Whether a master has lost its last replica, or has just taken over without one. */
-    private static boolean isLeftAlone(ClusterNode master, Sighting before, Sighting now) {
+    private static boolean isLeftWithoutReplica(ClusterNode master, PollResult before, PollResult now) {
         boolean wasReplica = before.topology()
                 .node(master.id())
                 .filter(ClusterNode::isReplica)

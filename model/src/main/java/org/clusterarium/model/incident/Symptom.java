@@ -11,24 +11,24 @@ final class Symptom {
     static final long CERTAIN_MICROS = 2_000_000;
 
     private final long sinceMicros;
-    private final HealthState least;
+    private final HealthState impliedState;
     private final Function<OptionalLong, Stream<IncidentFact>> facts;
     private OptionalLong untilMicros = OptionalLong.empty();
     private boolean isCertain;
 
     /**
-     * @param least the incident's state is at least as bad as this
+     * @param impliedState the incident's state is at least as bad as this
      * @param facts creates the facts for the incident, given the symptom's end time
      */
-    Symptom(long sinceMicros, HealthState least, Function<OptionalLong, Stream<IncidentFact>> facts) {
+    Symptom(long sinceMicros, HealthState impliedState, Function<OptionalLong, Stream<IncidentFact>> facts) {
         this.sinceMicros = sinceMicros;
-        this.least = least;
+        this.impliedState = impliedState;
         this.facts = facts;
     }
 
     /** Creates a symptom that is reported as a single fact. */
-    static Symptom of(long sinceMicros, HealthState least, Function<OptionalLong, IncidentFact> fact) {
-        return new Symptom(sinceMicros, least, until -> Stream.of(fact.apply(until)));
+    static Symptom of(long sinceMicros, HealthState impliedState, Function<OptionalLong, IncidentFact> fact) {
+        return new Symptom(sinceMicros, impliedState, until -> Stream.of(fact.apply(until)));
     }
 
     long sinceMicros() {
@@ -48,8 +48,8 @@ final class Symptom {
         return isCertain;
     }
 
-    HealthState least() {
-        return least;
+    HealthState impliedState() {
+        return impliedState;
     }
 
     Stream<IncidentFact> facts() {

@@ -125,9 +125,9 @@ public record ClientList(List<ClientConnection> clients) {
                     boolean isOnePlace = group.getValue().stream()
                             .allMatch(client -> client.host().equals(busiest.host()));
                     String place = group.getValue().size() == 1 ? busiest.address() : busiest.host();
-                    String who = name.isEmpty() ? place : isOnePlace ? name + " (" + place + ")" : name;
+                    String source = name.isEmpty() ? place : isOnePlace ? name + " (" + place + ")" : name;
                     return new Flood(
-                            who,
+                            source,
                             group.getValue().size(),
                             Math.round(100 * rate(group.getValue()) / all),
                             Math.round(rate(group.getValue())),
@@ -140,11 +140,11 @@ public record ClientList(List<ClientConnection> clients) {
     }
 
     /** Returns the clients with this address (with or without port) or name; never other servers of the deployment. */
-    public List<ClientConnection> called(String who) {
+    public List<ClientConnection> matching(String source) {
         return clients.stream()
                 .filter(client -> !client.isServer())
                 .filter(client -> List.of(client.address(), client.host(), client.text("name"))
-                        .contains(who))
+                        .contains(source))
                 .toList();
     }
 

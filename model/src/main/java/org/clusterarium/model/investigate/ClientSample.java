@@ -23,9 +23,9 @@ public record ClientSample(long own, Map<String, CommandStatistics> commands, Li
 
     /** @param replies to {@link #QUESTIONS} */
     public static ClientSample parse(NodeAddress node, List<NodeReply> replies) {
-        long own = replies.getFirst() instanceof NodeReply.Int id ? id.value() : -1;
+        long ownId = replies.getFirst() instanceof NodeReply.Int id ? id.value() : -1;
         return new ClientSample(
-                own,
+                ownId,
                 CommandStatistics.parse(node, replies.get(1)).stream()
                         .collect(Collectors.toMap(CommandStatistics::command, Function.identity(), (one, same) -> one)),
                 ClientConnection.parse(node, replies.get(2)));
@@ -60,7 +60,7 @@ public record ClientSample(long own, Map<String, CommandStatistics> commands, Li
 
     /** @param all true to count all calls, false to count only rejected ones */
     private long sent(String command, boolean all) {
-        CommandStatistics told = commands.get(command);
-        return told == null ? 0 : told.refused() + (all ? told.calls() : 0);
+        CommandStatistics statistics = commands.get(command);
+        return statistics == null ? 0 : statistics.refused() + (all ? statistics.calls() : 0);
     }
 }

@@ -83,10 +83,10 @@ public record ConfigurationComparison(List<Option> options) {
         }
     }
 
-    /** @param told the configuration that each node reported */
-    public static ConfigurationComparison of(Map<NodeAddress, Map<String, String>> told) {
+    /** @param reported the configuration that each node reported */
+    public static ConfigurationComparison of(Map<NodeAddress, Map<String, String>> reported) {
         Map<String, Map<String, List<NodeAddress>>> nodes = new TreeMap<>();
-        told.forEach((node, values) -> values.forEach((name, value) -> {
+        reported.forEach((node, values) -> values.forEach((name, value) -> {
             String current = name.replace(OLD_NAME, "replica");
             // servers list options that have two names twice
             if (current.equals(name) || !values.containsKey(current)) {

@@ -25,7 +25,7 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
             Comparator.comparingLong(HotKey::load).reversed().thenComparing(HotKey::name);
 
     private static final ClientList UNKNOWN = new ClientList(List.of());
-    private static final double SHORTEST = 0.001;
+    private static final double MIN_SECONDS = 0.001;
 
     /** Reads HOTKEYS GET; empty if nothing was counted. */
     public static List<HotKey> parse(NodeAddress node, NodeReply reply) {
@@ -71,12 +71,12 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
     /**
      * Returns the hottest keys in a sample of MONITOR output.
      *
-     * @param most the maximum sampling time
+     * @param maxDuration the maximum sampling time
      * @param clients of the node; requests of its master and its replicas do not count
      */
     public static List<HotKey> of(
-            NodeAddress node, RequestSample sample, Duration most, List<ClientConnection> clients) {
-        double seconds = Math.max(SHORTEST, sample.seconds((double) most.toMillis() / 1_000));
+            NodeAddress node, RequestSample sample, Duration maxDuration, List<ClientConnection> clients) {
+        double seconds = Math.max(MIN_SECONDS, sample.seconds((double) maxDuration.toMillis() / 1_000));
         Map<String, ClientConnection> known = new LinkedHashMap<>();
         clients.forEach(client -> known.put(client.address(), client));
         List<HotKey> keys = new ArrayList<>();

@@ -11,5 +11,5 @@ import java.util.function.BooleanSupplier;
  */
 public record HotKeySearch(HotKeys.Method way, Duration most, BooleanSupplier isStopped) {
     /** Number of commands to sample from each server. A key with 1% of the requests appears 200 times in the sample. */
-    public static final int ENOUGH = 20_000;
+    public static final int SAMPLE_SIZE = 20_000;
 }

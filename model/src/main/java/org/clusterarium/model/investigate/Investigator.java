@@ -15,14 +15,14 @@ public interface Investigator {
     Map<NodeAddress, Long> slowLogThresholds();
 
     /** Which arguments of the commands in the log are keys. One server is asked for all. */
-    KeyPlaces keysOf(SlowLog log);
+    KeyPositions keysOf(SlowLog log);
 
     /**
      * Lists the clients twice, a second apart, to measure their command rates.
      *
-     * @param also whether to include nodes with very many clients, which the query blocks for a while
+     * @param includesCrowded whether to include nodes with very many clients, which the query blocks for a while
      */
-    ClientList clients(boolean also);
+    ClientList clients(boolean includesCrowded);
 
     ConfigurationComparison configuration();
 
@@ -36,7 +36,7 @@ public interface Investigator {
     ClosedConnections close(Collection<ClientConnection> clients);
 
     /** Returns the cheapest method for finding hot keys that all servers support. */
-    HotKeys.Method hotKeyWay();
+    HotKeys.Method hotKeyMethod();
 
     /** Finds the keys that clients use most. This needs the right to operate, and the consent of a person who knows what it costs. */
     HotKeys hotKeys(HotKeySearch search);

@@ -29,7 +29,7 @@ public record LatencyComparison(List<CommandStatistics> commands, List<Event> ev
             new Column("totalMicros", Unit.MICROS),
             new Column("meanMicros", Unit.MICROS));
 
-    private static final String NEARLY_ALL = "p99";
+    private static final String P99 = "p99";
     private static final int EVENT_FIELDS = 4;
 
     public LatencyComparison {
@@ -61,7 +61,7 @@ public record LatencyComparison(List<CommandStatistics> commands, List<Event> ev
 
     /** Returns the p99 latency in microseconds, or the mean if that is higher: servers cap percentiles at one second. */
     public static double slowness(CommandStatistics command) {
-        return Math.max(command.percentiles().getOrDefault(NEARLY_ALL, 0.0), command.meanMicros());
+        return Math.max(command.percentiles().getOrDefault(P99, 0.0), command.meanMicros());
     }
 
     /** The slowest command. */
@@ -76,7 +76,7 @@ public record LatencyComparison(List<CommandStatistics> commands, List<Event> ev
 
     /** Whether the command's mean duration exceeds its p99, so that the percentiles understate it. */
     public static boolean isBeyondPercentiles(CommandStatistics command) {
-        return command.meanMicros() > command.percentiles().getOrDefault(NEARLY_ALL, 0.0);
+        return command.meanMicros() > command.percentiles().getOrDefault(P99, 0.0);
     }
 
     public Table table() {

@@ -14,7 +14,7 @@ import org.clusterarium.model.deployment.NodeCommand;
  */
 public final class RequestSample {
     /** Longer names are cut. */
-    private static final int LONGEST = 1_024;
+    private static final int MAX_LENGTH = 1_024;
     /** Further arguments are ignored. */
     private static final int MAX_ARGUMENTS = 1_024;
 
@@ -22,8 +22,8 @@ public final class RequestSample {
     private static final String ESCAPES = "nrtab";
     private static final String ESCAPED = "\n\r\t\u0007\b";
 
-    private final KeyPlaces places;
-    private final int enough;
+    private final KeyPositions places;
+    private final int maxCommands;
     private final Map<String, Map<String, Integer>> keys = new HashMap<>();
     private int commands;
     private double first;
@@ -38,26 +38,26 @@ public final class RequestSample {
     /** The beginning of an escape sequence; empty outside. */
     private final StringBuilder escape = new StringBuilder();
 
-    /** @param enough number of commands at which the sample is complete */
-    public RequestSample(KeyPlaces places, int enough) {
+    /** @param maxCommands number of commands at which the sample is complete */
+    public RequestSample(KeyPositions places, int maxCommands) {
         this.places = places;
-        this.enough = enough;
+        this.maxCommands = maxCommands;
     }
 
     /** Parses the next bytes; returns whether the sample needs more. */
-    public boolean take(byte[] bytes, int length) {
-        for (int i = 0; i < length && commands < enough; i++) {
-            take((char) (bytes[i] & 0xff));
+    public boolean feed(byte[] bytes, int length) {
+        for (int i = 0; i < length && commands < maxCommands; i++) {
+            feed((char) (bytes[i] & 0xff));
         }
-        return commands < enough;
+        return commands < maxCommands;
     }
 
-    private void take(char next) {
+    private void feed(char next) {
         if (next == '\n') {
             endLine();
         } else if (!isInWord) {
             isInWord = next == '"';
-            if (!isInWord && words.isEmpty() && head.length() < LONGEST) {
+            if (!isInWord && words.isEmpty() && head.length() < MAX_LENGTH) {
                 head.append(next);
             }
         } else if (!escape.isEmpty() || next == '\\') {
@@ -88,14 +88,14 @@ public final class RequestSample {
     }
 
     private void append(char next) {
-        if (word.size() < LONGEST) {
+        if (word.size() < MAX_LENGTH) {
             word.write(next);
         }
     }
 
     private void endWord() {
         if (words.size() < MAX_ARGUMENTS) {
-            words.add(word.toString(StandardCharsets.UTF_8) + (word.size() < LONGEST ? "" : "…"));
+            words.add(word.toString(StandardCharsets.UTF_8) + (word.size() < MAX_LENGTH ? "" : "…"));
         }
         word.reset();
         isInWord = false;
@@ -141,7 +141,7 @@ public final class RequestSample {
 
     /** @param listened how long MONITOR could run, in seconds */
     double seconds(double listened) {
-        return commands < enough ? listened : last - first;
+        return commands < maxCommands ? listened : last - first;
     }
 
     /** How often each client has requested each key. */

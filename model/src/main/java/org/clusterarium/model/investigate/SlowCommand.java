@@ -69,12 +69,12 @@ public record SlowCommand(
     }
 
     /** The first key of the command, if it has one. */
-    Optional<String> key(KeyPlaces keys) {
+    Optional<String> key(KeyPositions keys) {
         return keys.in(command(), words).stream().findFirst().map(words::get);
     }
 
     /** The command with those arguments that may be seen. */
-    public String text(Arguments shown, KeyPlaces keys) {
+    public String text(Arguments shown, KeyPositions keys) {
         NodeCommand command = asCommand();
         int first = command.subcommand().isEmpty() ? 1 : 2;
         Set<Integer> places = shown == Arguments.KEYS ? keys.in(command.words(), words) : Set.of();

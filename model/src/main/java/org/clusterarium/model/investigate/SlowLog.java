@@ -57,7 +57,7 @@ public record SlowLog(List<SlowCommand> entries) {
         return micros(entries);
     }
 
-    public Table byTime(SlowCommand.Arguments shown, KeyPlaces keys) {
+    public Table byTime(SlowCommand.Arguments shown, KeyPositions keys) {
         return new Table(
                 BY_TIME,
                 entries.stream()
@@ -80,7 +80,7 @@ public record SlowLog(List<SlowCommand> entries) {
     }
 
     /** Returns one row per key, the highest total time first. Commands without a key are left out. */
-    public Table byKey(KeyPlaces keys) {
+    public Table byKey(KeyPositions keys) {
         return mostTimeFirst(
                 BY_KEY,
                 groups(withKey(keys), entry -> entry.key(keys).orElseThrow()),
@@ -101,7 +101,7 @@ public record SlowLog(List<SlowCommand> entries) {
         return new Table(columns, rows).sortedBy("totalMicros");
     }
 
-    private List<SlowCommand> withKey(KeyPlaces keys) {
+    private List<SlowCommand> withKey(KeyPositions keys) {
         return entries.stream().filter(entry -> entry.key(keys).isPresent()).toList();
     }
 
@@ -127,9 +127,9 @@ public record SlowLog(List<SlowCommand> entries) {
     /**
      * The first cause that has more than half of the slow time, otherwise a command. Empty if nothing was slow.
      *
-     * @param keys {@link KeyPlaces#NONE} if keys may not be seen
+     * @param keys {@link KeyPositions#NONE} if keys may not be seen
      */
-    public Optional<Culprit> culprit(KeyPlaces keys) {
+    public Optional<Culprit> culprit(KeyPositions keys) {
         return Stream.of(Cause.values())
                 .flatMap(cause -> culprit(cause, keys).stream())
                 .filter(found ->
@@ -137,7 +137,7 @@ public record SlowLog(List<SlowCommand> entries) {
                 .findFirst();
     }
 
-    private Optional<Culprit> culprit(Cause cause, KeyPlaces keys) {
+    private Optional<Culprit> culprit(Cause cause, KeyPositions keys) {
         Function<SlowCommand, String> name = entry -> switch (cause) {
             case KEY -> entry.key(keys).orElse("");
             case CLIENT -> entry.name().isEmpty() ? entry.client().replaceFirst("^\\?:0$|:\\d+$", "") : entry.name();

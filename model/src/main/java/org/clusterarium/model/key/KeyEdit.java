@@ -42,7 +42,7 @@ public final class KeyEdit {
     }
 
     private NodeCommand command(String name, Object... arguments) {
-        return KeyQuestions.command(name, key, arguments);
+        return KeyQueries.command(name, key, arguments);
     }
 
     /** Returns the commands that watch the key and read its current state, which is needed for checks and undo. */
@@ -52,11 +52,11 @@ public final class KeyEdit {
                 command("WATCH"),
                 command("TYPE"),
                 command("PEXPIRETIME"),
-                KeyQuestions.memory(key),
+                KeyQueries.memory(key),
                 NodeCommand.of("TIME")));
         if (change instanceof KeyChange.Put put) {
-            questions.add(possible(KeyQuestions.size(key, put.type())));
-            questions.add(possible(KeyQuestions.element(key, put.type(), put.name())));
+            questions.add(requireSupported(KeyQueries.size(key, put.type())));
+            questions.add(requireSupported(KeyQueries.element(key, put.type(), put.name())));
             if (put.type() == KeyType.HASH) {
                 questions.add(command("HPEXPIRETIME", "FIELDS", 1, KeyName.bytes(put.name())));
             }
@@ -64,7 +64,7 @@ public final class KeyEdit {
         return questions;
     }
 
-    private static NodeCommand possible(Optional<NodeCommand> command) {
+    private static NodeCommand requireSupported(Optional<NodeCommand> command) {
         return command.orElseThrow(() -> new KeyRefusedException(KeyProblem.OTHER_TYPE));
     }
 
@@ -84,22 +84,22 @@ public final class KeyEdit {
                         expire.inMillis() == KeyChange.NEVER
                                 ? command("PERSIST")
                                 : command("PEXPIRE", expire.inMillis()));
-            case KeyChange.ExpireAt expire -> List.of(command("PEXPIREAT", later(expire.atMillis(), state)));
+            case KeyChange.ExpireAt expire -> List.of(command("PEXPIREAT", requireFuture(expire.atMillis(), state)));
             case KeyChange.Rename rename ->
                 List.of(command("RENAMENX", named(rename).bytes()));
             case KeyChange.Delete delete -> deletion(state, delete.isFinal());
             case KeyChange.Restore restore ->
                 List.of(command(
                         "RESTORE",
-                        later(restore.expiresAtMillis(), state),
+                        requireFuture(restore.expiresAtMillis(), state),
                         restore.dump().bytes(),
                         "ABSTTL"));
-            case KeyChange.Put put -> isLast(put, state) ? deletion(state, false) : commands(put, state);
+            case KeyChange.Put put -> removesLastElement(put, state) ? deletion(state, false) : commands(put, state);
         };
     }
 
     /** Returns the expiry time, or refuses if it has passed: the server would delete the key. */
-    private static long later(long atMillis, List<NodeReply> state) {
+    private static long requireFuture(long atMillis, List<NodeReply> state) {
         long nowSeconds = state.get(TIME).texts().stream()
                 .findFirst()
                 .map(seconds -> Long.parseLong(new String(seconds, StandardCharsets.US_ASCII)))
@@ -111,8 +111,8 @@ public final class KeyEdit {
     }
 
     private List<NodeCommand> deletion(List<NodeReply> state, boolean isFinal) {
-        long bytes = KeyQuestions.whole(state.get(MEMORY));
-        if (bytes >= 0 && bytes <= KeyQuestions.MAX_BYTES) {
+        long bytes = KeyQueries.integerOf(state.get(MEMORY));
+        if (bytes >= 0 && bytes <= KeyQueries.MAX_BYTES) {
             return List.of(command("DUMP"), command("UNLINK"));
         } else if (isFinal) {
             return List.of(command("UNLINK"));
@@ -121,24 +121,24 @@ public final class KeyEdit {
     }
 
     /** Whether the change removes the last element, which deletes the whole key, including its expiry. */
-    private static boolean isLast(KeyChange.Put put, List<NodeReply> state) {
+    private static boolean removesLastElement(KeyChange.Put put, List<NodeReply> state) {
         return put.after().isEmpty()
                 && put.type() != KeyType.STRING
                 && put.type() != KeyType.LIST
-                && KeyQuestions.whole(state.get(SIZE)) == 1
-                && put.before().equals(present(put, state));
+                && KeyQueries.integerOf(state.get(SIZE)) == 1
+                && put.before().equals(currentValue(put, state));
     }
 
-    private static Optional<NodeReply.Text> present(KeyChange.Put put, List<NodeReply> state) {
-        return KeyQuestions.value(put.type(), put.name(), state.get(VALUE));
+    private static Optional<NodeReply.Text> currentValue(KeyChange.Put put, List<NodeReply> state) {
+        return KeyQueries.value(put.type(), put.name(), state.get(VALUE));
     }
 
     private List<NodeCommand> commands(KeyChange.Put put, List<NodeReply> state) {
         boolean isSame = KeyType.named(state.get(TYPE).name().orElse("")) == put.type();
-        if (!isSame || !put.before().equals(present(put, state))) {
+        if (!isSame || !put.before().equals(currentValue(put, state))) {
             throw new KeyRefusedException(KeyProblem.CHANGED_MEANWHILE);
         }
-        if (put.type() == KeyType.STRING && KeyQuestions.whole(state.get(SIZE)) > KeyQuestions.MAX_BYTES) {
+        if (put.type() == KeyType.STRING && KeyQueries.integerOf(state.get(SIZE)) > KeyQueries.MAX_BYTES) {
             throw new KeyRefusedException(KeyProblem.TOO_LARGE_TO_UNDO);
         }
         byte[] name = KeyName.bytes(put.name());
@@ -173,13 +173,13 @@ public final class KeyEdit {
     }
 
     private static long fieldExpiry(List<NodeReply> state) {
-        boolean isTold = state.size() > VALUE_EXPIRY
+        boolean hasExpiryReply = state.size() > VALUE_EXPIRY
                 && state.get(VALUE_EXPIRY) instanceof NodeReply.Array fields
                 && !fields.items().isEmpty();
-        return isTold
+        return hasExpiryReply
                 ? Math.max(
                         KeyChange.NEVER,
-                        KeyQuestions.whole(((NodeReply.Array) state.get(VALUE_EXPIRY))
+                        KeyQueries.integerOf(((NodeReply.Array) state.get(VALUE_EXPIRY))
                                 .items()
                                 .getFirst()))
                 : KeyChange.NEVER;
@@ -198,7 +198,7 @@ public final class KeyEdit {
                 throw new KeyRefusedException(KeyProblem.REFUSED, result.complaint());
             }
         }
-        long expiry = Math.max(KeyChange.NEVER, KeyQuestions.whole(state.get(EXPIRY)));
+        long expiry = Math.max(KeyChange.NEVER, KeyQueries.integerOf(state.get(EXPIRY)));
         if (results.getFirst() instanceof NodeReply.Text dump && results.size() == 2) {
             return new KeyChange.Done(key, Optional.of(new KeyChange.Restore(dump, expiry)));
         }

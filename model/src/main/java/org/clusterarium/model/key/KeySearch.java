@@ -20,7 +20,7 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 public record KeySearch(String pattern, OptionalInt slot, int database, int most, int perSecond, boolean withFacts) {
     /** A low-impact request rate: below 20 requests per second, a search takes less than 1% of a server's time. */
-    public static final int GENTLE = 15;
+    public static final int GENTLE_RATE = 15;
 
     public static final List<Column> COLUMNS = List.of(
             new Column("key", Unit.TEXT),

@@ -53,13 +53,13 @@ public record KeyGroup(String name, long keys, long bytes) {
      * Merges into its parent each group that the other report may have omitted as too small.
      *
      * @param others names of the groups of the other report
-     * @param most the largest size in bytes that the other report does not list
+     * @param maxUnlistedBytes the largest size in bytes that the other report does not list
      */
-    static List<KeyGroup> folded(List<KeyGroup> groups, Set<String> others, long most) {
+    static List<KeyGroup> folded(List<KeyGroup> groups, Set<String> others, long maxUnlistedBytes) {
         Map<String, KeyGroup> folded = new LinkedHashMap<>();
         for (KeyGroup group : groups) {
             String name = group.name;
-            while (!name.isEmpty() && !others.contains(name) && group.bytes <= most) {
+            while (!name.isEmpty() && !others.contains(name) && group.bytes <= maxUnlistedBytes) {
                 name = NamePrefix.parent(name);
             }
             folded.merge(

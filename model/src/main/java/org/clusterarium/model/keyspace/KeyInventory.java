@@ -10,6 +10,6 @@ public record KeyInventory(KeyReport report, List<KeySource> sources) {
 
     /** Whether nothing could be read at all. */
     public boolean isNothing() {
-        return report.all().keys() == 0 && sources.stream().noneMatch(KeySource::isWhole);
+        return report.all().keys() == 0 && sources.stream().noneMatch(KeySource::isComplete);
     }
 }

@@ -36,8 +36,8 @@ public record KeyReport(
     /** Returns the growth of each prefix since an earlier report. A prefix that only one report lists is added to its parent, unless it has grown. */
     public List<KeyGroup> prefixGrowth(KeyReport before) {
         return KeyGroup.growth(
-                KeyGroup.folded(before.prefixes, names(prefixes), leastListed()),
-                KeyGroup.folded(prefixes, names(before.prefixes), before.leastListed()));
+                KeyGroup.folded(before.prefixes, names(prefixes), minListedBytes()),
+                KeyGroup.folded(prefixes, names(before.prefixes), before.minListedBytes()));
     }
 
     /** Those of the largest keys that are in a slot. */
@@ -54,7 +54,7 @@ public record KeyReport(
                 .filter(slot -> HEAVY_SLOT * slot.bytes() >= all.bytes() && slots.size() > HEAVY_SLOT);
     }
 
-    private long leastListed() {
+    private long minListedBytes() {
         return all.bytes() / SMALLEST_PREFIX + 1;
     }
 

@@ -7,7 +7,7 @@ package org.clusterarium.model.keyspace;
  * @param problem why it was not read to its end, and where; empty if it was
  */
 public record KeySource(String name, long bytes, long keys, String problem) {
-    public boolean isWhole() {
+    public boolean isComplete() {
         return problem.isEmpty();
     }
 }

@@ -13,10 +13,10 @@ public enum Lifetime {
 
     private static final Lifetime[] ALL = values();
 
-    private final long mostMillis;
+    private final long maxMillis;
 
-    Lifetime(long mostMillis) {
-        this.mostMillis = mostMillis;
+    Lifetime(long maxMillis) {
+        this.maxMillis = maxMillis;
     }
 
     static Lifetime of(long millis) {
@@ -24,7 +24,7 @@ public enum Lifetime {
             return FOREVER;
         }
         int lifetime = EXPIRED.ordinal();
-        while (millis > ALL[lifetime].mostMillis) {
+        while (millis > ALL[lifetime].maxMillis) {
             lifetime++;
         }
         return ALL[lifetime];

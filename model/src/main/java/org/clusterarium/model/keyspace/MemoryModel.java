@@ -144,7 +144,7 @@ public enum MemoryModel {
 
     private long table(KeyType type, ValueSize value) {
         long entries = value.elements;
-        long table = isValkey() ? buckets(entries) : TABLE + Long.BYTES * power(Math.max(4, entries));
+        long table = isValkey() ? buckets(entries) : TABLE + Long.BYTES * nextPowerOfTwo(Math.max(4, entries));
         if (type == KeyType.SORTED_SET) {
             return table + (this == VALKEY_9 ? SORTED_9 : SORTED) + (isValkey() ? 0 : ENTRY * entries) + nodes(value);
         }
@@ -162,13 +162,13 @@ public enum MemoryModel {
 
     /** Valkey's table has seven entries in each bucket, and some more buckets where they do not suffice. */
     private static long buckets(long entries) {
-        long buckets = power((entries + BUCKET_ENTRIES - 1) / BUCKET_ENTRIES);
+        long buckets = nextPowerOfTwo((entries + BUCKET_ENTRIES - 1) / BUCKET_ENTRIES);
         return TABLE + OBJECT + Math.round(BUCKET * buckets * (buckets > 1 ? OVERFLOW : 1));
     }
 
     /** The next power of two. */
-    private static long power(long least) {
-        return least <= 1 ? 1 : Long.highestOneBit(least - 1) << 1;
+    private static long nextPowerOfTwo(long min) {
+        return min <= 1 ? 1 : Long.highestOneBit(min - 1) << 1;
     }
 
     private long stream(ValueSize value) {

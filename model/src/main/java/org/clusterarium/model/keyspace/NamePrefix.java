@@ -13,7 +13,7 @@ import java.util.Arrays;
 final class NamePrefix {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     /** Maximum length of a prefix. Longer ones are cut at the last separator that fits. */
-    private static final int LONGEST = 120;
+    private static final int MAX_LENGTH = 120;
 
     private static final int DIGIT = 1;
     private static final int HEX = 2;
@@ -27,7 +27,7 @@ final class NamePrefix {
     private static final long MIX = 0x9e3779b97f4a7c15L;
     private static final byte[] KINDS = kinds();
 
-    private final byte[] own = new byte[LONGEST + Long.BYTES];
+    private final byte[] own = new byte[MAX_LENGTH + Long.BYTES];
     /** The array that holds the prefix: the array of names itself if the prefix has no star. Spare bytes follow the prefix. */
     byte[] text = own;
 
@@ -85,8 +85,8 @@ final class NamePrefix {
         int end = seen == DIGIT || seen != 0 && (seen & DIGIT) == 0 && !isAfterId
                 ? part
                 : endOfWord(name, part, to, isAfterId);
-        if (hasId || end - from > LONGEST) {
-            spell(name, from, end);
+        if (hasId || end - from > MAX_LENGTH) {
+            copyWithStars(name, from, end);
         } else {
             text = name;
             start = from;
@@ -113,7 +113,7 @@ final class NamePrefix {
     }
 
     /** Copies the prefix into the own buffer, replacing each id with a star. */
-    private void spell(byte[] name, int from, int to) {
+    private void copyWithStars(byte[] name, int from, int to) {
         text = own;
         start = 0;
         length = 0;
@@ -124,7 +124,7 @@ final class NamePrefix {
             seen |= kind;
             if (kind == SEPARATOR || i == to - 1) {
                 int end = i + 1;
-                if (length + end - part > LONGEST) {
+                if (length + end - part > MAX_LENGTH) {
                     return;
                 }
                 boolean isId = kind == SEPARATOR && isId(seen & ~SEPARATOR, i - part);

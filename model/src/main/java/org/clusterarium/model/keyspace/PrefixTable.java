@@ -10,7 +10,7 @@ import java.util.List;
  */
 final class PrefixTable {
     private static final int MAX = 1 << 15;
-    private static final int PLACES = 4 * MAX;
+    private static final int INDEX_SIZE = 4 * MAX;
     /** Number of newest rows that are merged last. They may still grow, because the keys of one slot are adjacent in a file. */
     private static final int SPARED = MAX / 4;
     /** A prefix is small if it has less than 1/2,000 of the memory so far: half the threshold of a report. */
@@ -21,7 +21,7 @@ final class PrefixTable {
 
     private final NamePrefix prefix = new NamePrefix();
     /** The open-addressing hash index: each entry is a row number plus one, or 0 if free. */
-    private final int[] places = new int[PLACES];
+    private final int[] index = new int[INDEX_SIZE];
 
     private Rows rows = new Rows();
     private long total;
@@ -40,7 +40,7 @@ final class PrefixTable {
             return row == 0 ? 0 : ends[row - 1];
         }
 
-        void take(int row, NamePrefix to) {
+        void load(int row, NamePrefix to) {
             to.set(texts, start(row), ends[row] - start(row));
         }
 
@@ -73,13 +73,13 @@ final class PrefixTable {
     }
 
     private int row(long hash) {
-        int place = (int) hash & PLACES - 1;
-        while (places[place] != 0) {
-            int row = places[place] - 1;
+        int place = (int) hash & INDEX_SIZE - 1;
+        while (index[place] != 0) {
+            int row = index[place] - 1;
             if (rows.hashes[row] == hash) {
                 return row;
             }
-            place = place + 1 & PLACES - 1;
+            place = place + 1 & INDEX_SIZE - 1;
         }
         return -1;
     }
@@ -100,11 +100,11 @@ final class PrefixTable {
                 return row;
             }
         }
-        int place = (int) hash & PLACES - 1;
-        while (places[place] != 0) {
-            place = place + 1 & PLACES - 1;
+        int place = (int) hash & INDEX_SIZE - 1;
+        while (index[place] != 0) {
+            place = place + 1 & INDEX_SIZE - 1;
         }
-        places[place] = rows.size + 1;
+        index[place] = rows.size + 1;
         return rows.add(hash, prefix);
     }
 
@@ -129,18 +129,18 @@ final class PrefixTable {
 
     /** Merges small prefixes into their parents: first the older ones, and all if that is not enough. */
     private void shrink() {
-        long least = total / SMALL + 1;
-        giveUp(least, MAX - SPARED, SPARED);
-        giveUp(least, MAX - SPARED, 0);
+        long minBytes = total / SMALL + 1;
+        mergeSmall(minBytes, MAX - SPARED, SPARED);
+        mergeSmall(minBytes, MAX - SPARED, 0);
     }
 
     /**
      * Merges small prefixes into their parents, the deepest first, until few enough rows are left.
      *
-     * @param least prefixes with fewer bytes are small
+     * @param minBytes prefixes with fewer bytes are small
      * @param spared how many of the newest rows stay
      */
-    private void giveUp(long least, int enough, int spared) {
+    private void mergeSmall(long minBytes, int maxRows, int spared) {
         if (forgotten.length == 0) {
             forgotten = new long[FORGOTTEN_BITS / Long.SIZE];
         }
@@ -148,32 +148,32 @@ final class PrefixTable {
         for (int row = 0; row < rows.size; row++) {
             deepest = Math.max(deepest, depth(row));
         }
-        for (int depth = deepest; depth > 0 && rows.size > enough; depth--) {
+        for (int depth = deepest; depth > 0 && rows.size > maxRows; depth--) {
             for (int row = 0; row < rows.size - spared; row++) {
-                if (rows.bytes[row] < least && depth(row) == depth) {
+                if (rows.bytes[row] < minBytes && depth(row) == depth) {
                     forget(rows.hashes[row]);
                 }
             }
-            renew();
+            rebuild();
         }
     }
 
     private int depth(int row) {
-        rows.take(row, prefix);
+        rows.load(row, prefix);
         return prefix.depth();
     }
 
     /** Rebuilds the table, adding the rows of merged prefixes to their nearest remaining ancestor. */
-    private void renew() {
+    private void rebuild() {
         Rows before = rows;
         rows = new Rows();
-        Arrays.fill(places, 0);
+        Arrays.fill(index, 0);
         addAll(before);
     }
 
     private void addAll(Rows others) {
         for (int other = 0; other < others.size; other++) {
-            others.take(other, prefix);
+            others.load(other, prefix);
             long hash = prefix.hash();
             int found = row(hash);
             int row = found < 0 ? newRow(hash) : found;
@@ -191,7 +191,7 @@ final class PrefixTable {
                 both[i] |= forgotten[i];
             }
             forgotten = both;
-            renew();
+            rebuild();
         }
         addAll(other.rows);
     }
@@ -199,13 +199,13 @@ final class PrefixTable {
     /**
      * Returns the prefixes by memory, the largest first. Small prefixes are merged into their parent. The remaining keys form a group with an empty name.
      *
-     * @param least minimum size of a group in bytes
+     * @param minBytes minimum size of a group in bytes
      */
-    List<KeyGroup> groups(long least) {
-        giveUp(least, 0, 0);
+    List<KeyGroup> groups(long minBytes) {
+        mergeSmall(minBytes, 0, 0);
         List<KeyGroup> groups = new ArrayList<>();
         for (int row = 0; row < rows.size; row++) {
-            rows.take(row, prefix);
+            rows.load(row, prefix);
             groups.add(new KeyGroup(prefix.toString(), rows.keys[row], rows.bytes[row]));
         }
         groups.sort(KeyGroup.BY_MEMORY);

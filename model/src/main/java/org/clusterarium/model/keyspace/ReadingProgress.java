@@ -7,13 +7,13 @@ public interface ReadingProgress {
      *
      * @param source file or server that is being read
      * @param number of this source, from 1
-     * @param of total number of sources
+     * @param total total number of sources
      * @param bytes read from this source so far
      */
-    record Place(String source, int number, int of, long bytes) {}
+    record ReadPosition(String source, int number, int total, long bytes) {}
 
     /** Called often; must be quick. */
-    void reached(Place place);
+    void reached(ReadPosition place);
 
     /** Whether to continue. Once this is false, the result covers only what was read so far. */
     boolean isWanted();

@@ -69,7 +69,7 @@ public final class ValueSize {
     }
 
     /** Records a hash field or its value; calls alternate between the two. */
-    public void half(long bytes) {
+    public void fieldOrValue(long bytes) {
         text(bytes);
         if (field == NONE) {
             field = bytes;

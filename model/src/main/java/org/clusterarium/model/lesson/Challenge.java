@@ -121,7 +121,7 @@ public record Challenge(OptionalInt moves, List<String> allowed, List<Check> che
     }
 
     /** Returns the verdict if these moves break the challenge's rules; empty otherwise. */
-    public Optional<Verdict> objection(List<Fault> made, List<HostStatus> hosts) {
+    public Optional<Verdict> ruleViolation(List<Fault> made, List<HostStatus> hosts) {
         Optional<Verdict> forbidden = made.stream()
                 .filter(move -> !allows(ExperimentText.line(move, hosts).orElse("")))
                 .findFirst()

@@ -47,14 +47,14 @@ public enum Condition {
             sight -> !sight.now().health().ok()
                     && sight.now().health().coveredSlots().isEmpty()),
     /** A replica that answers has no connection to its master. */
-    LINK_DOWN("link down", Sight::hasUnlinkedReplica),
+    LINK_DOWN("link down", LabState::hasUnlinkedReplica),
     LINKS_UP("links up", sight -> !sight.hasUnlinkedReplica()),
     /** A former master has become a replica. */
     DEMOTED(
             "demoted",
             sight -> sight.happened(TraceEvent.BecameReplica.class::isInstance) && !Light.isSplit(sight.now())),
     /** All Sentinels name the same new master. */
-    SWITCHED("switched", Sight::haveSwitched),
+    SWITCHED("switched", LabState::haveSwitched),
     /** Nothing is missing, and lost writes are counted. */
     HEALED(
             "healed",
@@ -64,9 +64,9 @@ public enum Condition {
                                     || light.question() == Question.WRITES_KEPT && light.answer() == Answer.NO));
 
     private final String text;
-    private final Predicate<Sight> holds;
+    private final Predicate<LabState> holds;
 
-    Condition(String text, Predicate<Sight> holds) {
+    Condition(String text, Predicate<LabState> holds) {
         this.text = text;
         this.holds = holds;
     }
@@ -77,14 +77,14 @@ public enum Condition {
     }
 
     /** Whether an experiment that waits for this condition is about write availability. */
-    boolean isOfOutage() {
+    boolean concernsOutage() {
         return this != HEALED && this != MET && this != LINK_DOWN && this != LINKS_UP && this != DEMOTED;
     }
 
     /** Whether the condition holds at {@code nowMicros}. Only events since {@code sinceMicros} count. */
     public boolean holds(Timeline timeline, long sinceMicros, long nowMicros) {
         DeploymentSnapshot now = timeline.snapshotAt(nowMicros);
-        return holds.test(new Sight(now, timeline, sinceMicros, nowMicros, Light.of(now)));
+        return holds.test(new LabState(now, timeline, sinceMicros, nowMicros, Light.of(now)));
     }
 
     static Optional<Condition> of(String text) {
@@ -102,14 +102,14 @@ public enum Condition {
      *
      * @param sinceMicros when the last action was taken
      */
-    record Sight(DeploymentSnapshot now, Timeline timeline, long sinceMicros, long nowMicros, List<Light> lights) {
+    record LabState(DeploymentSnapshot now, Timeline timeline, long sinceMicros, long nowMicros, List<Light> lights) {
         boolean happened(Predicate<TraceEvent> wanted) {
             return timeline.events(sinceMicros, nowMicros + 1).stream().anyMatch(wanted);
         }
 
         boolean published(String channel) {
-            return happened(event ->
-                    event instanceof TraceEvent.SentinelSaid it && it.event().equals(channel));
+            return happened(event -> event instanceof TraceEvent.SentinelPublished it
+                    && it.event().equals(channel));
         }
 
         boolean hasUnlinkedReplica() {

@@ -82,7 +82,7 @@ public record Experiment(List<Step> steps) {
         return steps.stream()
                 .anyMatch(step -> step instanceof Do
                         || step instanceof DoToNode
-                        || step instanceof Until until && until.condition().isOfOutage());
+                        || step instanceof Until until && until.condition().concernsOutage());
     }
 
     /**

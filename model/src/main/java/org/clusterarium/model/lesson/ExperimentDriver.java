@@ -18,7 +18,7 @@ public final class ExperimentDriver {
     private final Consumer<Runnable> thread;
     private final Consumer<Throwable> failed;
     private final ExperimentRun run;
-    private List<Object> seen;
+    private List<Object> lastProgress;
 
     /**
      * @param terminal for commands that are typed
@@ -36,7 +36,7 @@ public final class ExperimentDriver {
         this.thread = thread;
         this.failed = failed;
         run = new ExperimentRun(experiment, () -> nodes(lab), latest(lab), lab.nowMicros());
-        seen = List.of(run.done(), run.waitsFor(), run.isDone());
+        lastProgress = List.of(run.done(), run.waitsFor(), run.isDone());
     }
 
     /** Returns the lab's current snapshot. */
@@ -66,44 +66,44 @@ public final class ExperimentDriver {
     /** Returns the result if the experiment had ended by that time, and the user had injected no fault and sent no key command since. */
     public Optional<ExperimentRun.Result> resultAt(long micros) {
         long end = run.endMicros().orElse(Long.MAX_VALUE);
-        boolean isNews = end <= micros
+        boolean isCurrent = end <= micros
                 && lab.timeline().events(end + 1, micros + 1).stream()
                         .noneMatch(event ->
                                 event instanceof TraceEvent.FaultInjected || event instanceof TraceEvent.KeyCommand);
-        return isNews ? Optional.of(run.result(lab.timeline().snapshotAt(micros), micros)) : Optional.empty();
+        return isCurrent ? Optional.of(run.result(lab.timeline().snapshotAt(micros), micros)) : Optional.empty();
     }
 
     /** Runs the step that is due; returns whether the experiment has progressed since the last call. */
     public boolean advance() {
-        List<Object> before = seen;
+        List<Object> before = lastProgress;
         due().ifPresent(this::carryOut);
-        seen = List.of(run.done(), run.waitsFor(), run.isDone());
-        return !seen.equals(before);
+        lastProgress = List.of(run.done(), run.waitsFor(), run.isDone());
+        return !lastProgress.equals(before);
     }
 
     /** Returns the next step to run, each only once; empty while the experiment waits. */
     Optional<Experiment.Step> due() {
         try {
             return run.advance(latest(lab), lab.timeline(), lab.nowMicros());
-        } catch (IllegalArgumentException nowhere) {
-            failed.accept(nowhere);
+        } catch (IllegalArgumentException noSuchNode) {
+            failed.accept(noSuchNode);
             return Optional.empty();
         }
     }
 
     void carryOut(Experiment.Step due) {
         if (due instanceof Experiment.Do step) {
-            lab.lab().ifPresent(port -> tell(port.inject(step.fault())));
+            lab.lab().ifPresent(port -> reportFailure(port.inject(step.fault())));
         } else if (due instanceof Experiment.Start step) {
             lab.lab()
-                    .ifPresent(port -> tell(port.startNode(step.host())
+                    .ifPresent(port -> reportFailure(port.startNode(step.host())
                             .thenAccept(address -> thread.accept(() -> run.started(address, lab.nowMicros())))));
         } else if (due instanceof Experiment.Type step) {
             type(step.line());
         }
     }
 
-    private void tell(CompletionStage<?> work) {
+    private void reportFailure(CompletionStage<?> work) {
         work.whenComplete((done, failure) -> {
             if (failure != null) {
                 thread.accept(() -> failed.accept(failure));

@@ -20,7 +20,7 @@ import org.clusterarium.model.trace.Timeline;
 /** The state machine of a running experiment. It has no clock: its driver passes in the lab's state repeatedly. */
 public final class ExperimentRun {
     /** Snapshots taken within this time after an action are ignored, because they may still show the earlier state. */
-    private static final long NEWS_MICROS = 600_000;
+    private static final long STALE_MICROS = 600_000;
     /** How long "healed" must hold. A cluster can look healthy for a moment between two problems. */
     private static final long CALM_MICROS = 2_000_000;
     /** How long to wait for a newly started node to appear. */
@@ -53,9 +53,9 @@ public final class ExperimentRun {
      * @param isDown whether some slot still refused writes at the end
      * @param refused writes since the beginning
      * @param lost acknowledged writes that are gone; empty while that is unknown
-     * @param isEverywhere whether all slots refused writes for most of the outage; always so outside a cluster
+     * @param affectsAllSlots whether all slots refused writes for most of the outage; always so outside a cluster
      */
-    public record Result(long outageMicros, boolean isDown, long refused, OptionalLong lost, boolean isEverywhere) {}
+    public record Result(long outageMicros, boolean isDown, long refused, OptionalLong lost, boolean affectsAllSlots) {}
 
     /**
      * A command that was typed.
@@ -87,23 +87,23 @@ public final class ExperimentRun {
                 .map(trail -> KeyJourney.of(trail, now.topology().has(Capability.SLOTS)))
                 .filter(journey -> journey.startMicros() >= startMicros && nowMicros < journey.endMicros())
                 .isPresent();
-        Optional<Experiment.Step> due = goOn(now, timeline, nowMicros);
+        Optional<Experiment.Step> due = runSteps(now, timeline, nowMicros);
         if (isDone() && end.isEmpty() && due.isEmpty()) {
             end = Optional.of(new End(now.probe(), nowMicros));
         }
         return due;
     }
 
-    private Optional<Experiment.Step> goOn(DeploymentSnapshot now, Timeline timeline, long nowMicros) {
+    private Optional<Experiment.Step> runSteps(DeploymentSnapshot now, Timeline timeline, long nowMicros) {
         while (hasSteps() && !isTyping && !isStarting && !isShowingKey) {
             switch (experiment.steps().get(next)) {
                 case Experiment.Do step -> {
-                    passed(nowMicros);
+                    completeStep(nowMicros);
                     actedMicros = nowMicros;
                     return Optional.of(step);
                 }
                 case Experiment.DoToNode step -> {
-                    passed(nowMicros);
+                    completeStep(nowMicros);
                     actedMicros = nowMicros;
                     return Optional.of(new Experiment.Do(step.fault(nodes.get())));
                 }
@@ -129,7 +129,7 @@ public final class ExperimentRun {
                     }
                 }
             }
-            passed(nowMicros);
+            completeStep(nowMicros);
         }
         return Optional.empty();
     }
@@ -150,7 +150,7 @@ public final class ExperimentRun {
     public void started(NodeAddress address, long nowMicros) {
         started = Optional.of(address);
         isStarting = false;
-        passed(nowMicros);
+        completeStep(nowMicros);
     }
 
     /** The server that was started last. */
@@ -163,7 +163,7 @@ public final class ExperimentRun {
         typed.add(new Typed(next, line, output));
         isTyping = false;
         isShowingKey = true;
-        passed(nowMicros);
+        completeStep(nowMicros);
     }
 
     /** What was typed so far. */
@@ -176,15 +176,15 @@ public final class ExperimentRun {
         return next;
     }
 
-    private void passed(long nowMicros) {
+    private void completeStep(long nowMicros) {
         next++;
         stepMicros = nowMicros;
         holdsSinceMicros = Long.MAX_VALUE;
     }
 
     private boolean holds(Condition condition, DeploymentSnapshot now, Timeline timeline, long nowMicros) {
-        boolean isNews = now.timeMicros() >= actedMicros + NEWS_MICROS;
-        boolean holds = isNews && condition.holds(timeline, actedMicros, nowMicros);
+        boolean isFresh = now.timeMicros() >= actedMicros + STALE_MICROS;
+        boolean holds = isFresh && condition.holds(timeline, actedMicros, nowMicros);
         if (!holds) {
             holdsSinceMicros = Long.MAX_VALUE;
             return false;
@@ -211,7 +211,7 @@ public final class ExperimentRun {
         if (waitsFor()
                 .filter(step -> step instanceof Experiment.Until || step instanceof Experiment.Wait)
                 .isPresent()) {
-            passed(nowMicros);
+            completeStep(nowMicros);
         }
     }
 
@@ -232,11 +232,15 @@ public final class ExperimentRun {
         OptionalLong lost = Light.lostWrites(now);
         long longest = probe.longestOutage(startMicros, until);
         return new Result(
-                longest, probe.isDown(), probe.refused() - before.refused(), lost, isEverywhere(probe, longest, until));
+                longest,
+                probe.isDown(),
+                probe.refused() - before.refused(),
+                lost,
+                affectsAllSlots(probe, longest, until));
     }
 
     /** Whether the outage affected all slots. Outages shorter than half the longest are ignored, because a failover briefly stops all slots too. */
-    private boolean isEverywhere(ProbeReport probe, long longestMicros, long untilMicros) {
+    private boolean affectsAllSlots(ProbeReport probe, long longestMicros, long untilMicros) {
         SlotSet down = SlotSet.EMPTY;
         for (ProbeReport.Outage outage : probe.outages()) {
             long end = outage.toMicros().orElse(untilMicros);

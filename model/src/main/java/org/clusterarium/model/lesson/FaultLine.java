@@ -32,7 +32,7 @@ record FaultLine(Class<?> kind, String example, String usual) {
                 .value();
         return Arrays.stream(examples)
                 .map(example -> new FaultLine(kind, example, examples[0]))
-                .sorted(Comparator.comparing(line -> figures(line.example)))
+                .sorted(Comparator.comparing(line -> countNumbers(line.example)))
                 .toList();
     }
 
@@ -40,12 +40,12 @@ record FaultLine(Class<?> kind, String example, String usual) {
         return List.of(line.split(" "));
     }
 
-    private static long figures(String line) {
-        return words(line).stream().filter(FaultLine::isFigure).count();
+    private static long countNumbers(String line) {
+        return words(line).stream().filter(FaultLine::isNumber).count();
     }
 
     /** Whether a word is a number or a percentage. IP addresses do not match, because they may name hosts. */
-    private static boolean isFigure(String word) {
+    private static boolean isNumber(String word) {
         return word.matches("[+-]?[0-9]+(\\.[0-9]+)?%?");
     }
 
@@ -91,10 +91,10 @@ record FaultLine(Class<?> kind, String example, String usual) {
         List<Object> parts = new ArrayList<>();
         for (int i = 0; i < expected.size(); i++) {
             String word = words.get(i);
-            if (expected.get(i).equals(ANY_HOST) && !isFigure(word)) {
+            if (expected.get(i).equals(ANY_HOST) && !isNumber(word)) {
                 parts.add(isOfGroup ? List.copyOf(words.subList(i, words.size())) : word);
-            } else if (isFigure(expected.get(i)) && word.matches(pattern(expected.get(i)))) {
-                parts.add(figure(word, parts.size()));
+            } else if (isNumber(expected.get(i)) && word.matches(pattern(expected.get(i)))) {
+                parts.add(number(word, parts.size()));
             } else if (!word.equals(expected.get(i))) {
                 return Optional.empty();
             }
@@ -102,13 +102,13 @@ record FaultLine(Class<?> kind, String example, String usual) {
         return Optional.of(step(parts));
     }
 
-    private static String pattern(String figure) {
-        return figure.endsWith("%")
+    private static String pattern(String number) {
+        return number.endsWith("%")
                 ? "[0-9]{1,2}(\\.[0-9]{1,4})?%"
-                : figure.startsWith("+") ? "[+-][0-9]{1,6}" : "[0-9]{1,6}";
+                : number.startsWith("+") ? "[+-][0-9]{1,6}" : "[0-9]{1,6}";
     }
 
-    private Object figure(String word, int position) {
+    private Object number(String word, int position) {
         if (word.endsWith("%")) {
             return (int) Math.round(PER_PERCENT * Double.parseDouble(word.replace("%", "")));
         } else if (isOfNode() || kind.getRecordComponents()[position].getType() == int.class) {
@@ -120,9 +120,10 @@ record FaultLine(Class<?> kind, String example, String usual) {
     private Step step(List<Object> parts) {
         if (isOfNode()) {
             return new DoToNode(kind.asSubclass(Fault.OfNode.class), (String) parts.get(0), (int) parts.get(1));
-        } else if (figures(example) == 0 && figures(usual) > 0) {
+        } else if (countNumbers(example) == 0 && countNumbers(usual) > 0) {
             String host = parts.isEmpty() ? "" : (String) parts.getFirst();
-            return new Do(new FaultLine(kind, usual, usual).usual(host).heals().orElseThrow());
+            return new Do(
+                    new FaultLine(kind, usual, usual).usual(host).healedBy().orElseThrow());
         }
         while (parts.size() < kind.getRecordComponents().length) {
             parts.add(0);
@@ -144,7 +145,7 @@ record FaultLine(Class<?> kind, String example, String usual) {
         List<String> line = new ArrayList<>();
         int next = 0;
         for (String word : words(example)) {
-            boolean isPart = word.equals(ANY_HOST) || isFigure(word);
+            boolean isPart = word.equals(ANY_HOST) || isNumber(word);
             line.add(isPart ? word(word, parts.get(next++)) : word);
         }
         return String.join(" ", line);

@@ -83,21 +83,21 @@ public final class FaultLines {
     /**
      * Returns every fault that can be injected into one host, with default values. Faults that only heal others are left out.
      *
-     * @param lives whether any process on the host still runs
+     * @param isAlive whether any process on the host still runs
      */
-    public static List<Fault> usual(String host, boolean lives) {
-        ProcessState state = lives ? ProcessState.RUNNING : ProcessState.KILLED;
+    public static List<Fault> usual(String host, boolean isAlive) {
+        ProcessState state = isAlive ? ProcessState.RUNNING : ProcessState.KILLED;
         List<Fault> all = ALL.stream()
                 .filter(line -> line.isUsual() && line.isOfHost())
                 .map(line -> line.usual(host))
                 .toList();
         Set<Fault> healing =
-                all.stream().flatMap(fault -> fault.heals().stream()).collect(Collectors.toSet());
+                all.stream().flatMap(fault -> fault.healedBy().stream()).collect(Collectors.toSet());
         return all.stream()
                 .filter(fault -> !healing.contains(fault))
                 .filter(fault -> fault instanceof Fault.OfProcesses processes
                         ? processes.change().appliesTo(state)
-                        : lives)
+                        : isAlive)
                 .toList();
     }
 }

@@ -36,7 +36,7 @@ public final class KeyClient {
     }
 
     /** Whether {@link #send} accepts the line; see {@link KeyFollower#follows}. */
-    public static boolean takes(String line) {
+    public static boolean accepts(String line) {
         try {
             List<byte[]> words = QuotedWords.bytes(line);
             return !words.isEmpty() && KeyFollower.follows(NodeCommand.ofBytes(words));
@@ -48,10 +48,10 @@ public final class KeyClient {
     /**
      * Sends a line such as {@code SET cart 3}. The outcome appears in the lab's timeline. Nothing is sent to a deployment that follows no keys.
      *
-     * @throws IllegalArgumentException if it does not {@link #takes accept} the line
+     * @throws IllegalArgumentException if it does not {@link #accepts accept} the line
      */
     public static void send(Deployment lab, String line) {
-        if (!takes(line)) {
+        if (!accepts(line)) {
             throw new IllegalArgumentException("The client sends SET key value, GET key and DEL key");
         }
         lab.follower()

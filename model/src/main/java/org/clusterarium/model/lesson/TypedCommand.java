@@ -24,7 +24,7 @@ public record TypedCommand(
 
     /** Sends the command and returns the output as {@code redis-cli} would print it. */
     public CompletionStage<String> send() {
-        return send(line.server(), line.before(), line.follows() ? MAX_REDIRECTIONS : 0)
+        return send(line.server(), line.before(), line.followsRedirects() ? MAX_REDIRECTIONS : 0)
                 .thenApply(printed -> printed.replace("\r", "").stripTrailing());
     }
 
@@ -35,18 +35,20 @@ public record TypedCommand(
     }
 
     private CompletionStage<String> follow(NodeAddress from, NodeReply reply, int redirections) {
-        Matcher elsewhere = REDIRECTION.matcher(reply instanceof NodeReply.Error failure ? failure.message() : "");
+        Matcher redirection = REDIRECTION.matcher(reply instanceof NodeReply.Error failure ? failure.message() : "");
         if (reply instanceof NodeReply.Unreachable && line.command().words().equals("SHUTDOWN")) {
             // a server that shuts down does not reply
             return CompletableFuture.completedStage("");
         }
-        if (redirections == 0 || !elsewhere.matches()) {
+        if (redirections == 0 || !redirection.matches()) {
             return CompletableFuture.completedStage(ReplyText.of(reply));
         }
         NodeAddress node = NodeAddress.of(
-                elsewhere.group(3).isEmpty() ? from.host() : elsewhere.group(3), Integer.parseInt(elsewhere.group(4)));
-        String told = "-> Redirected to slot [" + elsewhere.group(2) + "] located at " + node.hostAndPort() + "\n";
-        List<NodeCommand> before = elsewhere.group(1).equals("ASK") ? List.of(NodeCommand.of("ASKING")) : List.of();
-        return send(node, before, redirections - 1).thenApply(printed -> told + printed);
+                redirection.group(3).isEmpty() ? from.host() : redirection.group(3),
+                Integer.parseInt(redirection.group(4)));
+        String redirectNotice =
+                "-> Redirected to slot [" + redirection.group(2) + "] located at " + node.hostAndPort() + "\n";
+        List<NodeCommand> before = redirection.group(1).equals("ASK") ? List.of(NodeCommand.of("ASKING")) : List.of();
+        return send(node, before, redirections - 1).thenApply(printed -> redirectNotice + printed);
     }
 }

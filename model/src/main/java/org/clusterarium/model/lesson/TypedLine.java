@@ -16,7 +16,7 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 public record TypedLine(List<String> words, Map<String, String> options, boolean isAboutCluster) {
     private static final List<String> WITH_VALUE = List.of("-h", "-p", "-a", "--pass", "--user", "-n");
-    private static final List<String> ALONE = List.of("-c", "--no-auth-warning", "--raw");
+    private static final List<String> FLAGS = List.of("-c", "--no-auth-warning", "--raw");
     /** Subcommands that ask for confirmation. They get {@code --yes}, because the line comes from a lesson. */
     private static final List<String> CHANGING =
             List.of("create", "fix", "reshard", "rebalance", "add-node", "del-node", "remove-node", "import");
@@ -35,7 +35,7 @@ public record TypedLine(List<String> words, Map<String, String> options, boolean
             String option = words.removeFirst();
             if (option.equals("--cluster")) {
                 return new TypedLine(ofCluster(words, options), options, true);
-            } else if (ALONE.contains(option)) {
+            } else if (FLAGS.contains(option)) {
                 options.put(option, "");
             } else if (WITH_VALUE.contains(option) && !words.isEmpty()) {
                 options.put(option, words.removeFirst());
@@ -57,7 +57,7 @@ public record TypedLine(List<String> words, Map<String, String> options, boolean
             String word = words.removeFirst();
             if (word.equals("-a") && !words.isEmpty()) {
                 options.put(word, words.removeFirst());
-            } else if (!ALONE.contains(word)) {
+            } else if (!FLAGS.contains(word)) {
                 arguments.add(word);
             }
         }
@@ -86,7 +86,7 @@ public record TypedLine(List<String> words, Map<String, String> options, boolean
     }
 
     /** Whether redirections are followed ({@code -c}). */
-    boolean follows() {
+    boolean followsRedirects() {
         return options.containsKey("-c");
     }
 

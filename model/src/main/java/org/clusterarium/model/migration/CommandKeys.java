@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.investigate.KeyPlaces;
+import org.clusterarium.model.investigate.KeyPositions;
 
 /** Which keys a command of the source changes, and whether the target knows the command. */
 public final class CommandKeys {
@@ -21,7 +21,7 @@ public final class CommandKeys {
     private static final int STEP = 5;
 
     private final Map<String, Range> ranges = new HashMap<>();
-    private final KeyPlaces places;
+    private final KeyPositions places;
     private final Set<String> ofTarget = new HashSet<>();
 
     /** @param last counts from the end if it is negative */
@@ -29,7 +29,7 @@ public final class CommandKeys {
 
     /** Creates the lookup from the COMMAND replies of source and target. */
     public CommandKeys(NodeReply source, NodeReply target) {
-        places = KeyPlaces.parse(source);
+        places = KeyPositions.parse(source);
         for (NodeReply command : source.items()) {
             List<NodeReply> fields = command.items();
             boolean isMovable = fields.size() <= STEP

@@ -214,9 +214,9 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
      * @param keysPerSecond the user's limit; 0 for none
      */
     public long expectedMillis(long keysPerSecond) {
-        long most = keysPerSecond == 0 ? Long.MAX_VALUE : keysPerSecond;
-        long compared = Math.min(most, COMPARED_KEYS_PER_SECOND);
-        long copied = from.refusedReplication().isPresent() ? compared : Math.min(most, KEYS_PER_SECOND);
+        long rateLimit = keysPerSecond == 0 ? Long.MAX_VALUE : keysPerSecond;
+        long compared = Math.min(rateLimit, COMPARED_KEYS_PER_SECOND);
+        long copied = from.refusedReplication().isPresent() ? compared : Math.min(rateLimit, KEYS_PER_SECOND);
         return 1_000 * from.allKeys() / copied
                 + 1_000 * from.allKeys() / compared
                 + 2_000 * from.dataBytes() / BYTES_PER_SECOND

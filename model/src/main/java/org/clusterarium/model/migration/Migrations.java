@@ -31,7 +31,7 @@ public interface Migrations {
     /** Two deployments. Each result can fail with a {@link MigrationException} or an {@link UnusableSideException}. */
     interface Sides {
         /** Queries both sides again and returns a fresh preview, even while the migration runs. Changes nothing. */
-        CompletionStage<Outlook> look();
+        CompletionStage<Outlook> inspect();
 
         /**
          * Starts or resumes the migration. Fails if there is a risk now that the user has not accepted.

@@ -119,7 +119,7 @@ public record Notice(Kind kind, List<Object> facts) {
         }
 
         /** Whether such a note means that the result of the migration is not verified. */
-        public boolean isDoubt() {
+        public boolean meansUnverified() {
             return List.of(
                             NOT_TOLD,
                             NOT_COUNTED,

@@ -228,7 +228,7 @@ public final class Replay {
             return;
         }
         if (!isReplayed || included > 0) {
-            write.keys().forEach(this::distrust);
+            write.keys().forEach(this::markStale);
             return;
         }
         if (expiring != Expiring.NOTHING && !name.equals("UNLINK") && !isOverwriting(write.command())) {
@@ -251,7 +251,7 @@ public final class Replay {
     }
 
     /** Marks the key as stale: it must be read from the source again. */
-    public void distrust(Key key) {
+    public void markStale(Key key) {
         ahead.remove(key);
         stale.add(key);
         changing(slotOf(key)).mark(key);
@@ -263,7 +263,7 @@ public final class Replay {
                 .filter(copy -> copy.getValue().stream() == stream)
                 .map(Map.Entry::getKey)
                 .toList()
-                .forEach(this::distrust);
+                .forEach(this::markStale);
     }
 
     /** Records that the stream has ended for good. Its slots have no owner afterwards. */
@@ -277,8 +277,8 @@ public final class Replay {
     }
 
     /** Returns some stale keys and moves them to the end of the queue, so that an unreadable key does not block the others. */
-    public List<Key> nextStale(int most) {
-        List<Key> next = stale.stream().limit(most).toList();
+    public List<Key> nextStale(int maxKeys) {
+        List<Key> next = stale.stream().limit(maxKeys).toList();
         next.forEach(stale::remove);
         stale.addAll(next);
         return next;

@@ -36,25 +36,25 @@ public final class ChangeDetector {
     /** @param sinceMicros when each node stopped or resumed answering, if the poller knows that more exactly than the snapshots */
     public static List<TraceEvent> between(
             DeploymentSnapshot before, DeploymentSnapshot now, Map<NodeId, Long> sinceMicros) {
-        ChangeDetector witness = new ChangeDetector(before, now);
+        ChangeDetector detector = new ChangeDetector(before, now);
         if (!before.topology().nodes().isEmpty()) {
-            witness.noteAnswers(sinceMicros);
-            now.views().forEach(witness::noteBeliefs);
-            witness.noteClusterState();
-            witness.noteRoles();
+            detector.noteAnswers(sinceMicros);
+            now.views().forEach(detector::noteFailureFlags);
+            detector.noteClusterState();
+            detector.noteRoles();
         }
-        witness.noteRefusals();
-        return witness.events;
+        detector.noteRefusals();
+        return detector.events;
     }
 
     /** Returns only the events that lab nodes do not report themselves: refused writes, and role changes outside a cluster. */
     public static List<TraceEvent> inLab(DeploymentSnapshot before, DeploymentSnapshot now) {
-        ChangeDetector witness = new ChangeDetector(before, now);
+        ChangeDetector detector = new ChangeDetector(before, now);
         if (!now.topology().has(Capability.BUS)) {
-            witness.noteRoles();
+            detector.noteRoles();
         }
-        witness.noteRefusals();
-        return witness.events;
+        detector.noteRefusals();
+        return detector.events;
     }
 
     private void noteRefusals() {
@@ -78,7 +78,7 @@ public final class ChangeDetector {
         }
     }
 
-    private void noteBeliefs(NodeId observer, ClusterTopology view) {
+    private void noteFailureFlags(NodeId observer, ClusterTopology view) {
         ClusterTopology earlier = before.views().get(observer);
         if (earlier == null || earlier.equals(view)) {
             return;
@@ -139,7 +139,7 @@ public final class ChangeDetector {
                 continue;
             }
             if (earlier.masterId().isPresent() && now.topology().isServing(node)) {
-                if (isBackBeside(earlier.masterId().get(), node.id())) {
+                if (isReturningOldMaster(earlier.masterId().get(), node.id())) {
                     continue;
                 }
                 events.add(new TraceEvent.Promoted(
@@ -165,7 +165,7 @@ public final class ChangeDetector {
     }
 
     /** Whether an old master has returned while its successor is still a master. That is no promotion: Sentinels will demote it. */
-    private boolean isBackBeside(NodeId successor, NodeId node) {
+    private boolean isReturningOldMaster(NodeId successor, NodeId node) {
         return !answers(before, node)
                 && answers(now, successor)
                 && now.topology()

@@ -23,11 +23,11 @@ public final class GossipRecorder {
 
     /** Records the messages inferred from one poll and returns the answers unchanged. Not thread-safe. */
     public List<NodeObservation> note(List<NodeObservation> answers) {
-        List<GossipInference.Testimony> poll = new ArrayList<>();
+        List<GossipInference.NodePoll> poll = new ArrayList<>();
         for (NodeObservation answer : answers) {
             if (answer.shape().has(Capability.BUS)) {
                 answer.id()
-                        .ifPresent(id -> poll.add(new GossipInference.Testimony(
+                        .ifPresent(id -> poll.add(new GossipInference.NodePoll(
                                 id,
                                 answer.viewMicros(),
                                 answer.view(),
@@ -35,7 +35,7 @@ public final class GossipRecorder {
                                 links.apply(id))));
             }
         }
-        inference.conclude(poll).forEach(timeline::append);
+        inference.infer(poll).forEach(timeline::append);
         return answers;
     }
 }

@@ -88,7 +88,7 @@ public final class MemberViews {
      * Nodes that answered, but belong to another cluster than the one that {@link #of} shows, or to none while there is one. Single nodes without
      * slots are left out: they may have been removed.
      */
-    public static List<NodeObservation> ofOthers(List<NodeObservation> answers) {
+    public static List<NodeObservation> foreignAnswers(List<NodeObservation> answers) {
         Set<NodeId> ours = new LinkedHashSet<>();
         of(answers).forEach(view -> ours.add(view.observer()));
         boolean isCluster = answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS));
@@ -134,12 +134,13 @@ public final class MemberViews {
         recent.stream()
                 .filter(answer -> seeds.contains(answer.address().withoutBus()))
                 .forEach(answer -> admit(answer, members));
-        Set<NodeAddress> news = recent.stream().map(NodeObservation::address).collect(Collectors.toSet());
+        Set<NodeAddress> recentAddresses =
+                recent.stream().map(NodeObservation::address).collect(Collectors.toSet());
         List<NodeObservation> ours = new ArrayList<>();
         for (NodeObservation answer : answers) {
             boolean cluster = answer.shape().has(Capability.BUS);
             if (!cluster || answer.id().filter(id -> !members.contains(id)).isEmpty()) {
-                if (news.contains(answer.address())) {
+                if (recentAddresses.contains(answer.address())) {
                     admit(answer, members);
                 }
                 ours.add(answer);
@@ -214,7 +215,7 @@ public final class MemberViews {
         /** Returns a node's view. If it has moved and no other answering node reaches it, its announced address is replaced by the polled one. */
         static ClusterTopology located(NodeObservation answer, List<NodeObservation> answers) {
             ClusterNode self = answer.self().orElse(null);
-            if (self == null || isThere(self, answer) || isReached(self.id(), answers)) {
+            if (self == null || keepsAnnouncedAddress(self, answer) || isReached(self.id(), answers)) {
                 return answer.view();
             }
             NodeAddress now = new NodeAddress(
@@ -228,13 +229,13 @@ public final class MemberViews {
         }
 
         /** Whether to keep the announced address. The polled one is useless to peers if it is a host name or the local end of a tunnel. */
-        private static boolean isThere(ClusterNode self, NodeObservation answer) {
+        private static boolean keepsAnnouncedAddress(ClusterNode self, NodeObservation answer) {
             String asked = answer.address().host();
-            String told = self.address().host();
-            return told.isEmpty()
-                    || told.equals(asked)
+            String announced = self.address().host();
+            return announced.isEmpty()
+                    || announced.equals(asked)
                     || !IpText.isAddress(asked)
-                    || NodeAddress.isLoopback(asked) != NodeAddress.isLoopback(told);
+                    || NodeAddress.isLoopback(asked) != NodeAddress.isLoopback(announced);
         }
 
         /** Whether another node reaches this one. Also true if no other node lists it, so that its address is kept. */

@@ -35,7 +35,7 @@ public record NodeLocations(Map<NodeId, ClusterNode> members, Map<NodeId, NodeAd
     }
 
     /** Whether the nodes announce addresses of another network: some were reached, but none at its announced address. */
-    public boolean isElsewhere() {
+    public boolean isInOtherNetwork() {
         return !found.isEmpty()
                 && members.values().stream()
                         .noneMatch(node -> found.containsKey(node.id()) && isAt(node, found.get(node.id())));
@@ -54,14 +54,14 @@ public record NodeLocations(Map<NodeId, ClusterNode> members, Map<NodeId, NodeAd
     }
 
     /** Returns the route to each member, sorted by announced address. Nodes without an address are left out. */
-    public List<NodeRoute> ways() {
-        List<NodeRoute> ways = new ArrayList<>();
+    public List<NodeRoute> routes() {
+        List<NodeRoute> routes = new ArrayList<>();
         members.values().stream()
                 .filter(node -> node.address().port() > 0)
                 .sorted(Comparator.comparing(ClusterNode::address, NodeAddress.BY_HOST_AND_PORT))
-                .forEach(node -> ways.add(new NodeRoute(
+                .forEach(node -> routes.add(new NodeRoute(
                         node.id(), node.address().withoutBus(), Optional.ofNullable(found.get(node.id())))));
-        return ways;
+        return routes;
     }
 
     private static boolean isAt(ClusterNode node, NodeAddress address) {

@@ -74,11 +74,11 @@ public final class NodeReader {
         return gateway.sendAll(address, QUESTIONS)
                 .thenCompose(replies -> observation(address, replies.get(0), replies.get(1), replies.get(2), before))
                 .thenApply(found -> {
-                    found.ifPresent(observation -> gateway.heard(
+                    found.ifPresent(observation -> gateway.reportView(
                             address, observation.view(), observation.info().histories()));
                     return found;
                 })
-                .exceptionally(failure -> nothing(address, failure));
+                .exceptionally(failure -> reportFailure(address, failure));
     }
 
     /**
@@ -89,7 +89,7 @@ public final class NodeReader {
     public CompletionStage<Optional<NodeObservation>> readFigures(NodeAddress address, NodeObservation before) {
         return gateway.send(address, FIGURES)
                 .thenCompose(reply -> figures(address, reply, before))
-                .exceptionally(failure -> nothing(address, failure));
+                .exceptionally(failure -> reportFailure(address, failure));
     }
 
     private CompletionStage<Optional<NodeObservation>> figures(
@@ -104,9 +104,9 @@ public final class NodeReader {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         NodeInfo info = NodeInfo.of(wanted.addTo(InfoReply.parse(text.utf8()), address));
-        boolean isAnother = info.master() != before.info().master()
+        boolean hasRestartedOrChangedRole = info.master() != before.info().master()
                 || info.commandsProcessed() < before.info().commandsProcessed();
-        return isAnother
+        return hasRestartedOrChangedRole
                 ? read(address, Optional.of(before))
                 : CompletableFuture.completedFuture(Optional.of(
                         before.withFigures(now, info, opsPerSecond(address, info, now, Optional.of(before), 1))));
@@ -179,7 +179,7 @@ public final class NodeReader {
         return reply instanceof NodeReply.Error failure && failure.code().equals("NOPERM");
     }
 
-    private Optional<NodeObservation> nothing(NodeAddress address, Throwable failure) {
+    private Optional<NodeObservation> reportFailure(NodeAddress address, Throwable failure) {
         context.failed(address, failure);
         return Optional.empty();
     }
@@ -191,7 +191,7 @@ public final class NodeReader {
      */
     private double opsPerSecond(
             NodeAddress address, NodeInfo info, long now, Optional<NodeObservation> before, int asked) {
-        OwnCommands ours = gateway.own(address);
+        OwnCommands ours = gateway.ownCommands(address);
         OwnCommands earlier = Objects.requireNonNullElse(own.put(address, ours), ours);
         if (before.isEmpty() || now <= before.get().timeMicros()) {
             return info.master() ? info.opsPerSecond() : Double.NaN;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * processed once. 300 views of 300 nodes then cost only references. Not thread-safe.
  */
 public final class OwnViews {
-    private final Map<NodeId, Said> said = new HashMap<>();
+    private final Map<NodeId, CachedView> cached = new HashMap<>();
     private final Map<ClusterNode, ClusterNode> known = new HashMap<>();
     /** The view of the previously processed node; the next node's is usually equal. */
     private ClusterTopology latest = ClusterTopology.EMPTY;
@@ -25,15 +25,15 @@ public final class OwnViews {
     /**
      * The cached view of one node.
      *
-     * @param words its view as reported; null if only the normalized view is remembered
+     * @param reported its view as reported; null if only the normalized view is remembered
      * @param view the reported view without times and without the MYSELF flag
      */
-    private record Said(@Nullable ClusterTopology words, ClusterTopology view) {}
+    private record CachedView(@Nullable ClusterTopology reported, ClusterTopology view) {}
 
     /** @param before the views of a snapshot, of which equal ones are kept */
     public OwnViews(Map<NodeId, ClusterTopology> before) {
-        before.forEach((id, view) -> said.put(id, new Said(null, view)));
-        learnNodes();
+        before.forEach((id, view) -> cached.put(id, new CachedView(null, view)));
+        rebuildNodePool();
     }
 
     Map<NodeId, ClusterTopology> of(Map<NodeId, NodeObservation> answered) {
@@ -43,35 +43,35 @@ public final class OwnViews {
                 views.put(id, view(id, observation.view()));
             }
         });
-        said.keySet().retainAll(views.keySet());
+        cached.keySet().retainAll(views.keySet());
         if (known.size() > 100 + 10 * views.size()) {
-            learnNodes();
+            rebuildNodePool();
         }
         return views;
     }
 
     /** Rebuilds the pool of shared nodes, dropping those that no view contains any more. */
-    private void learnNodes() {
+    private void rebuildNodePool() {
         known.clear();
-        said.values().forEach(one -> one.view().nodes().forEach(node -> known.putIfAbsent(node, node)));
+        cached.values().forEach(one -> one.view().nodes().forEach(node -> known.putIfAbsent(node, node)));
     }
 
-    private ClusterTopology view(NodeId observer, ClusterTopology words) {
-        Said old = said.get(observer);
-        if (old != null && old.words() == words) {
+    private ClusterTopology view(NodeId observer, ClusterTopology reported) {
+        CachedView old = cached.get(observer);
+        if (old != null && old.reported() == reported) {
             return old.view();
         }
-        List<ClusterNode> nodes = words.nodes().stream()
+        List<ClusterNode> nodes = reported.nodes().stream()
                 .map(ClusterNode::withoutTimes)
                 .map(node -> node.has(NodeFlag.MYSELF) ? node.with(NodeFlag.MYSELF, false) : node)
                 .map(node -> known.computeIfAbsent(node, itself -> itself))
                 .toList();
         if (old != null && has(old.view(), nodes)) {
             latest = old.view();
-        } else if (latest.shape() != words.shape() || !has(latest, nodes)) {
-            latest = words.with(nodes);
+        } else if (latest.shape() != reported.shape() || !has(latest, nodes)) {
+            latest = reported.with(nodes);
         }
-        said.put(observer, new Said(words, latest));
+        cached.put(observer, new CachedView(reported, latest));
         return latest;
     }
 

@@ -19,11 +19,11 @@ import org.clusterarium.model.topology.Shape;
  * a disconnected replica. Also remembers which addresses lead to the same server.
  */
 public final class ReplicationAssembler {
-    private static final int LARGEST_MEMORY = 1_000;
+    private static final int MAX_REMEMBERED = 1_000;
 
     private final Map<NodeId, ClusterNode> remembered = new LinkedHashMap<>();
     private final Map<NodeId, NodeId> aliases = new LinkedHashMap<>();
-    private boolean hasLooked;
+    private boolean hasAssembled;
 
     public ReplicationAssembler() {
         this(List.of());
@@ -35,7 +35,7 @@ public final class ReplicationAssembler {
     }
 
     /** Gives every server the view of all of them. Answers of cluster nodes are left as they are. */
-    public List<NodeObservation> look(List<NodeObservation> answers) {
+    public List<NodeObservation> assemble(List<NodeObservation> answers) {
         return merge(answers, List.of());
     }
 
@@ -44,11 +44,11 @@ public final class ReplicationAssembler {
      * has started later and that has
      * joined nothing yet: it would count as a second master.
      */
-    public List<NodeObservation> look(List<NodeObservation> answers, List<NodeAddress> removed) {
+    public List<NodeObservation> assemble(List<NodeObservation> answers, List<NodeAddress> removed) {
         List<NodeObservation> members = answers.stream()
-                .filter(answer -> !hasLooked || isMember(answer))
+                .filter(answer -> !hasAssembled || isMember(answer))
                 .toList();
-        hasLooked |= !answers.isEmpty();
+        hasAssembled |= !answers.isEmpty();
         return merge(members, removed);
     }
 
@@ -66,7 +66,7 @@ public final class ReplicationAssembler {
             return answers;
         }
         learnAliases(own);
-        own.forEach(answer -> answer.view().nodes().forEach(this::rememberHearsay));
+        own.forEach(answer -> answer.view().nodes().forEach(this::rememberPeer));
         own.forEach(answer -> answer.self().ifPresent(this::remember));
         remembered.keySet().removeIf(aliases::containsKey);
         removed.forEach(address -> remembered.remove(AddressId.of(address)));
@@ -103,8 +103,8 @@ public final class ReplicationAssembler {
         }
     }
 
-    private void rememberHearsay(ClusterNode node) {
-        if (!node.has(NodeFlag.MYSELF) && remembered.size() < LARGEST_MEMORY) {
+    private void rememberPeer(ClusterNode node) {
+        if (!node.has(NodeFlag.MYSELF) && remembered.size() < MAX_REMEMBERED) {
             remember(node);
         }
     }
@@ -112,18 +112,18 @@ public final class ReplicationAssembler {
     private void remember(ClusterNode node) {
         NodeId id = aliases.getOrDefault(node.id(), node.id());
         if (id.equals(node.id())) {
-            remembered.put(id, as(node, false));
+            remembered.put(id, canonical(node, false));
         }
     }
 
     private List<ClusterNode> nodesAround(NodeId self) {
         return remembered.values().stream()
-                .map(node -> as(node, node.id().equals(self)))
+                .map(node -> canonical(node, node.id().equals(self)))
                 .toList();
     }
 
     /** Returns the node with the canonical id of its master and the MYSELF flag set as given. */
-    private ClusterNode as(ClusterNode node, boolean isSelf) {
+    private ClusterNode canonical(ClusterNode node, boolean isSelf) {
         return node.masterId()
                 .map(aliases::get)
                 .map(node::asReplicaOf)

@@ -47,25 +47,26 @@ public final class SentinelReader {
      * Queries the replicas and Sentinels of each master, and completes the report.
      *
      * @param address by which the Sentinel is known
-     * @param way the address at which it is reached
+     * @param reachableAddress the address at which it is reached
      * @param replies to {@link #QUESTIONS}
      * @return empty if it is not a Sentinel
      */
     public CompletionStage<Optional<SentinelReport>> report(
-            NodeAddress address, NodeAddress way, List<NodeReply> replies) {
+            NodeAddress address, NodeAddress reachableAddress, List<NodeReply> replies) {
         if (!(replies.getFirst() instanceof NodeReply.Array)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         Map<String, Map<String, String>> masters = SentinelReplyParser.masters(replies.getFirst());
-        List<NodeCommand> closer = new ArrayList<>();
+        List<NodeCommand> detailQueries = new ArrayList<>();
         for (String name : masters.keySet()) {
-            closer.add(NodeCommand.of("SENTINEL", "SLAVES", name));
-            closer.add(NodeCommand.of("SENTINEL", "SENTINELS", name));
+            detailQueries.add(NodeCommand.of("SENTINEL", "SLAVES", name));
+            detailQueries.add(NodeCommand.of("SENTINEL", "SENTINELS", name));
         }
         InfoReply server = InfoReply.of(replies.get(2));
         boolean inTilt = replies.get(3).text().orElse("").contains("sentinel_tilt:1");
-        CompletionStage<List<NodeReply>> answers =
-                closer.isEmpty() ? CompletableFuture.completedFuture(List.of()) : gateway.sendAll(way, closer);
+        CompletionStage<List<NodeReply>> answers = detailQueries.isEmpty()
+                ? CompletableFuture.completedFuture(List.of())
+                : gateway.sendAll(reachableAddress, detailQueries);
         return answers.thenApply(details -> Optional.of(new SentinelReport(
                 address,
                 replies.get(1).text().filter(NodeId::isValid).map(NodeId::new),

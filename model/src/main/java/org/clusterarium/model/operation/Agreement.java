@@ -60,8 +60,9 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
                 return waiting(Reason.of(PlanObstacle.UNREACHABLE, node), List.of());
             }
             if (!lost(views, node).isEmpty()) {
-                boolean hasHeir = merged.replicasOf(node).stream().anyMatch(ClusterNode::isUsable);
-                return new Agreement(Optional.of(Reason.of(PlanObstacle.OWNER_DEAD, node)), !hasHeir, List.of());
+                boolean hasUsableReplica = merged.replicasOf(node).stream().anyMatch(ClusterNode::isUsable);
+                return new Agreement(
+                        Optional.of(Reason.of(PlanObstacle.OWNER_DEAD, node)), !hasUsableReplica, List.of());
             }
             awaited.remove(node);
         }
@@ -81,7 +82,7 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
             return waiting(
                     reason(gaps.get(0)),
                     gaps.stream()
-                            .filter(gap -> gap.lack() == Membership.Lack.UNLISTED)
+                            .filter(gap -> gap.lack() == Membership.GapKind.UNLISTED)
                             .toList());
         }
         boolean sameOwners = views.stream()
@@ -122,7 +123,7 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
     }
 
     /** Adds the remaining seconds of the FORGET ban to a NOT_ACCEPTED reason; returns other reasons unchanged. */
-    public static Reason inTime(Reason why, long waitedSeconds) {
+    public static Reason withTimeLeft(Reason why, long waitedSeconds) {
         long left = PlanStep.FORGET_WINDOW_MILLIS / MILLIS_PER_SECOND - waitedSeconds;
         return why.what() == PlanObstacle.NOT_ACCEPTED && left > 0 ? Reason.of(PlanObstacle.UP_TO, why, left) : why;
     }

@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.SlotRange;
 /** A slot move that the servers do themselves: the commands to start, poll and cancel it (documentation of CLUSTER MIGRATION and CLUSTER MIGRATESLOTS). */
 public record AtomicMove(MoveDriver driver, SlotMove move) {
     /** Fragments of error messages that are worth a retry: a node is still busy with its last task, or does not know the latest owner yet. */
-    private static final List<String> PASSING = List.of(
+    private static final List<String> TRANSIENT_ERRORS = List.of(
             "already in progress",
             "already migrating",
             "already being imported",
@@ -119,6 +119,6 @@ public record AtomicMove(MoveDriver driver, SlotMove move) {
     /** Whether the server's error is temporary, so that a retry may succeed. */
     public static boolean isTransient(String complaint) {
         String words = complaint.toLowerCase(Locale.ROOT);
-        return PASSING.stream().anyMatch(words::contains);
+        return TRANSIENT_ERRORS.stream().anyMatch(words::contains);
     }
 }

@@ -153,10 +153,10 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
         public BatchSize after(int moved, long micros) {
             long wanted = keys;
             if (micros > limits.targetMicros()) {
-                long unnoticed = moved * limits.targetMicros() / micros;
+                long withinTarget = moved * limits.targetMicros() / micros;
                 // a busy machine makes everything slow, which is no reason for tiny batches
                 long few = Math.min(limits.fewKeys(), moved * limits.mostMicros() / micros);
-                wanted = Math.min(keys, Math.max(1, Math.max(unnoticed, few)));
+                wanted = Math.min(keys, Math.max(1, Math.max(withinTarget, few)));
             } else if (moved >= keys / GROWTH && micros * GROWTH <= limits.targetMicros()) {
                 wanted = (long) keys * GROWTH;
             }
@@ -200,13 +200,13 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
         }
 
         /** Whether none of the keys is big. */
-        boolean spares(List<byte[]> keys) {
+        boolean hasNoBigKey(List<byte[]> keys) {
             return bytes.isEmpty() || keys.stream().noneMatch(this::isBig);
         }
 
         /** Returns how many keys from the start of the list can share one command. */
-        int together(List<byte[]> keys, int most) {
-            int end = Math.min(most, keys.size());
+        int together(List<byte[]> keys, int limit) {
+            int end = Math.min(limit, keys.size());
             if (bytes.isEmpty() || isBig(keys.get(0))) {
                 return bytes.isEmpty() ? end : 1;
             }

@@ -59,7 +59,7 @@ public record OperationJournal(Operation operation, List<JournalEntry> entries, 
      */
     public static OperationJournal read(Reader source) throws IOException {
         LineReader lines = HEADER.reader(source);
-        Header header = HEADER.begin(lines);
+        Header header = HEADER.readPrefix(lines);
         try {
             Operation operation = Operation.prepare(header.id(), header.plan(), header.before(), header.slotsPerStep());
             List<JournalEntry> entries = new ArrayList<>();
@@ -69,7 +69,7 @@ public record OperationJournal(Operation operation, List<JournalEntry> entries, 
                 state = state.after(entry.event());
                 entries.add(entry);
             }
-            return new OperationJournal(operation, entries, lines.isTorn());
+            return new OperationJournal(operation, entries, lines.isTruncated());
         } catch (IllegalArgumentException | IllegalStateException e) {
             throw lines.malformed(String.valueOf(e.getMessage()));
         }

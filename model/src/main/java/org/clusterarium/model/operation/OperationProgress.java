@@ -67,7 +67,7 @@ public record OperationProgress(
     }
 
     /** Returns a copy that counts the slots of failed steps that have arrived by now: servers may finish a move after the step has given up. */
-    public OperationProgress seenIn(ClusterTopology now) {
+    public OperationProgress reconciledWith(ClusterTopology now) {
         Map<Integer, Integer> byStep = new HashMap<>(slotsByStep);
         int done = doneSlots;
         for (OperationStep step : state.steps(StepStatus.FAILED)) {

@@ -35,19 +35,19 @@ public final class OperationState {
     private final Request request;
 
     /** The events so far, except the frequent Begun and Done events. */
-    private final List<OperationEvent> memory;
+    private final List<OperationEvent> retainedEvents;
 
     private OperationState(
             Operation operation,
             List<StepStatus> statuses,
             Map<Integer, Reason> reasons,
             Request request,
-            List<OperationEvent> memory) {
+            List<OperationEvent> retainedEvents) {
         this.operation = operation;
         this.statuses = statuses;
         this.reasons = reasons;
         this.request = request;
-        this.memory = memory;
+        this.retainedEvents = retainedEvents;
     }
 
     public static OperationState of(Operation operation) {
@@ -70,13 +70,13 @@ public final class OperationState {
 
     /** Whether a step has failed on keys at a target that did not come from this operation. Afterwards, keys at a target are replaced only with the user's consent. */
     public boolean metForeignKeys() {
-        return remembered(OperationEvent.Failed.class)
+        return eventsOf(OperationEvent.Failed.class)
                 .anyMatch(failed -> Remedy.of(failed.reason()) == Remedy.REPLACE_OR_REMOVE);
     }
 
     /** Whether keys were copied before their slot was marked, see {@link OperationEvent.Copying}. */
     public boolean copies() {
-        return memory.contains(new OperationEvent.Copying());
+        return retainedEvents.contains(new OperationEvent.Copying());
     }
 
     /** Whether the operation failed without changing anything, because its steps only read or were refused. Then there is nothing to resume or undo. */
@@ -110,7 +110,7 @@ public final class OperationState {
 
     /** The recorded states of servers that were handed over for a restart, in order. */
     public List<OperationEvent.Noted> notes() {
-        return remembered(OperationEvent.Noted.class).toList();
+        return eventsOf(OperationEvent.Noted.class).toList();
     }
 
     /** The checks that passed on the servers, each kind once. Empty after a data loss, because they then hold only for part of the data. */
@@ -124,7 +124,7 @@ public final class OperationState {
     /** The results of all checks. Of a check that was repeated, only the later one counts. */
     private List<Verification> results() {
         List<OperationEvent.Verified> all = new ArrayList<>();
-        remembered(OperationEvent.Verified.class).forEach(next -> {
+        eventsOf(OperationEvent.Verified.class).forEach(next -> {
             if (next.result().what().what() == PlanObstacle.CHECKED_AGAIN) {
                 all.removeIf(earlier -> earlier.step() == next.step()
                         && earlier.result().repeated().equals(next.result()));
@@ -136,12 +136,12 @@ public final class OperationState {
     }
 
     /** Why the result of the steps that are done is not verified; empty if it is. */
-    public List<Reason> doubts() {
-        Set<Integer> looked = remembered(OperationEvent.Verified.class)
+    public List<Reason> unverifiedReasons() {
+        Set<Integer> verifiedSteps = eventsOf(OperationEvent.Verified.class)
                 .map(OperationEvent.Verified::step)
                 .collect(Collectors.toSet());
         Stream<Reason> unchecked = steps(StepStatus.DONE).stream()
-                .filter(step -> !looked.contains(step.number()))
+                .filter(step -> !verifiedSteps.contains(step.number()))
                 .limit(1)
                 .map(step -> Reason.of(PlanObstacle.NOT_CHECKED, step.number() + 1));
         Stream<Reason> doubted = results().stream()
@@ -173,7 +173,7 @@ public final class OperationState {
 
     /** The data losses that the checks have found. A rollback cannot undo them. */
     public List<Reason> losses() {
-        return remembered(OperationEvent.Verified.class)
+        return eventsOf(OperationEvent.Verified.class)
                 .map(OperationEvent.Verified::result)
                 .filter(result -> result.outcome() == Verification.Outcome.FAILED)
                 .map(Verification::what)
@@ -183,18 +183,18 @@ public final class OperationState {
 
     /** Whether all steps are done, and the servers have shown the result of each. */
     public boolean isVerified() {
-        return phase() == OperationPhase.DONE && doubts().isEmpty();
+        return phase() == OperationPhase.DONE && unverifiedReasons().isEmpty();
     }
 
     /** The most recently chosen pace. */
     public OperationPace pace() {
-        return remembered(OperationEvent.Paced.class)
+        return eventsOf(OperationEvent.Paced.class)
                 .map(paced -> new OperationPace(paced.keysPerSecond()))
                 .reduce(OperationPace.FULL, (earlier, later) -> later);
     }
 
-    private <T> Stream<T> remembered(Class<T> kind) {
-        return memory.stream().filter(kind::isInstance).map(kind::cast);
+    private <T> Stream<T> eventsOf(Class<T> kind) {
+        return retainedEvents.stream().filter(kind::isInstance).map(kind::cast);
     }
 
     /** Steps with the status, in order. */
@@ -290,8 +290,8 @@ public final class OperationState {
     public OperationState after(OperationEvent event) {
         boolean isStatus = event instanceof OperationEvent.Begun || event instanceof OperationEvent.Done;
         List<OperationEvent> then = isStatus
-                ? memory
-                : Stream.concat(memory.stream(), Stream.of(event)).toList();
+                ? retainedEvents
+                : Stream.concat(retainedEvents.stream(), Stream.of(event)).toList();
         return switch (event) {
             case OperationEvent.Begun begun -> {
                 require(request == Request.RUN, "step " + begun.step() + " cannot begin now");

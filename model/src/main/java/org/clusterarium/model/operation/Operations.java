@@ -49,5 +49,5 @@ public interface Operations {
     CompletionStage<OperationProgress> rollBackUnfinished(String id, OperationPace pace);
 
     /** Marks an unfinished operation as cancelled. Deletes nothing except copies of keys that did not move. */
-    CompletionStage<Void> leave(String id);
+    CompletionStage<Void> abandon(String id);
 }

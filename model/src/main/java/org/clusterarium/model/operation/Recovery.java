@@ -29,18 +29,18 @@ public record Recovery(List<StepAdvice> steps, Plan rollBack, List<PlanStep> irr
      *
      * @throws RefusedException while a node that may hold half-moved slots does not answer
      */
-    public Plan wayBack() {
+    public Plan requireRollBack() {
         left.stream()
                 .filter(reason -> reason.what() == PlanObstacle.MAY_BE_HALF_MOVED)
                 .findFirst()
                 .ifPresent(reason -> {
-                    throw noWayBack(reason);
+                    throw rollBackRefused(reason);
                 });
         return rollBack;
     }
 
     /** Creates the exception that refuses a rollback while slots may still be moving. */
-    public static RefusedException noWayBack(Reason reason) {
+    public static RefusedException rollBackRefused(Reason reason) {
         return new RefusedException("There is no way back yet: " + reason.text(), reason);
     }
 

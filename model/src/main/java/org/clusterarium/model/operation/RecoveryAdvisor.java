@@ -54,11 +54,11 @@ public final class RecoveryAdvisor {
         this.state = state;
         this.operation = state.operation();
         views.forEach(view -> this.views.put(view.observer(), view.topology()));
-        this.now = asTheyAnswer(views);
+        this.now = mergeSuspectingSilent(views);
     }
 
     /** Merges the views, and flags nodes that gave no view as PFAIL. */
-    static ClusterTopology asTheyAnswer(List<NodeView> views) {
+    static ClusterTopology mergeSuspectingSilent(List<NodeView> views) {
         Set<NodeId> answering = views.stream().map(NodeView::observer).collect(Collectors.toSet());
         ClusterTopology merged = MergedView.of(views);
         return merged.with(merged.nodes().stream()
@@ -93,7 +93,7 @@ public final class RecoveryAdvisor {
         }
         List.of(advice, toComplete, done, left, stranded).forEach(Collections::reverse);
         UndoPlanner.Undo undo = UndoPlanner.undo(operation.plan(), operation.before(), done);
-        WayBack back = new WayBack(undo.plan(), toComplete, known(), now);
+        RollbackSteps back = new RollbackSteps(undo.plan(), toComplete, known(), now);
         List<PlanStep> irreversible = new ArrayList<>(undo.irreversible());
         irreversible.addAll(stranded);
         irreversible.addAll(back.impossible);
@@ -173,7 +173,7 @@ public final class RecoveryAdvisor {
             add(step, StepAdvice.Verdict.ALREADY_DONE, step.step());
             return;
         }
-        Optional<ClusterNode> source = place(move.source());
+        Optional<ClusterNode> source = currentHolder(move.source());
         Optional<ClusterNode> target = successor(move.target()).or(() -> awaited(step, move.target()));
         if (target.isEmpty()) {
             adviseWithoutTarget(step, move, lastMoved, source);
@@ -191,7 +191,7 @@ public final class RecoveryAdvisor {
         SlotSet arrived = progress.moved().plus(progress.open());
         movedOn = movedOn.plus(arrived);
         SlotSet returning =
-                takesNoKeys(step) ? progress.open().and(source.slots()).and(source.markedSlots()) : SlotSet.EMPTY;
+                hasRefusedKeys(step) ? progress.open().and(source.slots()).and(source.markedSlots()) : SlotSet.EMPTY;
         SlotSet arriving = progress.open().minus(returning);
         noteArrived(arrived.minus(returning), move.target(), from, to);
         if (!returning.isEmpty()) {
@@ -229,7 +229,7 @@ public final class RecoveryAdvisor {
     }
 
     /** Whether a server has refused keys. Then what is half moved cannot be completed before it goes back. */
-    private boolean takesNoKeys(OperationStep step) {
+    private boolean hasRefusedKeys(OperationStep step) {
         return state.reason(step.number())
                 .filter(reason -> switch (Remedy.of(reason)) {
                     case MORE_MEMORY, WRITES, REPLACE_OR_REMOVE -> true;
@@ -307,7 +307,7 @@ public final class RecoveryAdvisor {
             SlotSet own = away.and(owner.slots());
             if (!own.isEmpty()) {
                 away = away.minus(own);
-                noteMoved(place(owner.id()).map(ClusterNode::id).orElse(from), to, own);
+                noteMoved(currentHolder(owner.id()).map(ClusterNode::id).orElse(from), to, own);
             }
         }
         noteMoved(from, to, away);
@@ -324,9 +324,9 @@ public final class RecoveryAdvisor {
     }
 
     /** Returns the node's successor as master, or the node itself if it has given away all its slots. */
-    private Optional<ClusterNode> place(NodeId node) {
+    private Optional<ClusterNode> currentHolder(NodeId node) {
         return successor(node)
-                .or(() -> now.node(node).filter(one -> Successor.hasGivenAll(node, operation.before(), now)));
+                .or(() -> now.node(node).filter(one -> Successor.hasGivenAllSlots(node, operation.before(), now)));
     }
 
     private void adviseOther(OperationStep step) {

@@ -52,12 +52,12 @@ public record ServerTask(
     private static ServerTask of(NodeReply item) {
         Map<String, String> fields = fields(item);
         String operation = fields.getOrDefault("operation", "");
-        boolean leaves = operation.equals("migrate") || operation.equals("EXPORT");
+        boolean isOutgoing = operation.equals("migrate") || operation.equals("EXPORT");
         return new ServerTask(
                 first(fields, "id", "name"),
                 slots(first(fields, "slots", "slot_ranges")),
                 first(fields, "dest", "target_node"),
-                leaves,
+                isOutgoing,
                 state(fields.getOrDefault("state", ""), operation.equals("import")),
                 first(fields, "last_error", "message"),
                 number(fields.getOrDefault("retries", "")));

@@ -44,7 +44,7 @@ public final class SettingTrial {
     public Optional<Reason> harm(List<NodeReply> replies) {
         NodeReply now = replies.getLast();
         if (!now.isOk() || !before.isOk()) {
-            return Optional.of(Reason.said(now.isOk() ? before : now));
+            return Optional.of(Reason.fromReply(now.isOk() ? before : now));
         }
         Set<WriteObstacle> obstacles = new TreeSet<>(NodeInfo.parse(now.exact()).obstacles());
         obstacles.removeAll(NodeInfo.parse(before.exact()).obstacles());

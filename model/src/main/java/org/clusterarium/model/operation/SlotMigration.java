@@ -86,7 +86,7 @@ public final class SlotMigration {
     private int database;
 
     private boolean isImporting;
-    private int told;
+    private int notifiedOthers;
     private int attempt;
     private int movedKeys;
     private boolean mayHaveCopies;
@@ -95,9 +95,9 @@ public final class SlotMigration {
     /** Number of databases whose key list has arrived in this round. {@code firstError} keeps the first reply that was not a list. */
     private int lists;
 
-    private Optional<NodeReply> trouble = Optional.empty();
+    private Optional<NodeReply> firstError = Optional.empty();
     private int batch;
-    private final LeavingKeys leaving = new LeavingKeys();
+    private final StuckKeysDetector stuckKeys = new StuckKeysDetector();
     private @Nullable Reason failure;
 
     SlotMigration(int slot, Nodes ends, SlotSituation situation, MoveOptions options) {
@@ -136,7 +136,7 @@ public final class SlotMigration {
     }
 
     /** Whether the next request is the first SETSLOT NODE to the target, which still has the IMPORTING mark set by this move. */
-    boolean tellsImporter() {
+    boolean isAboutToAssignTarget() {
         return phase == Phase.TELL_TARGET && isImporting && attempt == 0;
     }
 
@@ -152,13 +152,13 @@ public final class SlotMigration {
      *     clusterCommand), and every node then scans all slots. Only the first slot of a step and the last of a wave need that.
      */
     List<Request> next(BatchSize size, boolean quietly) {
-        int most = size.limits().listedKeys();
+        int maxKeys = size.limits().listedKeys();
         return switch (phase) {
             case OPEN_TARGET -> to(target, setSlot("IMPORTING", source));
             case OPEN_SOURCE -> to(source, setSlot("MIGRATING", target));
             case LIST ->
                 IntStream.range(0, options.databases())
-                        .mapToObj(one -> listKeys(source, one, most))
+                        .mapToObj(one -> listKeys(source, one, maxKeys))
                         .toList();
             case MIGRATE -> List.of(migrateBatch(size));
             // after a timeout: if the target hangs, no further MIGRATE shall wait for it
@@ -176,8 +176,8 @@ public final class SlotMigration {
                         .flatMap(other -> to(other, setSlot("NODE", target)).stream())
                         .toList();
             // after BUSYKEY: finds a key that both ends have
-            case LIST_LEFT -> List.of(listKeys(source, database, most));
-            case LIST_IN_THE_WAY -> List.of(listKeys(target, database, movedKeys + most));
+            case LIST_LEFT -> List.of(listKeys(source, database, maxKeys));
+            case LIST_IN_THE_WAY -> List.of(listKeys(target, database, movedKeys + maxKeys));
             case LIST_FEW -> List.of(listKeys(source, 0, SlotRelay.MAX_KEYS + 1));
             case RELAY -> List.of(new Request(slot, source, List.of(), 0, listed, attempt));
             // A relay without a reply may still be queued at the source until the source has answered twice. The answer
@@ -193,11 +193,11 @@ public final class SlotMigration {
         return NodeCommand.of("CLUSTER", "SETSLOT", Integer.toString(slot), state, node.value());
     }
 
-    private Request listKeys(NodeId node, int from, int most) {
+    private Request listKeys(NodeId node, int from, int maxKeys) {
         return in(
                 from,
                 node,
-                NodeCommand.of("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(most)),
+                NodeCommand.of("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(maxKeys)),
                 List.of());
     }
 
@@ -241,7 +241,7 @@ public final class SlotMigration {
         gather(answer);
         if (lists == options.databases()) {
             lists = 0;
-            settle(trouble.orElse(answer));
+            settle(firstError.orElse(answer));
         }
     }
 
@@ -249,10 +249,10 @@ public final class SlotMigration {
     private void gather(NodeReply answer) {
         if (lists == 0) {
             listed = List.of();
-            trouble = Optional.empty();
+            firstError = Optional.empty();
         }
         if (!answer.isOk()) {
-            trouble = trouble.or(() -> Optional.of(answer));
+            firstError = firstError.or(() -> Optional.of(answer));
         } else if (listed.isEmpty()) {
             listed = answer.texts();
             database = lists;
@@ -267,8 +267,8 @@ public final class SlotMigration {
         if (phase == Phase.LIST_LEFT || phase == Phase.LIST_IN_THE_WAY) {
             nameForeignKey(answer.texts());
         } else if (phase == Phase.TELL_OTHERS) {
-            told++;
-            phase = told == others.size() ? Phase.DONE : phase;
+            notifiedOthers++;
+            phase = notifiedOthers == others.size() ? Phase.DONE : phase;
         } else if (outcome == Outcome.OK || outcome == Outcome.DECLINED || outcome == Outcome.RELEASED || isEmptied) {
             // listing keys does not reset the attempts: the batch that follows may fail every time
             attempt = phase == Phase.LIST || phase == Phase.CHECK_TARGET ? attempt : 0;
@@ -279,9 +279,9 @@ public final class SlotMigration {
             attempt = Math.max(1, attempt);
             phase = phase == Phase.RELAY ? Phase.OPEN_TARGET : Phase.CHECK_TARGET;
         } else if (outcome == Outcome.REFUSED) {
-            boolean isLetGo = MigrateCommand.isFromTarget(answer)
+            boolean isRedirectedByTarget = MigrateCommand.isFromTarget(answer)
                     && MigrateCommand.errorCode(answer).equals("MOVED");
-            fail(isLetGo ? Reason.of(PlanObstacle.TAKES_NO_KEYS, target) : saidByNode(answer));
+            fail(isRedirectedByTarget ? Reason.of(PlanObstacle.TAKES_NO_KEYS, target) : nodeError(answer));
         } else if (outcome == Outcome.KEY_EXISTS && !isReplacing()) {
             // MIGRATE does not name the key; the other keys of the batch are now only at the target
             phase = Phase.LIST_LEFT;
@@ -296,7 +296,7 @@ public final class SlotMigration {
             case LIST_FEW -> {
                 listed = answer.texts();
                 boolean isFew = !listed.isEmpty() && listed.size() <= SlotRelay.MAX_KEYS;
-                phase = isFew && options.bigKeys().spares(listed) ? Phase.RELAY : Phase.OPEN_SOURCE;
+                phase = isFew && options.bigKeys().hasNoBigKey(listed) ? Phase.RELAY : Phase.OPEN_SOURCE;
             }
             case RELAY -> relayed(outcome, Phase.OPEN_SOURCE);
             case PROBE -> phase = Phase.PROBE_AGAIN;
@@ -327,9 +327,9 @@ public final class SlotMigration {
 
     /** Lists keys again after all listed keys should have left the node. Fails if the same keys keep coming back. */
     private void listAgain(Phase next, NodeId node) {
-        leaving.confirmed(listed);
+        stuckKeys.confirmed(listed);
         phase = next;
-        if (leaving.stay()) {
+        if (stuckKeys.isStuck()) {
             fail(Reason.of(PlanObstacle.NOT_CHANGED, node));
         }
     }
@@ -363,8 +363,8 @@ public final class SlotMigration {
                 : 1;
         Reason reason = switch (outcome) {
             case KEY_EXISTS -> Reason.of(PlanObstacle.BUSY_AGAIN);
-            case TRY_AGAIN -> Reason.said(answer);
-            case NO_REPLY -> saidByNode(answer);
+            case TRY_AGAIN -> Reason.fromReply(answer);
+            case NO_REPLY -> nodeError(answer);
             default -> Reason.of(PlanObstacle.MOVE_TOO_SLOW);
         };
         if (phase == Phase.MIGRATE) {
@@ -378,12 +378,12 @@ public final class SlotMigration {
         }
     }
 
-    private Reason saidByNode(NodeReply answer) {
+    private Reason nodeError(NodeReply answer) {
         PlanObstacle who = switch (phase) {
             case OPEN_TARGET, CHECK_TARGET, TELL_TARGET, LIST_COPIES, DROP_COPIES -> PlanObstacle.TARGET_SAYS;
             default -> PlanObstacle.SOURCE_SAYS;
         };
-        return Reason.of(who, Reason.said(answer));
+        return Reason.of(who, Reason.fromReply(answer));
     }
 
     private void fail(Reason reason) {

@@ -31,7 +31,7 @@ public final class SlotMigrationPipeline {
     private long movedKeys;
     private boolean stopping;
     /** Whether the target has taken an epoch above the source's for these slots. */
-    private boolean isRaised;
+    private boolean isEpochRaised;
 
     /**
      * @param situation of each slot, from what source and target say of themselves now
@@ -61,12 +61,12 @@ public final class SlotMigrationPipeline {
         List<Request> requests = new ArrayList<>();
         int toImporter = 0;
         for (SlotMigration move : open.values()) {
-            toImporter += move.tellsImporter() ? 1 : 0;
+            toImporter += move.isAboutToAssignTarget() ? 1 : 0;
         }
         int place = 0;
         for (SlotMigration move : open.values()) {
-            place += move.tellsImporter() ? 1 : 0;
-            boolean quietly = move.tellsImporter() && (place > 1 || isRaised) && place < toImporter;
+            place += move.isAboutToAssignTarget() ? 1 : 0;
+            boolean quietly = move.isAboutToAssignTarget() && (place > 1 || isEpochRaised) && place < toImporter;
             requests.addAll(move.next(size, quietly));
         }
         underWay.addAll(requests);
@@ -91,7 +91,7 @@ public final class SlotMigrationPipeline {
         if (move == null || !underWay.remove(request)) {
             throw new IllegalStateException("This request was not under way: " + request);
         }
-        isRaised |= move.tellsImporter() && answer.isOk();
+        isEpochRaised |= move.isAboutToAssignTarget() && answer.isOk();
         int before = move.movedKeys();
         move.answered(answer);
         movedKeys += move.movedKeys() - before;

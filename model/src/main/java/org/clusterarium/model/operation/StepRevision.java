@@ -33,14 +33,15 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
      */
     static StepRevision of(
             PlanStep step, Plan plan, ClusterTopology before, ClusterTopology now, ClusterTopology then) {
-        return new Turn(step, plan, before, now, then).revise();
+        return new Reviser(step, plan, before, now, then).revise();
     }
 
     private static StepRevision as(PlanStep step) {
         return new StepRevision(step, Optional.empty(), true);
     }
 
-    private record Turn(PlanStep step, Plan plan, ClusterTopology before, ClusterTopology now, ClusterTopology then) {
+    private record Reviser(
+            PlanStep step, Plan plan, ClusterTopology before, ClusterTopology now, ClusterTopology then) {
         StepRevision revise() {
             return switch (step) {
                 case PlanStep.Meet meet -> meet(meet);
@@ -50,41 +51,41 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 case PlanStep.Forget forget -> forget(forget);
                 case PlanStep.Reset(var node, var hard) -> reset(node);
                 case PlanStep.AwaitAgreement wait -> as(new PlanStep.AwaitAgreement(then.memberCount()));
-                case PlanStep.HandOver(var host, var nodes) -> as(new PlanStep.HandOver(host, asTheyCameBack(nodes)));
+                case PlanStep.HandOver(var host, var nodes) -> as(new PlanStep.HandOver(host, currentIds(nodes)));
                 case PlanStep.AwaitReturn(var nodes) -> {
-                    List<NodeId> known = asTheyCameBack(nodes);
+                    List<NodeId> known = currentIds(nodes);
                     yield known.isEmpty() ? notNeeded() : as(new PlanStep.AwaitReturn(known));
                 }
                 case PlanStep.VerifyRestart(var version, var nodes) -> {
-                    List<NodeId> known = asTheyCameBack(nodes);
+                    List<NodeId> known = currentIds(nodes);
                     yield known.isEmpty() ? notNeeded() : as(new PlanStep.VerifyRestart(version, known));
                 }
                 case PlanStep.AddSlots(var node, var slots) -> {
                     SlotSet taken = slots.and(then.assignedSlots()).minus(then.slotsOf(node));
-                    yield taken.isEmpty() ? living(node) : blocked(PlanObstacle.SLOTS_OWNED, taken);
+                    yield taken.isEmpty() ? ifReachable(node) : blocked(PlanObstacle.SLOTS_OWNED, taken);
                 }
                 case PlanStep.SaveData save -> saveData(save);
-                case PlanStep.MoveKeys(var source, var owner, var slots) -> living(owner, source);
-                case PlanStep.DeleteCopies(var node, var owner, var slots, var differing) -> living(owner, node);
-                case PlanStep.ClaimSlots(var node, var slots) -> living(node);
-                case PlanStep.YieldSlots(var node, var owner, var slots) -> living(node);
-                case PlanStep.CloseSlots(var node, var slots) -> living(node);
-                case PlanStep.DeleteSlots(var node, var slots) -> living(node);
-                case PlanStep.Detach(var node, var master) -> living(node);
+                case PlanStep.MoveKeys(var source, var owner, var slots) -> ifReachable(owner, source);
+                case PlanStep.DeleteCopies(var node, var owner, var slots, var differing) -> ifReachable(owner, node);
+                case PlanStep.ClaimSlots(var node, var slots) -> ifReachable(node);
+                case PlanStep.YieldSlots(var node, var owner, var slots) -> ifReachable(node);
+                case PlanStep.CloseSlots(var node, var slots) -> ifReachable(node);
+                case PlanStep.DeleteSlots(var node, var slots) -> ifReachable(node);
+                case PlanStep.Detach(var node, var master) -> ifReachable(node);
                 // unchanged: if a node is missing by now, the step itself reports that
                 default -> as(step);
             };
         }
 
-        private List<NodeId> asTheyCameBack(List<NodeId> nodes) {
+        private List<NodeId> currentIds(List<NodeId> nodes) {
             return nodes.stream()
-                    .map(this::asItCameBack)
+                    .map(this::currentId)
                     .filter(node -> then.node(node).isPresent())
                     .toList();
         }
 
         /** Returns the node's current id. A server that lost its {@code nodes.conf} rejoins with a new id, so it is matched by address. */
-        private NodeId asItCameBack(NodeId node) {
+        private NodeId currentId(NodeId node) {
             boolean isThere = then.isUsable(node);
             return isThere
                     ? node
@@ -124,7 +125,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
         private StepRevision replicate(PlanStep.Replicate replicate) {
             NodeId node = replicate.node();
             if (isDead(node) || isGone(node)) {
-                return without(node);
+                return withoutReplica(node);
             }
             SlotSet owned = then.slotsOf(node);
             if (!owned.isEmpty()) {
@@ -141,7 +142,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
         private StepRevision awaitReplica(PlanStep.AwaitReplica wait) {
             NodeId node = wait.replica();
             if (isDead(node) || isGone(node)) {
-                return without(node);
+                return withoutReplica(node);
             }
             Optional<NodeId> master = then.node(node).flatMap(ClusterNode::masterId);
             return master.filter(followed -> !isDead(followed) && !isGone(followed))
@@ -150,7 +151,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
         }
 
         private StepRevision failOver(PlanStep.Failover failover) {
-            NodeId successor = asItCameBack(failover.replica());
+            NodeId successor = currentId(failover.replica());
             if (isDead(successor) || isGone(successor)) {
                 return blocked(PlanObstacle.REPLICA_UNREACHABLE, successor);
             }
@@ -188,14 +189,14 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             if (then.replicasOf(node).stream().anyMatch(ClusterNode::isUsable)) {
                 return blocked(PlanObstacle.GHOST_FOLLOWED, node);
             }
-            Optional<ClusterNode> deaf = then.nodes().stream()
+            Optional<ClusterNode> suspected = then.nodes().stream()
                     .filter(other -> !other.has(NodeFlag.FAIL)
                             && other.has(NodeFlag.PFAIL)
                             && !other.id().equals(node))
                     .findFirst();
-            if (deaf.isPresent()) {
+            if (suspected.isPresent()) {
                 // that node may be alive, and would gossip the forgotten node back to the others
-                return blocked(PlanObstacle.UNREACHABLE, deaf.get().id());
+                return blocked(PlanObstacle.UNREACHABLE, suspected.get().id());
             }
             List<NodeId> others = then.nodes().stream()
                     .filter(other -> other.isUsable() && !other.id().equals(node))
@@ -215,7 +216,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
         }
 
         /** Returns the step unchanged if all the nodes are reachable; otherwise it is blocked. */
-        private StepRevision living(NodeId... nodes) {
+        private StepRevision ifReachable(NodeId... nodes) {
             return Stream.of(nodes)
                     .filter(node -> isDead(node) || isGone(node))
                     .findFirst()
@@ -224,7 +225,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
         }
 
         /** Handles a dead or removed replica. In a node removal its step is incidental and is skipped; otherwise the step is blocked. */
-        private StepRevision without(NodeId replica) {
+        private StepRevision withoutReplica(NodeId replica) {
             boolean isAside = plan.kind() == PlanKind.REMOVE_NODE;
             return isAside ? notNeeded() : blocked(PlanObstacle.UNREACHABLE, replica);
         }

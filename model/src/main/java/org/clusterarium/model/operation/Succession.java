@@ -27,7 +27,7 @@ public record Succession(Optional<NodeId> awaited) {
      * @param views current views of the nodes
      */
     public static Optional<Succession> of(OperationState state, Map<Integer, PlanStep> steps, List<NodeView> views) {
-        ClusterTopology now = RecoveryAdvisor.asTheyAnswer(views);
+        ClusterTopology now = RecoveryAdvisor.mergeSuspectingSilent(views);
         Optional<NodeId> awaited = Optional.empty();
         boolean isReplaced = false;
         for (OperationStep failed : state.steps(StepStatus.FAILED)) {

@@ -12,7 +12,7 @@ public final class Successor {
 
     /**
      * The node itself while it is a living master; the master that it follows since it was replaced; or the one of its former replicas that is a
-     * master now. Empty if there is none, or if several claim the place, and for a node that {@link #hasGivenAll has given all its slots away}.
+     * master now. Empty if there is none, or if several claim the place, and for a node that {@link #hasGivenAllSlots has given all its slots away}.
      *
      * @param before the cluster when the operation was prepared
      */
@@ -22,7 +22,7 @@ public final class Successor {
             return itself.filter(ClusterNode::isMaster)
                     .or(() -> itself.flatMap(one -> masterOf(one, now))
                             .filter(ClusterNode::isUsable)
-                            .filter(master -> !wasMasterBeside(master, before)));
+                            .filter(master -> !wasAlreadyMaster(master, before)));
         }
         List<ClusterNode> successors = before.replicasOf(node).stream()
                 .flatMap(replica -> now.node(replica.id()).stream())
@@ -35,16 +35,16 @@ public final class Successor {
      * Whether a former master has become a replica of another shard's master. Servers do that when a master's last slot leaves
      * ({@code cluster-allow-replica-migration}). It then has no slots and no successor.
      */
-    public static boolean hasGivenAll(NodeId node, ClusterTopology before, ClusterTopology now) {
+    public static boolean hasGivenAllSlots(NodeId node, ClusterTopology before, ClusterTopology now) {
         return now.node(node)
                 .filter(one -> one.isUsable() && one.isReplica())
                 .flatMap(one -> masterOf(one, now))
-                .filter(master -> wasMasterBeside(master, before))
+                .filter(master -> wasAlreadyMaster(master, before))
                 .isPresent();
     }
 
     /** Whether the node was already a master before the operation. New nodes count too, because they join as masters. */
-    private static boolean wasMasterBeside(ClusterNode master, ClusterTopology before) {
+    private static boolean wasAlreadyMaster(ClusterNode master, ClusterTopology before) {
         return before.node(master.id()).map(ClusterNode::isMaster).orElse(true);
     }
 

@@ -48,7 +48,7 @@ public record Verification(Outcome outcome, Reason what) {
     }
 
     /** The worse of the two; this one if they are equally good. */
-    public Verification or(Verification other) {
+    public Verification worseOf(Verification other) {
         return other.outcome.compareTo(outcome) > 0 ? other : this;
     }
 

@@ -36,15 +36,15 @@ public final class ClusterNodesParser {
     }
 
     /** Parses one line, like {@link #parseLine}. */
-    interface Lines {
+    interface LineParser {
         ClusterNode parse(String what, int number, String line);
     }
 
-    static ClusterTopology parse(String reply, Lines lines) {
+    static ClusterTopology parse(String reply, LineParser lines) {
         List<ClusterNode> nodes = new ArrayList<>();
         Set<NodeId> seen = new HashSet<>();
         int number = 0;
-        for (String line : AnnouncedHost.leftOutOf(reply).split("\n", -1)) {
+        for (String line : AnnouncedHost.removeSecrets(reply).split("\n", -1)) {
             number++;
             String text = line.strip();
             if (!text.isEmpty()) {

@@ -63,17 +63,17 @@ public final class ClusterSlotsParser {
         if (parts.size() < 3) {
             throw FIELD.malformed("a node needs address, port and id");
         }
-        String told = parts.get(0).text().orElse("");
+        String endpoint = parts.get(0).text().orElse("");
         NodeId id = FIELD.nodeId(parts.get(2).text().orElse(""));
         int port = FIELD.port("port", FIELD.number("port", parts.get(1)));
-        addresses.put(id, new NodeAddress(host(told, parts, asked), port, 0));
+        addresses.put(id, new NodeAddress(host(endpoint, parts, asked), port, 0));
         return id;
     }
 
     /** Returns a node's host. If the endpoint is empty or {@code ?} (no hostname), it uses the IP address from the metadata, or else the queried host. */
-    private static String host(String told, List<NodeReply> parts, NodeAddress asked) {
-        if (!told.isEmpty() && !told.equals("?")) {
-            return AnnouncedHost.of(told);
+    private static String host(String endpoint, List<NodeReply> parts, NodeAddress asked) {
+        if (!endpoint.isEmpty() && !endpoint.equals("?")) {
+            return AnnouncedHost.of(endpoint);
         }
         NodeReply ip = parts.size() > 3 ? parts.get(3).fields().get("ip") : null;
         return ip == null ? asked.host() : AnnouncedHost.of(ip.text().orElse(""));

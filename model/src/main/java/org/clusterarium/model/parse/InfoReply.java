@@ -24,7 +24,7 @@ public record InfoReply(Map<String, String> fields) {
     private static final Pattern DATABASE = Pattern.compile("db[0-9]{1,9}");
 
     /** A guard against malformed replies: no server has this many databases. */
-    private static final int DATABASES_LOOKED_AT = 100_000;
+    private static final int MAX_DATABASES = 100_000;
 
     public InfoReply {
         fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields));
@@ -36,10 +36,10 @@ public record InfoReply(Map<String, String> fields) {
 
     /** Empty if the field is missing or is no whole number. */
     public OptionalLong number(String name) {
-        return whole(fields.getOrDefault(name, ""));
+        return parseWhole(fields.getOrDefault(name, ""));
     }
 
-    private static OptionalLong whole(String value) {
+    private static OptionalLong parseWhole(String value) {
         try {
             return value.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(value));
         } catch (NumberFormatException e) {
@@ -87,7 +87,7 @@ public record InfoReply(Map<String, String> fields) {
         SortedMap<Integer, Long> keys = new TreeMap<>();
         fields.keySet().stream()
                 .filter(name -> name.startsWith("db") && DATABASE.matcher(name).matches())
-                .limit(DATABASES_LOOKED_AT)
+                .limit(MAX_DATABASES)
                 .forEach(name -> part(name, "keys")
                         .ifPresent(count -> keys.put(Integer.parseInt(name.substring("db".length())), count)));
         return keys;
@@ -106,7 +106,7 @@ public record InfoReply(Map<String, String> fields) {
 
     /** Value of {@code name=} in a field like {@code db0:keys=3,expires=0}; empty if there is none. */
     public OptionalLong part(String field, String name) {
-        return whole(word(fields.getOrDefault(field, ""), name));
+        return parseWhole(word(fields.getOrDefault(field, ""), name));
     }
 
     /** Reads the reply to INFO. A reply of another kind, such as an error, has no fields. */

@@ -48,7 +48,7 @@ public record NodeInfo(
         Set<WriteObstacle> obstacles,
         int goodReplicas,
         Set<String> histories,
-        CopyFigures copies,
+        SyncStatistics copies,
         long clients) {
     /** INFO lacks this setting. A reader that knows it adds it as a field. */
     public static final String WANTED_REPLICAS = "min-replicas-to-write";
@@ -95,7 +95,7 @@ public record NodeInfo(
                         .flatMap(name -> info.text(name).stream())
                         .filter(id -> !id.equals(NO_HISTORY))
                         .collect(Collectors.toSet()),
-                CopyFigures.of(info),
+                SyncStatistics.of(info),
                 info.number("connected_clients").orElse(0));
     }
 
@@ -153,7 +153,7 @@ public record NodeInfo(
             if (isFull(info)) {
                 all.add(WriteObstacle.MEMORY);
             }
-            if (hasFewConnections(info)) {
+            if (isNearMaxClients(info)) {
                 all.add(WriteObstacle.CONNECTIONS);
             }
             // since Valkey 9.1
@@ -167,21 +167,21 @@ public record NodeInfo(
 
         /** As getMaxmemoryState in {@code evict.c}: buffers for replicas and the append-only file do not count. */
         private static boolean isFull(InfoReply info) {
-            long most = info.number("maxmemory").orElse(0);
+            long maximum = info.number("maxmemory").orElse(0);
             long counted = info.number("used_memory").orElse(0)
                     - info.number("mem_not_counted_for_evict").orElse(0);
             String policy = info.text("maxmemory_policy").orElse("noeviction");
             boolean canEvict = policy.startsWith("allkeys") || policy.startsWith("volatile") && info.hasVolatileKeys();
-            return most > 0 && counted > most && !canEvict;
+            return maximum > 0 && counted > maximum && !canEvict;
         }
 
         /** Whether {@code maxclients} is nearly used up. Replicas and cluster bus links count too. */
-        private static boolean hasFewConnections(InfoReply info) {
-            long most = info.number("maxclients").orElse(0);
+        private static boolean isNearMaxClients(InfoReply info) {
+            long maximum = info.number("maxclients").orElse(0);
             long taken = info.number("connected_clients").orElse(0)
                     + info.number("connected_slaves").orElse(0)
                     + info.number("cluster_connections").orElse(0);
-            return isNearlyFull(taken, most);
+            return isNearlyFull(taken, maximum);
         }
 
         private static boolean is(InfoReply info, String field, String value) {
@@ -200,17 +200,17 @@ public record NodeInfo(
      * @param unfilledBacklogBytes by which its replication backlog will still grow; 0 if it has none
      * @param hasReader whether a program without a port reads its replication stream, as a migration does
      */
-    public record CopyFigures(
+    public record SyncStatistics(
             long started,
             long overflows,
             long receivedBytes,
             long linkDownSeconds,
             long unfilledBacklogBytes,
             boolean hasReader) {
-        public static final CopyFigures NONE = new CopyFigures(0, 0, 0, 0, 0, false);
+        public static final SyncStatistics NONE = new SyncStatistics(0, 0, 0, 0, 0, false);
 
-        static CopyFigures of(InfoReply info) {
-            return new CopyFigures(
+        static SyncStatistics of(InfoReply info) {
+            return new SyncStatistics(
                     info.number("sync_full").orElse(0),
                     info.number("client_output_buffer_limit_disconnections").orElse(0),
                     info.number("master_sync_read_bytes").orElse(0)

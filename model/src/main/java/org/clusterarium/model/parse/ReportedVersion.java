@@ -14,7 +14,9 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
     /** Orders texts such as {@code redis 7.0.15} by their numbers. A text that is no version comes last. */
     public static final Comparator<String> OLDEST_FIRST = Comparator.comparing(
             text -> named(text).orElse(new ReportedVersion(Product.REDIS, Integer.MAX_VALUE, 0, 0)),
-            Comparator.comparingInt(ReportedVersion::major).thenComparingInt(ReportedVersion::minor).thenComparingInt(ReportedVersion::patch));
+            Comparator.comparingInt(ReportedVersion::major)
+                    .thenComparingInt(ReportedVersion::minor)
+                    .thenComparingInt(ReportedVersion::patch));
     /** The product that a server reports. */
     public enum Product {
         REDIS,
@@ -34,7 +36,7 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
     }
 
     /** Formats a version for display, such as {@code Redis 7.0.15}; returns the text unchanged if it is not a version. */
-    public static String words(String version) {
+    public static String displayText(String version) {
         return named(version).map(ReportedVersion::toString).orElse(version);
     }
 
@@ -194,7 +196,7 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         }
 
         /** Whether MIGRATE from the source, or RESTORE of what it dumped, succeeds at this server. */
-        public boolean takesKeysOf(RdbVersions source) {
+        public boolean acceptsKeysOf(RdbVersions source) {
             return reads(source.written);
         }
 

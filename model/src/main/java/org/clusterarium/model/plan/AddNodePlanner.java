@@ -45,8 +45,8 @@ public final class AddNodePlanner {
         ClusterTopology grown = picture.withNewcomer(newcomer).topology();
         ClusterNode replica = grown.node(newcomer.id()).orElseThrow();
         NodeId followed = master.map(id -> picture.usableMaster(id).id())
-                .orElseGet(() -> ReplicaHome.choose(picture.withNewcomer(newcomer), replica, Optional.empty()));
-        picture.requireWay(newcomer.address(), followed);
+                .orElseGet(() -> MasterChooser.choose(picture.withNewcomer(newcomer), replica, Optional.empty()));
+        picture.requireReachableMaster(newcomer.address(), followed);
         return plan.add(new PlanStep.Replicate(newcomer.id(), followed))
                 .add(new PlanStep.AwaitReplica(newcomer.id(), followed))
                 .build();

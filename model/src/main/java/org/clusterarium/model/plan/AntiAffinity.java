@@ -63,9 +63,9 @@ final class AntiAffinity {
         if (replicas.size() > 1) {
             SplittableRandom random = new SplittableRandom(seed);
             int attempts = ATTEMPTS_PER_NODE * (replicas.size() + hostOfMaster.length);
-            int timeout = ATTEMPTS_BETWEEN_KICKS_PER_NODE * replicas.size();
+            int attemptsBetweenKicks = ATTEMPTS_BETWEEN_KICKS_PER_NODE * replicas.size();
             for (int attempt = 1; attempt <= attempts && best > 0; attempt++) {
-                score += attempt % timeout == 0
+                score += attempt % attemptsBetweenKicks == 0
                         ? kick(random)
                         : trySwap(offender(random.nextInt(replicas.size())), random.nextInt(replicas.size()));
                 if (score < best) {

@@ -41,10 +41,10 @@ public final class BackupPlanner {
     /**
      * Returns a replica that can be read instead of a master.
      *
-     * @param least minimum replication offset of the replica
+     * @param minOffset minimum replication offset of the replica
      */
-    public static Optional<ClusterNode> replicaOf(ClusterPicture picture, ClusterNode master, long least) {
+    public static Optional<ClusterNode> replicaOf(ClusterPicture picture, ClusterNode master, long minOffset) {
         return FailoverPlanner.best(
-                picture, master, replica -> picture.factsOf(replica.id()).replicationOffset() >= least);
+                picture, master, replica -> picture.factsOf(replica.id()).replicationOffset() >= minOffset);
     }
 }

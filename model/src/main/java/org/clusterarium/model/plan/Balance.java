@@ -71,7 +71,7 @@ public record Balance(Measure measure, List<Load> masters, List<MoveReason> reas
         private static final int HOT_PERCENT = 10;
 
         /** A staying slot is named as the cause if it has at least this percentage of its master's load. */
-        private static final int MAX_PERCENT = 50;
+        private static final int STAYING_HOT_PERCENT = 50;
 
         /**
          * The reason for a move of a master that keeps some load.
@@ -86,7 +86,7 @@ public record Balance(Measure measure, List<Load> masters, List<MoveReason> reas
             if (isHot(load.at(moving), carried, owned, HOT_PERCENT)) {
                 return of(move, Cause.HOT_SLOT, moving, percent(load.at(moving), carried));
             }
-            if (!kept.isEmpty() && isHot(load.at(staying), carried, owned, MAX_PERCENT)) {
+            if (!kept.isEmpty() && isHot(load.at(staying), carried, owned, STAYING_HOT_PERCENT)) {
                 return of(move, Cause.HOT_SLOT_STAYS, staying, percent(load.at(staying), carried));
             }
             return of(move, Cause.ABOVE_SHARE, 0, 0);
@@ -101,8 +101,8 @@ public record Balance(Measure measure, List<Load> masters, List<MoveReason> reas
         }
 
         /** Whether a slot has the given percentage of the load and at least twice the average slot's load. The latter matters for masters with few slots. */
-        private static boolean isHot(long weight, long carried, SlotSet owned, int leastPercent) {
-            return percent(weight, carried) >= leastPercent && weight * owned.size() >= 2 * carried;
+        private static boolean isHot(long weight, long carried, SlotSet owned, int minPercent) {
+            return percent(weight, carried) >= minPercent && weight * owned.size() >= 2 * carried;
         }
 
         static int heaviest(SlotLoad load, SlotSet slots) {

@@ -61,25 +61,25 @@ final class Balancer {
 
     private void giveAway(int source) {
         boolean[] tried = new boolean[surplus.length];
-        long hopeless = 0;
+        long failedBudget = 0;
         int target = bestTarget(source, tried, -1);
         while (surplus[source] > 0 && target >= 0) {
             long budget = Math.min(surplus[source], -surplus[target]);
             // whether any slot is light enough depends on the budget alone, not on the target
-            SlotSet picked = budget <= hopeless
+            SlotSet picked = budget <= failedBudget
                     ? SlotSet.EMPTY
                     : SlotPicker.pick(load, slots.get(source), slots.get(target), budget);
             if (picked.isEmpty()) {
                 tried[target] = true;
-                hopeless = Math.max(hopeless, budget);
+                failedBudget = Math.max(failedBudget, budget);
             } else {
                 move(source, target, picked);
-                hopeless = 0;
+                failedBudget = 0;
             }
             if (surplus[target] >= 0) {
                 tried[target] = true;
             }
-            target = surplus[source] <= hopeless ? -1 : bestTarget(source, tried, target);
+            target = surplus[source] <= failedBudget ? -1 : bestTarget(source, tried, target);
         }
     }
 
@@ -94,7 +94,7 @@ final class Balancer {
             if (tried[i] || surplus[i] >= 0 || draining[i]) {
                 continue;
             }
-            boolean touches = touch(slots.get(source), slots.get(i));
+            boolean touches = areAdjacent(slots.get(source), slots.get(i));
             if (best < 0 || touches && !bestTouches || touches == bestTouches && surplus[i] < surplus[best]) {
                 best = i;
                 bestTouches = touches;
@@ -103,7 +103,7 @@ final class Balancer {
         return best;
     }
 
-    private static boolean touch(SlotSet source, SlotSet target) {
+    private static boolean areAdjacent(SlotSet source, SlotSet target) {
         for (SlotRange range : target.ranges()) {
             if (range.first() > 0 && source.contains(range.first() - 1) || source.contains(range.last() + 1)) {
                 return true;
@@ -172,13 +172,13 @@ final class Balancer {
     /** The slot whose move brings the two nearest to their shares; −1 if every move makes it worse. */
     private int bestSingle(int source, int target) {
         long wanted = Math.min(surplus[source], -surplus[target]);
-        long most = surplus[source] - surplus[target];
+        long combinedImbalance = surplus[source] - surplus[target];
         int best = -1;
         long bestDistance = Long.MAX_VALUE;
         BitSet bits = slots.get(source).toBits();
         for (int slot = bits.nextSetBit(0); slot >= 0; slot = bits.nextSetBit(slot + 1)) {
             long weight = load.at(slot);
-            if (weight > 0 && weight < most && Math.abs(weight - wanted) < bestDistance) {
+            if (weight > 0 && weight < combinedImbalance && Math.abs(weight - wanted) < bestDistance) {
                 best = slot;
                 bestDistance = Math.abs(weight - wanted);
             }

@@ -92,7 +92,7 @@ public record ClusterPicture(
     public boolean isDown(ClusterNode node) {
         return !node.isUsable()
                 || !facts.containsKey(node.id())
-                        && !watching.reports().holdingDown(node.address()).isEmpty();
+                        && !watching.reports().reportingDown(node.address()).isEmpty();
     }
 
     public ServerState factsOf(NodeId node) {
@@ -123,7 +123,7 @@ public record ClusterPicture(
      *
      * @throws RefusedException if the master is known only by a loopback address, and the replica is on another machine
      */
-    void requireWay(NodeAddress replica, NodeId master) {
+    void requireReachableMaster(NodeAddress replica, NodeId master) {
         NodeAddress known = member(master).address();
         if (!topology.has(Capability.BUS)
                 && NodeAddress.isLoopback(known.host())

@@ -42,7 +42,7 @@ public final class FixPlanner {
     private final FixRequest request;
     private final Map<List<SlotRepair.Action>, BitSet> slotsByRepair = new LinkedHashMap<>();
     private final Map<Reason, BitSet> slotsByReason = new LinkedHashMap<>();
-    private final BitSet toDealOut = new BitSet();
+    private final BitSet toDistribute = new BitSet();
     /** The replica to promote for each lost master. */
     private final Map<NodeId, NodeId> promotions = new TreeMap<>();
 
@@ -92,10 +92,10 @@ public final class FixPlanner {
                     builder().build(), List.of(Reason.of(PlanObstacle.KEYS_UNCOUNTED, inQuestion, silent.get())));
         }
         inQuestion.stream().forEach(this::diagnose);
-        damage.disbelieved()
-                .forEach((owner, slots) -> slots.minus(inQuestion).stream()
-                        .forEach(slot -> repair(slot, SlotRepair.ofDisbelieved(owner))));
-        dealOut();
+        damage.contestedByOwner()
+                .forEach((owner, slots) ->
+                        slots.minus(inQuestion).stream().forEach(slot -> repair(slot, SlotRepair.ofContested(owner))));
+        distributeUnowned();
         PlanBuilder plan = builder();
         addTakeovers(plan);
         addEpochs(plan);
@@ -204,7 +204,7 @@ public final class FixPlanner {
         } else if (claimants.size() == 1) {
             NodeId owner = claimants.get(0);
             Optional<NodeId> silent = SlotRepair.unreachableTarget(damage, slot, owner);
-            if (silent.filter(this::isHeldForAlive).isPresent()) {
+            if (silent.filter(this::isReachedByPeers).isPresent()) {
                 leave(slot, PlanObstacle.SILENT_HERE_ONLY, silent.get());
             } else if (silent.isPresent() && !request.permits(FixOption.GIVE_UP_SLOTS)) {
                 leave(slot, PlanObstacle.TARGET_SILENT, silent.get());
@@ -220,7 +220,7 @@ public final class FixPlanner {
         Optional<ClusterNode> silent = damage.silentOwner(slot);
         if (silent.isPresent()) {
             NodeId owner = silent.get().id();
-            if (isHeldForAlive(owner)) {
+            if (isReachedByPeers(owner)) {
                 leave(slot, PlanObstacle.SILENT_HERE_ONLY, owner);
                 return;
             }
@@ -243,7 +243,7 @@ public final class FixPlanner {
         if (repair.isPresent()) {
             repair(slot, repair.get());
         } else {
-            toDealOut.set(slot);
+            toDistribute.set(slot);
         }
     }
 
@@ -259,7 +259,7 @@ public final class FixPlanner {
     }
 
     /** Whether all other nodes still reach a node that does not answer this program. It would delete its keys if its slots were given to others. */
-    private boolean isHeldForAlive(NodeId silent) {
+    private boolean isReachedByPeers(NodeId silent) {
         return request.observation().views().stream()
                 .allMatch(view -> view.topology()
                         .node(silent)
@@ -283,22 +283,22 @@ public final class FixPlanner {
     }
 
     /** Gives slots without owner and without keys to the masters with the fewest slots, in few ranges. */
-    private void dealOut() {
-        List<ClusterNode> takers = damage.masters.values().stream()
+    private void distributeUnowned() {
+        List<ClusterNode> receivers = damage.masters.values().stream()
                 .filter(ClusterNode::isUsable)
                 .sorted(ClusterNode.BY_LOWEST_SLOT)
                 .toList();
-        if (toDealOut.isEmpty() || takers.isEmpty()) {
+        if (toDistribute.isEmpty() || receivers.isEmpty()) {
             return;
         }
         List<NodeId> nodes = new ArrayList<>();
         List<SlotSet> slots = new ArrayList<>();
-        takers.forEach(taker -> {
+        receivers.forEach(taker -> {
             nodes.add(taker.id());
             slots.add(taker.slots());
         });
         nodes.add(UNOWNED);
-        slots.add(SlotSet.ofBits(toDealOut));
+        slots.add(SlotSet.ofBits(toDistribute));
         long[] shares = levelled(slots.stream().mapToInt(SlotSet::size).toArray());
         boolean[] draining = new boolean[nodes.size()];
         draining[nodes.size() - 1] = true;

@@ -44,23 +44,23 @@ public final class ImportPlanner {
      *
      * @param filled the server's databases that have keys
      * @param chosen empty for no choice
-     * @param ofCluster how many databases the cluster has
+     * @param clusterDatabases how many databases the cluster has
      */
-    public static SortedMap<Integer, Integer> databases(Set<Integer> filled, OptionalInt chosen, int ofCluster) {
-        SortedMap<Integer, Integer> ways = new TreeMap<>();
+    public static SortedMap<Integer, Integer> databases(Set<Integer> filled, OptionalInt chosen, int clusterDatabases) {
+        SortedMap<Integer, Integer> mapping = new TreeMap<>();
         if (chosen.isPresent()) {
-            ways.putAll(databases(Set.of(chosen.getAsInt()), ofCluster));
-        } else if (filled.stream().allMatch(database -> database < ofCluster)) {
-            filled.forEach(database -> ways.put(database, database));
+            mapping.putAll(databases(Set.of(chosen.getAsInt()), clusterDatabases));
+        } else if (filled.stream().allMatch(database -> database < clusterDatabases)) {
+            filled.forEach(database -> mapping.put(database, database));
         }
-        return ways.isEmpty() ? new TreeMap<>(Map.of(0, 0)) : ways;
+        return mapping.isEmpty() ? new TreeMap<>(Map.of(0, 0)) : mapping;
     }
 
     /** Maps each chosen database to the same number, or to 0 if the cluster lacks it. */
-    public static SortedMap<Integer, Integer> databases(Set<Integer> chosen, int ofCluster) {
-        SortedMap<Integer, Integer> ways = new TreeMap<>();
-        chosen.forEach(from -> ways.put(from, from < ofCluster ? from : 0));
-        return ways;
+    public static SortedMap<Integer, Integer> databases(Set<Integer> chosen, int clusterDatabases) {
+        SortedMap<Integer, Integer> mapping = new TreeMap<>();
+        chosen.forEach(from -> mapping.put(from, from < clusterDatabases ? from : 0));
+        return mapping;
     }
 
     /** Returns the smallest number of databases that any node of the cluster has. */

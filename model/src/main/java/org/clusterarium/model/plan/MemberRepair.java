@@ -86,7 +86,7 @@ final class MemberRepair {
                 .filter(node -> request.observation().views().stream()
                         .anyMatch(view -> view.topology()
                                 .node(node)
-                                .filter(listed -> MembershipCheck.isSoughtElsewhere(listed, view, merged))
+                                .filter(listed -> MembershipCheck.hasStaleAddress(listed, view, merged))
                                 .isPresent()))
                 .toList();
         if (scattered.isEmpty()) {
@@ -123,43 +123,43 @@ final class MemberRepair {
     }
 
     /** Which other nodes list a node, which of those have lost its address, and which do not know it. */
-    private record Fame(List<NodeId> listedBy, List<NodeId> lostBy, List<NodeId> unknownTo) {}
+    private record PeerKnowledge(List<NodeId> listedBy, List<NodeId> lostBy, List<NodeId> unknownTo) {}
 
-    private Fame fame(NodeId node) {
-        Fame fame = new Fame(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    private PeerKnowledge knowledge(NodeId node) {
+        PeerKnowledge knowledge = new PeerKnowledge(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         views.forEach((observer, view) -> {
             Optional<ClusterNode> known = view.node(node).filter(ClusterNode::isMember);
             if (observer.equals(node)) {
                 return;
             }
-            (known.isPresent() ? fame.listedBy() : fame.unknownTo()).add(observer);
+            (known.isPresent() ? knowledge.listedBy() : knowledge.unknownTo()).add(observer);
             if (known.filter(listed -> listed.has(NodeFlag.NOADDR)).isPresent()) {
-                fame.lostBy().add(observer);
+                knowledge.lostBy().add(observer);
             }
         });
-        return fame;
+        return knowledge;
     }
 
     private void repair(ClusterNode node) {
-        Fame fame = fame(node.id());
+        PeerKnowledge knowledge = knowledge(node.id());
         ClusterTopology own = views.get(node.id());
         boolean isGhost = node.has(NodeFlag.NOADDR);
         if (own != null && views.values().stream().anyMatch(view -> Membership.areRivals(own, view))) {
             left.add(Reason.of(PlanObstacle.IN_ANOTHER_CLUSTER, node.id()));
         } else if (own != null && own.memberCount() > 1) {
             // gossip spreads an unknown node, but never repairs a lost address
-            fame.unknownTo().stream().limit(1).forEach(observer -> introduce(observer, node.id()));
-            fame.lostBy().forEach(observer -> introduce(observer, node.id()));
-        } else if (fame.unknownTo().isEmpty() && !isGhost) {
+            knowledge.unknownTo().stream().limit(1).forEach(observer -> introduce(observer, node.id()));
+            knowledge.lostBy().forEach(observer -> introduce(observer, node.id()));
+        } else if (knowledge.unknownTo().isEmpty() && !isGhost) {
             if (own == null && node.has(NodeFlag.FAIL) && node.slots().isEmpty()) {
-                repairFailed(node, fame);
+                repairFailed(node, knowledge);
             }
-        } else if (own == null && !isGhost && !heldForDead(node.id(), fame.listedBy())) {
+        } else if (own == null && !isGhost && !isConsideredDead(node.id(), knowledge.listedBy())) {
             left.add(Reason.of(PlanObstacle.MEMBER_SILENT, node.id()));
         } else if (!node.slots().isEmpty()) {
             left.add(Reason.of(PlanObstacle.GHOST_OWNS, node.id()));
         } else {
-            forget(node, fame.listedBy());
+            forget(node, knowledge.listedBy());
         }
     }
 
@@ -170,15 +170,15 @@ final class MemberRepair {
         }
     }
 
-    private void repairFailed(ClusterNode node, Fame fame) {
+    private void repairFailed(ClusterNode node, PeerKnowledge knowledge) {
         if (request.permits(FixOption.FORGET_FAILED)) {
-            forget(node, fame.listedBy());
+            forget(node, knowledge.listedBy());
         } else {
             left.add(Reason.of(PlanObstacle.MEMBER_FAILED, node.id()));
         }
     }
 
-    private boolean heldForDead(NodeId node, List<NodeId> knowing) {
+    private boolean isConsideredDead(NodeId node, List<NodeId> knowing) {
         return knowing.stream()
                 .allMatch(observer -> Optional.ofNullable(views.get(observer))
                         .flatMap(view -> view.node(node))
@@ -210,24 +210,24 @@ final class MemberRepair {
         SlotSet openAtMaster =
                 merged.node(master.get()).map(ClusterNode::markedSlots).orElse(SlotSet.EMPTY);
         SlotSet onlyHere = open.minus(openAtMaster);
-        boolean hearsOfIt = request.observation()
+        boolean replicatesSetSlot = request.observation()
                 .factsOf(master.get())
                 .probes()
                 .filter(ServerState.Probes::sharesOpenSlots)
                 .isPresent();
-        if (hearsOfIt && !onlyHere.isEmpty()) {
+        if (replicatesSetSlot && !onlyHere.isEmpty()) {
             PlanStep close = new PlanStep.CloseSlots(master.get(), onlyHere);
             if (!steps.contains(close)) {
                 steps.add(close);
             }
         } else if (!onlyHere.isEmpty()) {
-            startAfresh(replica.id(), master.get());
+            resetAndRejoin(replica.id(), master.get());
         }
         // what is open at the master too came from there, and is closed with it
     }
 
     /** Resets the replica and lets it rejoin with a full sync. This is the only option: a replica refuses SETSLOT, and a master before Valkey 8 does not replicate it. */
-    private void startAfresh(NodeId replica, NodeId master) {
+    private void resetAndRejoin(NodeId replica, NodeId master) {
         steps.add(new PlanStep.Reset(replica, false));
         steps.add(new PlanStep.Meet(replica, master));
         steps.add(new PlanStep.AwaitAgreement(merged.memberCount()));

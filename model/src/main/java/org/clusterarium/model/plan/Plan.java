@@ -48,7 +48,7 @@ public record Plan(
         this(kind, madeFor, nodes, steps, Optional.empty(), List.of());
     }
 
-    Plan because(Balance why) {
+    Plan withBalance(Balance why) {
         return new Plan(kind, madeFor, nodes, steps, Optional.of(why), unreached);
     }
 
@@ -57,7 +57,7 @@ public record Plan(
      *
      * @throws RefusedException if only these nodes are left to change
      */
-    public Plan missing(List<NodeId> silent) {
+    public Plan withUnreached(List<NodeId> silent) {
         if (isEmpty() && !silent.isEmpty()) {
             throw new RefusedException(PlanObstacle.ONLY_UNREACHED, silent);
         }

@@ -109,20 +109,20 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
                         .moves()));
         PlanKind kind = moves.isEmpty() && !masters.isEmpty() ? PlanKind.REPLICATE : PlanKind.RESHARD;
         PlanBuilder builder = PlanBuilder.of(kind, picture).moves(moves);
-        Plan soFar = builder.build();
+        Plan partialPlan = builder.build();
         for (Map.Entry<NodeId, NodeId> change : masters.entrySet()) {
             boolean isFulfilled = picture.topology()
                     .node(change.getKey())
                     .filter(node -> node.masterId().equals(Optional.of(change.getValue())))
                     .isPresent();
             if (!isFulfilled) {
-                ReplicatePlanner.plan(after(picture, soFar), change.getKey(), Optional.of(change.getValue()))
+                ReplicatePlanner.plan(after(picture, partialPlan), change.getKey(), Optional.of(change.getValue()))
                         .steps()
                         .forEach(builder::add);
-                soFar = builder.build();
+                partialPlan = builder.build();
             }
         }
-        return soFar;
+        return partialPlan;
     }
 
     /** Returns the picture after a plan. A master that gave all its slots away has no keys either. */

@@ -35,7 +35,7 @@ public record PlanStaleness(List<Difference> differences) {
         }
         ClusterTopology projected = now;
         for (PlanStep step : plan.steps()) {
-            step.rule().hindrance(projected).ifPresent(reason -> differences.add(new Difference(true, reason)));
+            step.rule().violation(projected).ifPresent(reason -> differences.add(new Difference(true, reason)));
             projected = Projection.after(projected, plan, List.of(step));
         }
         return new PlanStaleness(differences);
@@ -63,13 +63,13 @@ public record PlanStaleness(List<Difference> differences) {
             DeploymentIdentity then, DeploymentIdentity current, List<Difference> differences) {
         Set<NodeId> gone = new TreeSet<>(then.nodes());
         gone.removeAll(new TreeSet<>(current.nodes()));
-        Set<NodeId> come = new TreeSet<>(current.nodes());
-        come.removeAll(new TreeSet<>(then.nodes()));
+        Set<NodeId> joined = new TreeSet<>(current.nodes());
+        joined.removeAll(new TreeSet<>(then.nodes()));
         if (gone.size() == then.nodes().size() && !gone.isEmpty()) {
             differences.add(difference(true, PlanObstacle.OTHER_CLUSTER));
             return;
         }
         gone.forEach(node -> differences.add(difference(true, PlanObstacle.NODE_LEFT, node)));
-        come.forEach(node -> differences.add(difference(false, PlanObstacle.NODE_JOINED, node)));
+        joined.forEach(node -> differences.add(difference(false, PlanObstacle.NODE_JOINED, node)));
     }
 }

@@ -27,7 +27,7 @@ public sealed interface PlanStep {
     sealed interface Passive extends PlanStep {
         @Override
         default StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay);
+            return StepRule.needsNoUndo(Projection::noChange);
         }
     }
 
@@ -36,8 +36,8 @@ public sealed interface PlanStep {
     record MoveSlots(SlotMove move) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(
-                            now -> now.give(move.source(), move.target(), move.slots()),
+            return StepRule.reversible(
+                            now -> now.moveSlots(move.source(), move.target(), move.slots()),
                             undo -> undo.add(new MoveSlots(new SlotMove(move.target(), move.source(), move.slots()))))
                     .needs(StepRule.ownedByEither(move))
                     .needs(StepRule.usableMaster(move.target()));
@@ -52,7 +52,7 @@ public sealed interface PlanStep {
     record MoveKeys(NodeId source, NodeId owner, SlotSet slots) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.close(source, slots));
+            return StepRule.irreversible(now -> now.close(source, slots));
         }
     }
 
@@ -65,7 +65,7 @@ public sealed interface PlanStep {
     record DeleteCopies(NodeId node, NodeId owner, SlotSet slots, boolean differing) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.close(node, slots));
+            return StepRule.irreversible(now -> now.close(node, slots));
         }
     }
 
@@ -74,8 +74,8 @@ public sealed interface PlanStep {
     record AddSlots(NodeId node, SlotSet slots) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(now -> now.add(node, slots), undo -> undo.add(new DeleteSlots(node, slots)))
-                    .needs(StepRule.ownedByNobody(slots));
+            return StepRule.reversible(now -> now.add(node, slots), undo -> undo.add(new DeleteSlots(node, slots)))
+                    .needs(StepRule.unowned(slots));
         }
     }
 
@@ -87,7 +87,7 @@ public sealed interface PlanStep {
     record ClaimSlots(NodeId node, SlotSet slots) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.claim(node, slots));
+            return StepRule.irreversible(now -> now.claim(node, slots));
         }
     }
 
@@ -100,7 +100,7 @@ public sealed interface PlanStep {
     record YieldSlots(NodeId node, NodeId owner, SlotSet slots) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.take(node, slots));
+            return StepRule.irreversible(now -> now.removeSlots(node, slots));
         }
     }
 
@@ -109,7 +109,7 @@ public sealed interface PlanStep {
     record CloseSlots(NodeId node, SlotSet slots) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(now -> now.close(node, slots));
+            return StepRule.needsNoUndo(now -> now.close(node, slots));
         }
     }
 
@@ -118,7 +118,7 @@ public sealed interface PlanStep {
     record DeleteSlots(NodeId node, SlotSet slots) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(now -> now.take(node, slots));
+            return StepRule.needsNoUndo(now -> now.removeSlots(node, slots));
         }
     }
 
@@ -131,7 +131,7 @@ public sealed interface PlanStep {
     record Meet(NodeId node, NodeId other) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(now -> now.join(node, other), undo -> undo.sendAway(node, other));
+            return StepRule.reversible(now -> now.join(node, other), undo -> undo.removeNewNodes(node, other));
         }
     }
 
@@ -140,7 +140,7 @@ public sealed interface PlanStep {
     record AwaitAgreement(int nodes) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(Projection::stay, undo -> undo.awaitAgain(this));
+            return StepRule.reversible(Projection::noChange, undo -> undo.awaitAgain(this));
         }
     }
 
@@ -176,7 +176,7 @@ public sealed interface PlanStep {
 
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(now -> now.follow(node, master), undo -> undo.followAgain(this))
+            return StepRule.reversible(now -> now.follow(node, master), undo -> undo.followAgain(this))
                     .needs(StepRule.usableMaster(master))
                     .needs(StepRule.withoutSlots(node));
         }
@@ -195,7 +195,7 @@ public sealed interface PlanStep {
     record Detach(NodeId node, NodeId master) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(now -> now.remove(node), undo -> undo.follow(node, master));
+            return StepRule.reversible(now -> now.remove(node), undo -> undo.follow(node, master));
         }
     }
 
@@ -207,7 +207,7 @@ public sealed interface PlanStep {
     record Failover(NodeId replica, NodeId master, FailoverMode mode) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(now -> now.failOver(replica, master), undo -> undo.failBack(this))
+            return StepRule.reversible(now -> now.failOver(replica, master), undo -> undo.failBack(this))
                     .needs(StepRule.replicaOf(replica, master));
         }
     }
@@ -234,7 +234,7 @@ public sealed interface PlanStep {
 
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.remove(node)).needs(StepRule.withoutSlots(node));
+            return StepRule.irreversible(now -> now.remove(node)).needs(StepRule.withoutSlots(node));
         }
     }
 
@@ -246,7 +246,7 @@ public sealed interface PlanStep {
     record Reset(NodeId node, boolean hard) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.remove(node));
+            return StepRule.irreversible(now -> now.remove(node));
         }
     }
 
@@ -264,7 +264,7 @@ public sealed interface PlanStep {
 
         @Override
         public StepRule rule() {
-            return StepRule.lasts(Projection::stay);
+            return StepRule.irreversible(Projection::noChange);
         }
     }
 
@@ -290,8 +290,9 @@ public sealed interface PlanStep {
 
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(
-                    Projection::stay, undo -> undo.add(new Configure(node, parameter, before, value, rewrite, false)));
+            return StepRule.reversible(
+                    Projection::noChange,
+                    undo -> undo.add(new Configure(node, parameter, before, value, rewrite, false)));
         }
     }
 
@@ -300,7 +301,7 @@ public sealed interface PlanStep {
     record Shutdown(NodeId node) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(now -> now.remove(node));
+            return StepRule.irreversible(now -> now.remove(node));
         }
     }
 
@@ -321,7 +322,7 @@ public sealed interface PlanStep {
 
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(projection -> projection.comeBack(nodes));
+            return StepRule.needsNoUndo(projection -> projection.comeBack(nodes));
         }
     }
 
@@ -350,7 +351,7 @@ public sealed interface PlanStep {
     record ImportKeys(NodeAddress source, boolean copy, boolean replace, int database, int into) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(Projection::stay);
+            return StepRule.irreversible(Projection::noChange);
         }
     }
 
@@ -373,7 +374,7 @@ public sealed interface PlanStep {
     record RestoreData(String folder, long keys, boolean withoutModules) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.lasts(Projection::stay);
+            return StepRule.irreversible(Projection::noChange);
         }
     }
 }

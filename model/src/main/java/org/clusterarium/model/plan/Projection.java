@@ -53,7 +53,7 @@ public final class Projection {
     // what steps do
 
     /** Members, roles and slots stay as they are. */
-    void stay() {}
+    void noChange() {}
 
     /** New nodes become members. */
     void join(NodeId... newcomers) {
@@ -83,8 +83,8 @@ public final class Projection {
     }
 
     /** Moves slots to another owner and clears their migration marks. */
-    void give(NodeId from, NodeId to, SlotSet slots) {
-        take(from, slots);
+    void moveSlots(NodeId from, NodeId to, SlotSet slots) {
+        removeSlots(from, slots);
         close(from, slots);
         change(to, node -> closed(node.withSlots(node.slots().plus(slots)), slots));
     }
@@ -95,13 +95,13 @@ public final class Projection {
         change(owner, node -> node.withSlots(node.slots().plus(slots)));
     }
 
-    void take(NodeId owner, SlotSet slots) {
+    void removeSlots(NodeId owner, SlotSet slots) {
         change(owner, node -> node.withSlots(node.slots().minus(slots)));
     }
 
     /** Makes a node the only owner of the slots. */
     void claim(NodeId owner, SlotSet slots) {
-        List.copyOf(nodes.keySet()).forEach(id -> take(id, slots));
+        List.copyOf(nodes.keySet()).forEach(id -> removeSlots(id, slots));
         change(owner, node -> closed(node.withSlots(node.slots().plus(slots)), slots));
     }
 

@@ -20,7 +20,7 @@ public record Reason(PlanObstacle what, List<Object> facts) {
     }
 
     /** Creates a reason from a node's unexpected reply, or from the error if it did not answer. */
-    public static Reason said(NodeReply reply) {
+    public static Reason fromReply(NodeReply reply) {
         return of(reply.answered() ? PlanObstacle.SAID : PlanObstacle.NO_REPLY, reply.complaint());
     }
 

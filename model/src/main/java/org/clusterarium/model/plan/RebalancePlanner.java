@@ -39,7 +39,7 @@ public final class RebalancePlanner {
         Proposal proposal = propose(picture, request);
         PlanBuilder plan = PlanBuilder.of(PlanKind.REBALANCE, picture).moves(proposal.moves());
         requireGain(proposal);
-        return proposal.moves().isEmpty() ? plan.build() : plan.build().because(proposal.balance());
+        return proposal.moves().isEmpty() ? plan.build() : plan.build().withBalance(proposal.balance());
     }
 
     /** The moves alone. */

@@ -83,13 +83,13 @@ public final class RemoveNodePlanner {
     }
 
     private static ClusterPicture drain(PlanBuilder plan, ClusterPicture picture, RemoveNodeRequest request) {
-        List<ClusterNode> takers = picture.usableMasters().stream()
+        List<ClusterNode> receivers = picture.usableMasters().stream()
                 .filter(master -> !master.id().equals(request.node()))
                 .toList();
-        if (takers.isEmpty()) {
+        if (receivers.isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_TAKER, request.node());
         }
-        boolean onlyEmpty = takers.stream().allMatch(master -> master.slots().isEmpty());
+        boolean onlyEmpty = receivers.stream().allMatch(master -> master.slots().isEmpty());
         List<SlotMove> moves = RebalancePlanner.moves(
                 picture,
                 new RebalanceRequest(
@@ -105,7 +105,7 @@ public final class RemoveNodePlanner {
         ClusterPicture now = picture;
         for (ClusterNode replica : picture.topology().replicasOf(leaving.id())) {
             if (replica.isUsable()) {
-                NodeId home = ReplicaHome.choose(now, replica, Optional.of(leaving.id()));
+                NodeId home = MasterChooser.choose(now, replica, Optional.of(leaving.id()));
                 plan.add(new PlanStep.Replicate(replica.id(), home));
                 plan.add(new PlanStep.AwaitReplica(replica.id(), home));
                 now = picture.with(Projection.after(picture.topology(), plan.build()));

@@ -34,14 +34,14 @@ public final class ReplicatePlanner {
             throw new RefusedException(PlanObstacle.HAS_KEYS, node);
         }
         NodeId followed = master.map(id -> picture.usableMaster(id).id())
-                .orElseGet(() -> ReplicaHome.choose(picture, replica, Optional.empty()));
+                .orElseGet(() -> MasterChooser.choose(picture, replica, Optional.empty()));
         if (followed.equals(node)) {
             throw new RefusedException(PlanObstacle.FOLLOWS_ITSELF, node);
         }
         if (replica.masterId().equals(Optional.of(followed))) {
             throw new RefusedException(PlanObstacle.FOLLOWS_ALREADY, followed);
         }
-        picture.requireWay(replica.address(), followed);
+        picture.requireReachableMaster(replica.address(), followed);
         return PlanBuilder.of(PlanKind.REPLICATE, picture)
                 .add(new PlanStep.Replicate(node, followed))
                 .add(new PlanStep.AwaitReplica(node, followed))

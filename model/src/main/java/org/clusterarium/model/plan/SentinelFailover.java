@@ -75,8 +75,9 @@ final class SentinelFailover {
         return List.of(failOver(expected, mode, !isFirstChoice(expected)));
     }
 
-    private PlanStep failOver(NodeId replica, FailoverMode mode, boolean isOpen) {
-        return new SentinelStep.FailOver(name, replica, former, mode, watching.priorityOf(former), isOpen, sentinels);
+    private PlanStep failOver(NodeId replica, FailoverMode mode, boolean allowsAnyReplica) {
+        return new SentinelStep.FailOver(
+                name, replica, former, mode, watching.priorityOf(former), allowsAnyReplica, sentinels);
     }
 
     /** Promotes a specific replica. If it is not the Sentinels' first choice, priorities are changed first and restored afterwards. */

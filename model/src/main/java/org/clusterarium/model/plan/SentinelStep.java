@@ -34,7 +34,7 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
 
         @Override
         public StepRule rule() {
-            StepRule rule = StepRule.comesBack(now -> now.failOver(replica, master), undo -> undo.failBack(this));
+            StepRule rule = StepRule.reversible(now -> now.failOver(replica, master), undo -> undo.failBack(this));
             return isOpen ? rule : rule.needs(StepRule.replicaOf(replica, master));
         }
     }
@@ -54,8 +54,8 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
 
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(
-                    Projection::stay,
+            return StepRule.reversible(
+                    Projection::noChange,
                     undo -> undo.add(new Prefer(name, replica, before, priority, !isBack, sentinels)));
         }
     }
@@ -71,7 +71,7 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
     record Reset(String name, NodeAddress sentinel, int others, int replicas) implements SentinelStep {
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay);
+            return StepRule.needsNoUndo(Projection::noChange);
         }
     }
 
@@ -88,7 +88,7 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
             implements SentinelStep {
         @Override
         public StepRule rule() {
-            return StepRule.leavesNothing(Projection::stay);
+            return StepRule.needsNoUndo(Projection::noChange);
         }
     }
 
@@ -97,7 +97,8 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
     record Monitor(String name, NodeAddress master, int quorum, NodeAddress sentinel) implements SentinelStep {
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(Projection::stay, undo -> undo.add(new Remove(name, master, quorum, sentinel)));
+            return StepRule.reversible(
+                    Projection::noChange, undo -> undo.add(new Remove(name, master, quorum, sentinel)));
         }
     }
 
@@ -106,7 +107,8 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
     record Remove(String name, NodeAddress master, int quorum, NodeAddress sentinel) implements SentinelStep {
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(Projection::stay, undo -> undo.add(new Monitor(name, master, quorum, sentinel)));
+            return StepRule.reversible(
+                    Projection::noChange, undo -> undo.add(new Monitor(name, master, quorum, sentinel)));
         }
     }
 
@@ -115,8 +117,8 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
     record Set(String name, String option, String value, String before, NodeAddress sentinel) implements SentinelStep {
         @Override
         public StepRule rule() {
-            return StepRule.comesBack(
-                    Projection::stay, undo -> undo.add(new Set(name, option, before, value, sentinel)));
+            return StepRule.reversible(
+                    Projection::noChange, undo -> undo.add(new Set(name, option, before, value, sentinel)));
         }
     }
 }

@@ -73,8 +73,8 @@ final class SlotDamage {
      * Finds, by owner, slots that some node attributes to another node with an equal or higher epoch. The owner's claim cannot override that ({@code cluster.c},
      * clusterUpdateSlotsConfigWith). A master that was frozen while slots moved may wake up with such a view.
      */
-    Map<NodeId, SlotSet> disbelieved() {
-        Map<NodeId, SlotSet> disbelieved = new TreeMap<>();
+    Map<NodeId, SlotSet> contestedByOwner() {
+        Map<NodeId, SlotSet> contestedByOwner = new TreeMap<>();
         for (NodeView view : views) {
             for (ClusterNode named : view.topology().nodes()) {
                 ClusterNode itself = masters.get(named.id());
@@ -86,12 +86,12 @@ final class SlotDamage {
                 masters.forEach((id, owner) -> {
                     SlotSet wrong = ascribed.and(owner.slots());
                     if (!id.equals(named.id()) && !wrong.isEmpty() && named.configEpoch() >= owner.configEpoch()) {
-                        disbelieved.merge(id, wrong, SlotSet::plus);
+                        contestedByOwner.merge(id, wrong, SlotSet::plus);
                     }
                 });
             }
         }
-        return disbelieved;
+        return contestedByOwner;
     }
 
     /** Returns the undisputed slots of other masters in which this master holds keys, by owner. */
@@ -173,8 +173,8 @@ final class SlotDamage {
     }
 
     /** Whether the first node can read keys sent by the second; true if one of them has not reported its version. */
-    boolean takesKeys(NodeId node, NodeId of) {
-        return !RdbVersions.excludes(version(node), version(of), RdbVersions::takesKeysOf);
+    boolean canReadKeys(NodeId node, NodeId of) {
+        return !RdbVersions.excludes(version(node), version(of), RdbVersions::acceptsKeysOf);
     }
 
     private String version(NodeId node) {

@@ -58,7 +58,7 @@ final class SlotRepair {
     }
 
     /** The repair of a slot whose only owner is not accepted by all nodes: the owner takes a higher epoch. */
-    static List<Action> ofDisbelieved(NodeId owner) {
+    static List<Action> ofContested(NodeId owner) {
         return List.of(new Action(Kind.CLAIM, owner, owner));
     }
 
@@ -69,7 +69,7 @@ final class SlotRepair {
     static List<Action> ofClaimedTwice(SlotDamage damage, int slot, List<NodeId> claimants) {
         SlotRepair repair = new SlotRepair(damage, slot);
         NodeId winner = claimants.stream()
-                .max(Comparator.comparing(repair::canHaveAll)
+                .max(Comparator.comparing(repair::canReadAll)
                         .thenComparing(node -> damage.isBelieved(slot, node))
                         .thenComparing(node -> damage.keys(slot, node))
                         .thenComparing(repair::epoch)
@@ -91,7 +91,7 @@ final class SlotRepair {
         SlotRepair repair = new SlotRepair(damage, slot);
         return damage.masters.keySet().stream()
                 .filter(node -> damage.keys(slot, node) > 0)
-                .max(Comparator.comparing(repair::canHaveAll)
+                .max(Comparator.comparing(repair::canReadAll)
                         .thenComparing(node -> damage.keys(slot, node))
                         .thenComparing(Comparator.reverseOrder()))
                 .map(holder -> ofLost(damage, slot, holder));
@@ -138,7 +138,7 @@ final class SlotRepair {
             return owner;
         }
         Optional<NodeId> target = announced.flatMap(damage::masterFor).filter(node -> !node.equals(owner));
-        boolean hasBegun = target.filter(node -> !damage.isFull(node) && damage.takesKeys(node, owner))
+        boolean hasBegun = target.filter(node -> !damage.isFull(node) && damage.canReadKeys(node, owner))
                 .filter(node -> damage.keys(slot, node) > 0
                         || damage.importingFrom(slot, node).isPresent()
                         || damage.hidesKeys(node))
@@ -157,15 +157,15 @@ final class SlotRepair {
         return damage.masters.keySet().stream()
                 .filter(node -> damage.keys(slot, node) > 0
                         && damage.importingFrom(slot, node).isPresent()
-                        && !damage.takesKeys(owner, node)
-                        && canHaveAll(node))
+                        && !damage.canReadKeys(owner, node)
+                        && canReadAll(node))
                 .findFirst();
     }
 
     /** Whether the node can read the keys of every master that holds keys of the slot. */
-    private boolean canHaveAll(NodeId node) {
+    private boolean canReadAll(NodeId node) {
         return damage.masters.keySet().stream()
-                .allMatch(other -> damage.keys(slot, other) == 0 || damage.takesKeys(node, other));
+                .allMatch(other -> damage.keys(slot, other) == 0 || damage.canReadKeys(node, other));
     }
 
     private void collectKeys(NodeId owner) {

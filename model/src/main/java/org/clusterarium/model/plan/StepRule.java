@@ -17,65 +17,65 @@ import org.clusterarium.model.topology.SlotSet;
  * @param wayBack plans the steps that undo it; empty if it is irreversible
  * @param needs preconditions that must hold when the step runs
  */
-public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanner>> wayBack, List<Need> needs) {
+public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanner>> wayBack, List<Precondition> needs) {
 
     /** A condition that the topology must meet before a step runs. */
-    public interface Need {
+    public interface Precondition {
         /** Returns why the condition does not hold; empty if it does. */
-        Optional<Reason> hindrance(ClusterTopology now);
+        Optional<Reason> violation(ClusterTopology now);
     }
 
     /** Creates the rule for a step that needs no undo. */
-    static StepRule leavesNothing(Consumer<Projection> change) {
-        return comesBack(change, undo -> {});
+    static StepRule needsNoUndo(Consumer<Projection> change) {
+        return reversible(change, undo -> {});
     }
 
     /** Creates the rule for a step that cannot be undone, or only in part. */
-    static StepRule lasts(Consumer<Projection> change) {
+    static StepRule irreversible(Consumer<Projection> change) {
         return new StepRule(change, Optional.empty(), List.of());
     }
 
     /** Creates the rule for a step that other steps can undo. */
-    static StepRule comesBack(Consumer<Projection> change, Consumer<UndoPlanner> wayBack) {
-        return new StepRule(change, Optional.of(wayBack), List.of());
+    static StepRule reversible(Consumer<Projection> change, Consumer<UndoPlanner> rollback) {
+        return new StepRule(change, Optional.of(rollback), List.of());
     }
 
-    StepRule needs(Need need) {
+    StepRule needs(Precondition need) {
         return new StepRule(
                 change, wayBack, Stream.concat(needs.stream(), Stream.of(need)).toList());
     }
 
     /** Returns the first violated precondition; empty if the step fits the cluster. */
-    Optional<Reason> hindrance(ClusterTopology now) {
-        return needs.stream().flatMap(need -> need.hindrance(now).stream()).findFirst();
+    Optional<Reason> violation(ClusterTopology now) {
+        return needs.stream().flatMap(need -> need.violation(now).stream()).findFirst();
     }
 
     /** Requires that the source or the target owns the slots. The target may have them already, from an earlier attempt or a manual move. */
-    static Need ownedByEither(SlotMove move) {
-        return now -> hindrance(
+    static Precondition ownedByEither(SlotMove move) {
+        return now -> violation(
                 PlanObstacle.SLOTS_ELSEWHERE,
                 move.slots().minus(now.slotsOf(move.source())).minus(now.slotsOf(move.target())),
                 move.source());
     }
 
-    static Need ownedByNobody(SlotSet slots) {
-        return now -> hindrance(PlanObstacle.SLOTS_OWNED, slots.and(now.assignedSlots()));
+    static Precondition unowned(SlotSet slots) {
+        return now -> violation(PlanObstacle.SLOTS_OWNED, slots.and(now.assignedSlots()));
     }
 
-    private static Optional<Reason> hindrance(PlanObstacle obstacle, SlotSet slots, Object... facts) {
+    private static Optional<Reason> violation(PlanObstacle obstacle, SlotSet slots, Object... facts) {
         List<Object> all = new ArrayList<>(List.of(slots));
         all.addAll(List.of(facts));
         return slots.isEmpty() ? Optional.empty() : Optional.of(Reason.of(obstacle, all.toArray()));
     }
 
-    static Need withoutSlots(NodeId node) {
+    static Precondition withoutSlots(NodeId node) {
         return now -> {
             SlotSet slots = now.slotsOf(node);
             return slots.isEmpty() ? Optional.empty() : Optional.of(Reason.of(PlanObstacle.OWNS_BY_NOW, node, slots));
         };
     }
 
-    static Need usableMaster(NodeId node) {
+    static Precondition usableMaster(NodeId node) {
         return now -> now.node(node)
                         .filter(known -> known.isMaster() && known.isUsable())
                         .isPresent()
@@ -83,7 +83,7 @@ public record StepRule(Consumer<Projection> change, Optional<Consumer<UndoPlanne
                 : Optional.of(Reason.of(PlanObstacle.MASTER_GONE, node));
     }
 
-    static Need replicaOf(NodeId replica, NodeId master) {
+    static Precondition replicaOf(NodeId replica, NodeId master) {
         return now -> now.follows(replica, master)
                 ? Optional.empty()
                 : Optional.of(Reason.of(PlanObstacle.REPLICA_GONE, replica, master));

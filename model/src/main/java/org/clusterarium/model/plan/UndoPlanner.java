@@ -60,7 +60,7 @@ public final class UndoPlanner {
 
     private void reverse(PlanStep step, ClusterTopology earlier) {
         then = earlier;
-        step.rule().wayBack().ifPresentOrElse(way -> way.accept(this), () -> irreversible.add(step));
+        step.rule().wayBack().ifPresentOrElse(rollback -> rollback.accept(this), () -> irreversible.add(step));
     }
 
     // how steps are undone
@@ -122,7 +122,7 @@ public final class UndoPlanner {
     }
 
     /** Removes those of the nodes that were not members before the plan. */
-    void sendAway(NodeId... nodes) {
+    void removeNewNodes(NodeId... nodes) {
         for (NodeId node : nodes) {
             if (before.node(node).isEmpty()) {
                 if (steps.stream()

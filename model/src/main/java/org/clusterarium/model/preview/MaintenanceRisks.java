@@ -46,12 +46,12 @@ final class MaintenanceRisks {
 
     static List<Risk> risks(Plan plan, ClusterPicture picture) {
         MaintenanceRisks assessor = new MaintenanceRisks(plan, picture);
-        assessor.follow();
-        wayBackCloses(plan, picture).ifPresent(assessor.risks::add);
+        assessor.assessSteps();
+        pointOfNoReturn(plan, picture).ifPresent(assessor.risks::add);
         return assessor.risks;
     }
 
-    private void follow() {
+    private void assessSteps() {
         // findings that hold before or after the plan are not temporary risks
         Set<Finding> known = new HashSet<>(placement(picture.topology()));
         known.addAll(placement(Projection.after(picture.topology(), plan)));
@@ -71,7 +71,7 @@ final class MaintenanceRisks {
             }
         }
         if (!oneByOne.isEmpty()) {
-            risks.add(new Risk.Meanwhile("", List.copyOf(oneByOne), List.copyOf(uncovered)));
+            risks.add(new Risk.DuringMaintenance("", List.copyOf(oneByOne), List.copyOf(uncovered)));
         }
     }
 
@@ -94,7 +94,7 @@ final class MaintenanceRisks {
             oneByOne.addAll(work.nodes());
             uncovered.addAll(findings);
         } else if (!findings.isEmpty()) {
-            risks.add(new Risk.Meanwhile(isWholeHost ? work.host() : "", work.nodes(), findings));
+            risks.add(new Risk.DuringMaintenance(isWholeHost ? work.host() : "", work.nodes(), findings));
         }
     }
 
@@ -110,12 +110,12 @@ final class MaintenanceRisks {
         List<Finding> findings = new ArrayList<>();
         for (String name : reports.masterNames()) {
             FailoverOutlook outlook = FailoverOutlook.of(left, name);
-            if (FailoverOutlook.of(reports, name).hindrance() != FailoverOutlook.Hindrance.NONE) {
+            if (FailoverOutlook.of(reports, name).hindrance() != FailoverOutlook.Obstacle.NONE) {
                 continue;
             }
-            if (outlook.hindrance() == FailoverOutlook.Hindrance.NO_QUORUM) {
+            if (outlook.hindrance() == FailoverOutlook.Obstacle.NO_QUORUM) {
                 findings.add(new SentinelFinding.QuorumLost(name, outlook.usable(), outlook.quorum()));
-            } else if (outlook.hindrance() == FailoverOutlook.Hindrance.NO_MAJORITY) {
+            } else if (outlook.hindrance() == FailoverOutlook.Obstacle.NO_MAJORITY) {
                 findings.add(new SentinelFinding.MajorityLost(
                         name, outlook.usable(), outlook.voters() / 2 + 1, outlook.voters()));
             }
@@ -147,7 +147,7 @@ final class MaintenanceRisks {
     }
 
     /** The step of an upgrade after which servers of the old version cannot copy the data any more. */
-    private static Optional<Risk> wayBackCloses(Plan plan, ClusterPicture picture) {
+    private static Optional<Risk> pointOfNoReturn(Plan plan, ClusterPicture picture) {
         Set<NodeId> restarted = new TreeSet<>();
         String wanted = "";
         for (PlanStep step : plan.steps()) {
@@ -158,15 +158,18 @@ final class MaintenanceRisks {
                 restarted.addAll(verified.nodes());
                 wanted = verified.version();
             } else if (step instanceof PlanStep.Failover(var successor, var master, var mode)) {
-                closes =
-                        closing(step, picture, master, then(picture, successor, restarted.contains(successor), wanted));
+                closes = rollbackRisk(
+                        step,
+                        picture,
+                        master,
+                        futureVersion(picture, successor, restarted.contains(successor), wanted));
             } else if (step instanceof SentinelStep.FailOver failover) {
                 NodeId successor = failover.replica();
-                closes = closing(
+                closes = rollbackRisk(
                         step,
                         picture,
                         failover.master(),
-                        then(picture, successor, restarted.contains(successor), wanted));
+                        futureVersion(picture, successor, restarted.contains(successor), wanted));
             }
             if (closes.isPresent()) {
                 return closes;
@@ -176,7 +179,7 @@ final class MaintenanceRisks {
     }
 
     /** The version that the successor will run; empty if unknown. */
-    private static String then(ClusterPicture picture, NodeId successor, boolean isRestarted, String wanted) {
+    private static String futureVersion(ClusterPicture picture, NodeId successor, boolean isRestarted, String wanted) {
         String now = picture.factsOf(successor).version();
         if (!isRestarted || wanted.contains(" ")) {
             return isRestarted ? wanted : now;
@@ -184,12 +187,14 @@ final class MaintenanceRisks {
         return wanted.isEmpty() ? "" : now.substring(0, now.indexOf(' ') + 1) + wanted;
     }
 
-    private static Optional<Risk> closing(PlanStep step, ClusterPicture picture, NodeId master, String then) {
+    private static Optional<Risk> rollbackRisk(
+            PlanStep step, ClusterPicture picture, NodeId master, String futureVersion) {
         String now = picture.factsOf(master).version();
-        boolean mayClose = then.isEmpty() ? !isMixed(picture) : !RdbVersions.canCopy(now, then);
+        boolean mayClose = futureVersion.isEmpty() ? !isMixed(picture) : !RdbVersions.canCopy(now, futureVersion);
         return now.isEmpty() || !mayClose
                 ? Optional.empty()
-                : Optional.of(new Risk.WayBackCloses(step, ReportedVersion.words(now), asWritten(then)));
+                : Optional.of(
+                        new Risk.RollbackEnds(step, ReportedVersion.displayText(now), capitalized(futureVersion)));
     }
 
     /** In the middle of an upgrade, the version of the plan is unknown. */
@@ -202,7 +207,7 @@ final class MaintenanceRisks {
     }
 
     /** Capitalizes a version that the user entered, as in {@code Redis 8.6}. */
-    private static String asWritten(String version) {
+    private static String capitalized(String version) {
         return version.isEmpty() ? "" : version.substring(0, 1).toUpperCase(Locale.ROOT) + version.substring(1);
     }
 }

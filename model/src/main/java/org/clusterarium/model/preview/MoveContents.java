@@ -18,7 +18,7 @@ public record MoveContents(SlotFigures figures, List<Risk> risks) {
     }
 
     /** Returns the picture with its key and byte figures replaced by these, where they were measured. */
-    public ClusterPicture in(ClusterPicture picture) {
+    public ClusterPicture applyTo(ClusterPicture picture) {
         SlotFigures known = picture.figures();
         return picture.with(
                 new SlotFigures(figures.keys().or(known::keys), figures.bytes().or(known::bytes), known.traffic()));

@@ -28,12 +28,12 @@ public record MoveRates(
      */
     private static final double STRING_BYTES_PER_MILLI = 100_000;
 
-    private static final double PARTS_BYTES_PER_MILLI = 27_000;
+    private static final double COLLECTION_BYTES_PER_MILLI = 27_000;
 
     private static final int MIN_SLOTS = 100;
     private static final long MIN_MILLIS = 500;
     /** The fixed overhead of every operation: the checks before it, and the wait until all nodes agree after it. */
-    private static final long BEGINNING_AND_END_MILLIS = 300;
+    private static final long OVERHEAD_MILLIS = 300;
 
     private static final double MAX_FACTOR = 50;
 
@@ -52,7 +52,7 @@ public record MoveRates(
      * @param bytes as MEMORY USAGE has it
      */
     public static long millisOfKey(long bytes, boolean isString) {
-        return Math.round(bytes / (isString ? STRING_BYTES_PER_MILLI : PARTS_BYTES_PER_MILLI));
+        return Math.round(bytes / (isString ? STRING_BYTES_PER_MILLI : COLLECTION_BYTES_PER_MILLI));
     }
 
     /**
@@ -66,14 +66,14 @@ public record MoveRates(
         if (slots < MIN_SLOTS || millis < MIN_MILLIS || expected <= 0) {
             return this;
         }
-        double factor = Math.clamp((millis - BEGINNING_AND_END_MILLIS) / expected, 1.0 / MAX_FACTOR, MAX_FACTOR);
+        double factor = Math.clamp((millis - OVERHEAD_MILLIS) / expected, 1.0 / MAX_FACTOR, MAX_FACTOR);
         return new MoveRates(
                 keysPerSecond / factor, bytesPerSecond / factor, millisPerSlot * factor, allKeysPerSecond, true);
     }
 
     /** Returns the rates with the user's limit of keys per second for all moves together. */
-    public MoveRates limitedTo(long mostKeysPerSecond) {
-        return new MoveRates(keysPerSecond, bytesPerSecond, millisPerSlot, mostKeysPerSecond, isMeasured);
+    public MoveRates limitedTo(long maxKeysPerSecond) {
+        return new MoveRates(keysPerSecond, bytesPerSecond, millisPerSlot, maxKeysPerSecond, isMeasured);
     }
 
     /**

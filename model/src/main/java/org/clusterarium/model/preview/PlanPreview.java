@@ -85,11 +85,11 @@ public record PlanPreview(
         for (SlotMove move : plan.moves()) {
             OptionalLong keys = sum(picture, Measure.KEYS, move.slots());
             OptionalLong bytes = sum(picture, Measure.BYTES, move.slots());
-            long travelling = keys.orElse(Math.round(shareOfSource(picture, move)
+            long keysToMove = keys.orElse(Math.round(shareOfSource(picture, move)
                     * picture.factsOf(move.source()).keys()));
-            limitedKeys += move.slots().minus(byServers).isEmpty() ? 0 : travelling;
+            limitedKeys += move.slots().minus(byServers).isEmpty() ? 0 : keysToMove;
             long millis =
-                    rates.millis(move.slots().size(), travelling, bytes.orElseGet(() -> estimatedBytes(picture, move)));
+                    rates.millis(move.slots().size(), keysToMove, bytes.orElseGet(() -> estimatedBytes(picture, move)));
             moves.add(new MovePreview(move, keys, bytes, millis));
         }
         RiskAssessor assessed = RiskAssessor.assess(plan, picture, after);
@@ -146,13 +146,13 @@ public record PlanPreview(
                 .mapToLong(risk -> risk instanceof Risk.WaitsForReplicas waits ? waits.millis() : 0)
                 .sum();
         // slot sizes are estimated from sampled keys, and the sample missed these big keys
-        boolean isNews = movedBytes.isPresent() && movedBytes.getAsLong() < bytes;
+        boolean sampleMissedBigKeys = movedBytes.isPresent() && movedBytes.getAsLong() < bytes;
         return new PlanPreview(
                 moves,
                 nodes,
                 movedKeys,
-                isNews ? OptionalLong.of(movedBytes.getAsLong() + bytes) : movedBytes,
-                millis + waiting + (isNews ? longestOfOneNode(big) : 0),
+                sampleMissedBigKeys ? OptionalLong.of(movedBytes.getAsLong() + bytes) : movedBytes,
+                millis + waiting + (sampleMissedBigKeys ? longestOfOneNode(big) : 0),
                 isMeasured,
                 all,
                 checksWith(contents),
@@ -208,25 +208,28 @@ public record PlanPreview(
             return changes;
         }
 
-        private Optional<NodeState> state(ClusterTopology topology, NodeId id, List<SlotMove> until) {
+        private Optional<NodeState> state(ClusterTopology topology, NodeId id, List<SlotMove> appliedMoves) {
             return topology.node(id)
                     .filter(ClusterNode::isMember)
                     .map(node -> new NodeState(
                             node.masterId(),
                             node.slots(),
-                            node.isMaster() ? held(id, until, Measure.KEYS, ServerState::keys) : OptionalLong.empty(),
                             node.isMaster()
-                                    ? held(id, until, Measure.BYTES, ServerState::usedMemoryBytes)
+                                    ? held(id, appliedMoves, Measure.KEYS, ServerState::keys)
+                                    : OptionalLong.empty(),
+                            node.isMaster()
+                                    ? held(id, appliedMoves, Measure.BYTES, ServerState::usedMemoryBytes)
                                     : OptionalLong.empty()));
         }
 
-        private OptionalLong held(NodeId node, List<SlotMove> until, Measure measure, ToLongFunction<ServerState> now) {
+        private OptionalLong held(
+                NodeId node, List<SlotMove> appliedMoves, Measure measure, ToLongFunction<ServerState> now) {
             boolean isNew = picture.topology().node(node).isEmpty();
             if (!isNew && !picture.facts().containsKey(node)) {
                 return OptionalLong.empty();
             }
             long held = now.applyAsLong(picture.factsOf(node));
-            for (SlotMove move : until) {
+            for (SlotMove move : appliedMoves) {
                 if (move.source().equals(node) || move.target().equals(node)) {
                     OptionalLong moved = PlanPreview.sum(picture, measure, move.slots());
                     if (moved.isEmpty()) {

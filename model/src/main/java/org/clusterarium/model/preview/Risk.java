@@ -52,8 +52,8 @@ public sealed interface Risk {
      */
     @WireName("Meanwhile")
     @Rated(Level.MEDIUM)
-    record Meanwhile(String host, List<NodeId> away, List<Finding> findings) implements Risk {
-        public Meanwhile {
+    record DuringMaintenance(String host, List<NodeId> away, List<Finding> findings) implements Risk {
+        public DuringMaintenance {
             away = List.copyOf(away);
             findings = List.copyOf(findings);
         }
@@ -98,7 +98,7 @@ public sealed interface Risk {
      */
     @WireName("SlowerWay")
     @Rated(Level.LOW)
-    record SlowerWay(String grant) implements Risk {}
+    record SlowerMethod(String grant) implements Risk {}
 
     /** The servers migrate these slots themselves: no rate limit applies, and a pause discards the progress of the current batch. */
     @WireName("ByServers")
@@ -172,7 +172,7 @@ public sealed interface Risk {
      */
     @WireName("WayBackCloses")
     @Rated(Level.LOW)
-    record WayBackCloses(PlanStep step, String version, String newVersion) implements Risk {}
+    record RollbackEnds(PlanStep step, String version, String newVersion) implements Risk {}
 
     /**
      * The Sentinels forget a server that is down: should it come back, it takes writes as a second master.
@@ -258,5 +258,5 @@ public sealed interface Risk {
      */
     @WireName("FullCopy")
     @Rated(Level.LOW)
-    record FullCopy(NodeId replica, NodeId master, long bytes) implements Risk {}
+    record FullSync(NodeId replica, NodeId master, long bytes) implements Risk {}
 }

@@ -66,7 +66,7 @@ final class RiskAssessor {
         assessor.assessMemory();
         assessor.assessHeavySlots();
         assessor.risks.addAll(MaintenanceRisks.risks(plan, picture));
-        assessor.ran(
+        assessor.recordCheck(
                 RiskCheck.REQUIRED_REPLICAS,
                 picture.topology().masters().stream().map(ClusterNode::id).toArray(NodeId[]::new));
         assessor.risks.addAll(SettingRisks.risks(plan, picture));
@@ -76,7 +76,7 @@ final class RiskAssessor {
                 // a forgotten node is reset, too: one risk for both
                 .filter(step -> !(step instanceof PlanStep.Reset reset && isForgotten(plan, reset.node())))
                 .forEach(step -> assessor.risks.add(new Risk.Irreversible(step)));
-        assessor.ran(RiskCheck.UNDO);
+        assessor.recordCheck(RiskCheck.UNDO);
         assessor.risks.sort(Comparator.comparing(Risk::level));
         return assessor;
     }
@@ -95,15 +95,15 @@ final class RiskAssessor {
      *
      * @param nodes whose facts the check needs; a new node is empty and needs none
      */
-    private void ran(RiskCheck check, NodeId... nodes) {
-        ran(
+    private void recordCheck(RiskCheck check, NodeId... nodes) {
+        recordCheck(
                 check,
                 Stream.of(nodes)
                         .allMatch(node -> picture.facts().containsKey(node)
                                 || picture.topology().node(node).isEmpty()));
     }
 
-    private void ran(RiskCheck check, boolean hadFacts) {
+    private void recordCheck(RiskCheck check, boolean hadFacts) {
         checks.merge(check, hadFacts, Boolean::logicalAnd);
     }
 
@@ -121,16 +121,16 @@ final class RiskAssessor {
         }
         hosts.putAll(picture.hosts());
         Set<Object> before = PlacementCheck.check(picture.topology(), node -> host(hosts, node)).stream()
-                .map(this::ofShard)
+                .map(this::shardKey)
                 .collect(Collectors.toSet());
         PlacementCheck.check(after, node -> host(hosts, node)).stream()
-                .filter(finding -> !before.contains(ofShard(finding)))
+                .filter(finding -> !before.contains(shardKey(finding)))
                 .forEach(finding -> risks.add(new Risk.Placement(finding)));
-        ran(RiskCheck.PLACEMENT);
+        recordCheck(RiskCheck.PLACEMENT);
     }
 
     /** Identifies a finding by its shard, so that a failover within the shard does not make it count as new. */
-    private Object ofShard(Finding finding) {
+    private Object shardKey(Finding finding) {
         return switch (finding) {
             case PlacementFinding.MasterWithoutReplica(var master) -> List.of(finding.getClass(), shard(master));
             case PlacementFinding.ReplicasOnHostOfMaster(var master, var host) ->
@@ -151,7 +151,7 @@ final class RiskAssessor {
 
     private void assessCoverage() {
         if (after.has(Capability.SLOTS)) {
-            ran(RiskCheck.SLOT_OWNERS);
+            recordCheck(RiskCheck.SLOT_OWNERS);
         }
         SlotSet lost = picture.topology().assignedSlots().minus(after.assignedSlots());
         if (!lost.isEmpty()) {
@@ -181,10 +181,10 @@ final class RiskAssessor {
                     .orElseGet(() -> PlanPreview.estimatedBytes(picture, move));
             incoming.merge(move.target(), bytes, Long::sum);
             incoming.merge(move.source(), -bytes, Long::sum);
-            ran(RiskCheck.MEMORY, move.source(), move.target());
+            recordCheck(RiskCheck.MEMORY, move.source(), move.target());
             // these checks need an inspection of the slots
-            ran(RiskCheck.FORMATS, false);
-            ran(RiskCheck.KEY_SIZES, false);
+            recordCheck(RiskCheck.FORMATS, false);
+            recordCheck(RiskCheck.KEY_SIZES, false);
         }
         incoming.forEach((node, bytes) -> {
             ServerState facts = picture.factsOf(node);
@@ -224,17 +224,17 @@ final class RiskAssessor {
             case PlanStep.MoveSlots moved when plan.kind() != PlanKind.UNDO -> assess(moved);
             case SentinelStep.FailOver failover -> {
                 assessFollowers(failover.master(), failover.replica());
-                assessRoom(failover.master(), failover.replica());
+                assessSuccessor(failover.master(), failover.replica());
                 assessPause(failover);
             }
             case SentinelStep.Reset reset -> assess(reset);
             case PlanStep.Configure set
             when plan.kind() == PlanKind.CONFIGURE ->
-                ran(RiskCheck.SETTINGS, SettingRisks.examines(set, plan, picture));
+                recordCheck(RiskCheck.SETTINGS, SettingRisks.examines(set, plan, picture));
             case PlanStep.Replicate replicate
             when plan.kind() != PlanKind.CREATE && plan.kind() != PlanKind.MAINTENANCE -> {
                 long bytes = picture.factsOf(replicate.master()).usedMemoryBytes();
-                risks.add(new Risk.FullCopy(replicate.node(), replicate.master(), bytes));
+                risks.add(new Risk.FullSync(replicate.node(), replicate.master(), bytes));
                 assessKeys(replicate);
                 assessVersions(replicate.node(), replicate.master());
             }
@@ -246,7 +246,7 @@ final class RiskAssessor {
     private void assess(PlanStep.MoveSlots moved) {
         String source = picture.factsOf(moved.move().source()).version();
         String target = picture.factsOf(moved.move().target()).version();
-        if (RdbVersions.excludes(source, target, RdbVersions::takesKeysOf)) {
+        if (RdbVersions.excludes(source, target, RdbVersions::acceptsKeysOf)) {
             risks.add(new Risk.KeysStay(moved.move().source(), moved.move().target()));
         }
     }
@@ -280,10 +280,10 @@ final class RiskAssessor {
                             : new Risk.TwoMasters(failover.master(), failover.replica()));
         }
         assessFollowers(failover.master(), failover.replica());
-        assessRoom(failover.master(), failover.replica());
+        assessSuccessor(failover.master(), failover.replica());
         ServerState master = picture.facts().get(failover.master());
         ServerState replica = picture.facts().get(failover.replica());
-        ran(RiskCheck.LAG, failover.master(), failover.replica());
+        recordCheck(RiskCheck.LAG, failover.master(), failover.replica());
         // in a later step the two may have swapped roles: their lag is unknown then
         boolean isFollowing = picture.topology().follows(failover.replica(), failover.master());
         if (isFollowing
@@ -297,10 +297,10 @@ final class RiskAssessor {
     }
 
     /** A replica ignores its {@code maxmemory}; as a master it deletes keys at once, or refuses writes. */
-    private void assessRoom(NodeId master, NodeId successor) {
+    private void assessSuccessor(NodeId master, NodeId successor) {
         ServerState full = picture.factsOf(master);
         ServerState own = picture.factsOf(successor);
-        ran(RiskCheck.MEMORY, master, successor);
+        recordCheck(RiskCheck.MEMORY, master, successor);
         Risk risk = new Risk.Memory(successor, full.usedMemoryBytes(), own.maxMemoryBytes(), false);
         if (own.isTooSmallFor(full) && !risks.contains(risk)) {
             risks.add(risk);
@@ -334,8 +334,9 @@ final class RiskAssessor {
     private void assessVersions(NodeId node, NodeId master) {
         String own = picture.factsOf(node).version();
         String ofMaster = picture.factsOf(master).version();
-        ran(RiskCheck.FORMATS, !own.isEmpty() && !ofMaster.isEmpty());
-        Risk risk = new Risk.CannotFollow(node, ReportedVersion.words(own), master, ReportedVersion.words(ofMaster));
+        recordCheck(RiskCheck.FORMATS, !own.isEmpty() && !ofMaster.isEmpty());
+        Risk risk = new Risk.CannotFollow(
+                node, ReportedVersion.displayText(own), master, ReportedVersion.displayText(ofMaster));
         boolean isUpgraded = plan.steps().stream()
                 .anyMatch(step -> step instanceof PlanStep.VerifyRestart verify
                         && verify.nodes().contains(node)

@@ -44,10 +44,10 @@ final class SettingRisks {
                         .ifPresent(effect -> nodes.computeIfAbsent(
                                         Map.entry(effect, step.parameter()), first -> new ArrayList<>())
                                 .add(step.node())));
-        List<NodeId> silent = plan.unreached();
+        List<NodeId> unreachable = plan.unreached();
         judge.steps()
-                .limit(silent.isEmpty() ? 0 : 1)
-                .forEach(step -> nodes.put(Map.entry(SettingEffect.NOT_REACHED, step.parameter()), silent));
+                .limit(unreachable.isEmpty() ? 0 : 1)
+                .forEach(step -> nodes.put(Map.entry(SettingEffect.NOT_REACHED, step.parameter()), unreachable));
         return nodes.entrySet().stream()
                 .<Risk>map(one ->
                         new Risk.Setting(one.getKey().getKey(), one.getKey().getValue(), one.getValue()))

@@ -30,7 +30,7 @@ public final class RecordingCodec {
             String deployment,
             long from,
             long to,
-            List<Moment> snapshots,
+            List<SnapshotDelta> snapshots,
             List<TraceEvent> events,
             List<TraceEvent.BusTraffic> traffic) {}
 
@@ -41,7 +41,8 @@ public final class RecordingCodec {
      * @param observers the nodes whose own views the snapshot has
      * @param views the changes of those views that differ from the previous snapshot
      */
-    public record Moment(DeploymentSnapshot rest, Change topology, List<NodeId> observers, Map<NodeId, Change> views) {}
+    public record SnapshotDelta(
+            DeploymentSnapshot rest, Change topology, List<NodeId> observers, Map<NodeId, Change> views) {}
 
     /**
      * The difference between a topology and its previous version.
@@ -72,7 +73,7 @@ public final class RecordingCodec {
 
     /** Writes a recording; ends with a line end. */
     public static void write(Recording recording, Appendable out) throws IOException {
-        List<Moment> moments = new ArrayList<>();
+        List<SnapshotDelta> moments = new ArrayList<>();
         DeploymentSnapshot before = DeploymentSnapshot.EMPTY;
         for (DeploymentSnapshot snapshot : recording.snapshots()) {
             Map<NodeId, Change> views = new LinkedHashMap<>();
@@ -82,7 +83,7 @@ public final class RecordingCodec {
                     views.put(view.getKey(), Change.of(old, view.getValue()));
                 }
             }
-            moments.add(new Moment(
+            moments.add(new SnapshotDelta(
                     with(snapshot, ClusterTopology.EMPTY, Map.of()),
                     Change.of(before.topology(), snapshot.topology()),
                     List.copyOf(snapshot.views().keySet()),
@@ -111,7 +112,7 @@ public final class RecordingCodec {
         List<DeploymentSnapshot> snapshots = new ArrayList<>();
         DeploymentSnapshot before = DeploymentSnapshot.EMPTY;
         long nodes = 0;
-        for (Moment moment : saved.snapshots()) {
+        for (SnapshotDelta moment : saved.snapshots()) {
             Map<NodeId, ClusterTopology> views = new TreeMap<>();
             for (NodeId observer : moment.observers()) {
                 ClusterTopology old = before.views().getOrDefault(observer, ClusterTopology.EMPTY);

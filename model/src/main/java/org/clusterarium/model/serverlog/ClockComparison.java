@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelNews;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 
 /**
  * Estimates clock offsets between servers by comparing when one logs sending a message and another logs receiving it. This also reveals time zones that the logs do
@@ -30,19 +30,19 @@ final class ClockComparison {
     private ClockComparison() {}
 
     /** Identifies a message that both its sender and its receivers log. */
-    private record Mark(String what, boolean isFirst) {
+    private record Mark(String what, boolean isSender) {
         static final Mark NONE = new Mark("", false);
     }
 
     /** By how many microseconds each clock is ahead of most others. Servers that share no message with others are missing. */
     static Map<LoggedServer, Long> of(List<LoggedServer> servers, Function<LoggedServer, NodeId> ids) {
         Map<String, Map<LoggedServer, List<Long>>> sent = new HashMap<>();
-        Map<String, Map<LoggedServer, List<Long>>> heard = new HashMap<>();
+        Map<String, Map<LoggedServer, List<Long>>> received = new HashMap<>();
         for (LoggedServer server : servers) {
             for (Remark remark : server.remarks()) {
                 Mark mark = mark(remark, ids.apply(server).value());
                 if (!mark.what().isEmpty()) {
-                    (mark.isFirst() ? sent : heard)
+                    (mark.isSender() ? sent : received)
                             .computeIfAbsent(mark.what(), none -> new LinkedHashMap<>())
                             .computeIfAbsent(server, none -> new ArrayList<>())
                             .add(remark.micros());
@@ -50,7 +50,7 @@ final class ClockComparison {
             }
         }
         ClockComparison comparison = new ClockComparison();
-        sent.forEach((what, senders) -> heard.getOrDefault(what, Map.of())
+        sent.forEach((what, senders) -> received.getOrDefault(what, Map.of())
                 .forEach((receiver, times) -> senders.forEach((sender, since) -> {
                     comparison.compare(sender, since, receiver, times);
                 })));
@@ -67,12 +67,12 @@ final class ClockComparison {
                 Matcher sentinel = SENTINEL_CLIENT.matcher(remark.other());
                 yield sentinel.find() ? new Mark("order " + sentinel.group(1) + " " + by, false) : Mark.NONE;
             }
-            case EVENT -> mark(SentinelNews.of(remark.subject(), remark.other()), by);
+            case EVENT -> mark(ParsedSentinelEvent.of(remark.subject(), remark.other()), by);
             default -> Mark.NONE;
         };
     }
 
-    private static Mark mark(SentinelNews news, String by) {
+    private static Mark mark(ParsedSentinelEvent news, String by) {
         return switch (news.event()) {
             case "+vote-for-leader" ->
                 new Mark("leader " + news.rest(), news.rest().startsWith(by));
@@ -87,10 +87,10 @@ final class ClockComparison {
     }
 
     /** Records the time differences between sending and receiving. A repeated message counts only if both sides logged it equally often. */
-    private void compare(LoggedServer sender, List<Long> sent, LoggedServer receiver, List<Long> heard) {
-        if (sender != receiver && sent.size() == heard.size()) {
+    private void compare(LoggedServer sender, List<Long> sent, LoggedServer receiver, List<Long> received) {
+        if (sender != receiver && sent.size() == received.size()) {
             for (int i = 0; i < sent.size(); i++) {
-                long later = heard.get(i) - sent.get(i);
+                long later = received.get(i) - sent.get(i);
                 note(sender, receiver, later);
                 note(receiver, sender, -later);
             }
@@ -109,8 +109,8 @@ final class ClockComparison {
         for (LoggedServer start : differences.keySet()) {
             if (!ahead.containsKey(start)) {
                 Map<LoggedServer, Long> group = from(start);
-                long usual = usual(group);
-                group.forEach((server, micros) -> ahead.put(server, notable(micros - usual)));
+                long referenceOffset = referenceOffset(group);
+                group.forEach((server, micros) -> ahead.put(server, zeroIfNegligible(micros - referenceOffset)));
             }
         }
         return ahead;
@@ -126,7 +126,7 @@ final class ClockComparison {
                 if (!group.containsKey(other)) {
                     Collections.sort(found);
                     long median = found.get(found.size() / 2);
-                    group.put(other, ahead + notable(median));
+                    group.put(other, ahead + zeroIfNegligible(median));
                     next.add(other);
                 }
             });
@@ -134,15 +134,15 @@ final class ClockComparison {
         return group;
     }
 
-    private static long notable(long differenceMicros) {
+    private static long zeroIfNegligible(long differenceMicros) {
         return Math.abs(differenceMicros) < TOLERANCE_MICROS ? 0 : differenceMicros;
     }
 
     /** The reference offset: the median of the servers with a known time zone, or of all servers if there are none. */
-    private static long usual(Map<LoggedServer, Long> group) {
-        boolean isAnySure = group.keySet().stream().anyMatch(server -> server.isUniversal);
+    private static long referenceOffset(Map<LoggedServer, Long> group) {
+        boolean isAnyZoneKnown = group.keySet().stream().anyMatch(server -> server.isUniversal);
         List<Long> sure = group.entrySet().stream()
-                .filter(one -> one.getKey().isUniversal || !isAnySure)
+                .filter(one -> one.getKey().isUniversal || !isAnyZoneKnown)
                 .map(Map.Entry::getValue)
                 .sorted()
                 .toList();

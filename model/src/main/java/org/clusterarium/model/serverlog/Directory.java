@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelNews;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 
 /** Maps logged servers to node ids and addresses. Logs refer to other servers by id, but by address for replication. */
 final class Directory {
@@ -76,7 +76,8 @@ final class Directory {
     private static Optional<NodeAddress> address(Remark remark) {
         return switch (remark.kind()) {
             case CONNECTS, RECONNECTS, ASKED, REPLICA_LOST, TOLD_TO_FOLLOW -> address(remark.subject());
-            case EVENT -> SentinelNews.of(remark.subject(), remark.other()).subject();
+            case EVENT ->
+                ParsedSentinelEvent.of(remark.subject(), remark.other()).subject();
             default -> Optional.empty();
         };
     }

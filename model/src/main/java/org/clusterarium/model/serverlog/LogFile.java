@@ -29,7 +29,7 @@ public final class LogFile {
     private final Map<Source, Process> processes = new LinkedHashMap<>();
     private final List<String> nodes = new ArrayList<>();
     private long lines;
-    private long written;
+    private long serverLines;
 
     /** Identifies a process in the logs by file, host or container, and process id. */
     record Source(String file, String place, int process) {}
@@ -74,7 +74,7 @@ public final class LogFile {
         lines++;
         Optional<LogLine> found = reader.read(line);
         if (found.isPresent()) {
-            written++;
+            serverLines++;
             add(found.get());
         } else if (nodes.size() < MAX_NODES && NODE.matcher(line).matches()) {
             nodes.add(line);
@@ -108,13 +108,13 @@ public final class LogFile {
     }
 
     /** Lines that a server wrote. */
-    public long written() {
-        return written;
+    public long serverLines() {
+        return serverLines;
     }
 
     /** Whether the file has neither server log lines nor CLUSTER NODES lines. */
     public boolean isForeign() {
-        return written == 0 && nodes.isEmpty();
+        return serverLines == 0 && nodes.isEmpty();
     }
 
     List<Process> processes() {

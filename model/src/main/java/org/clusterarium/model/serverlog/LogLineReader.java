@@ -17,7 +17,7 @@ final class LogLineReader {
     private static final int MAX_PLACES = 10_000;
     private static final String MESSAGE = " message=\"";
 
-    private final WrittenTime time = new WrittenTime();
+    private final TimestampParser time = new TimestampParser();
     private final Map<String, String> places = new HashMap<>();
 
     /** Parses a line; empty if it is not a server log line. */
@@ -29,14 +29,14 @@ final class LogLineReader {
                     && ROLES.indexOf(line.charAt(colon + 1)) >= 0
                     && line.charAt(colon + 2) == ' '
                     && time.read(line, colon + 3)) {
-                return Optional.of(plain(line, colon));
+                return Optional.of(parsePlain(line, colon));
             }
         }
         int logfmt = line.indexOf("pid=");
-        return logfmt >= 0 && logfmt < limit ? tagged(line, logfmt) : Optional.empty();
+        return logfmt >= 0 && logfmt < limit ? parseLogfmt(line, logfmt) : Optional.empty();
     }
 
-    private LogLine plain(String line, int colon) {
+    private LogLine parsePlain(String line, int colon) {
         int start = colon;
         while (isDigit(line, start - 1)) {
             start--;
@@ -46,7 +46,7 @@ final class LogLineReader {
         return line(line, start, (int) number(line, start, colon), line.charAt(colon + 1), message);
     }
 
-    private Optional<LogLine> tagged(String line, int start) {
+    private Optional<LogLine> parseLogfmt(String line, int start) {
         int role = line.indexOf(" role=", start);
         int written = line.indexOf(" timestamp=\"", start);
         int message = line.indexOf(MESSAGE, start);

@@ -61,25 +61,25 @@ public final class LogReading {
     }
 
     private Recording recording(String name) {
-        List<Statement> said = new ArrayList<>();
+        List<Statement> statements = new ArrayList<>();
         for (LoggedServer server : servers) {
             long shift = ahead.getOrDefault(server, 0L);
             NodeId by = directory.of(server);
-            server.remarks().forEach(remark -> said.add(new Statement(by, remark.at(remark.micros() - shift))));
+            server.remarks().forEach(remark -> statements.add(new Statement(by, remark.at(remark.micros() - shift))));
         }
-        said.sort(Statement.IN_TIME);
+        statements.sort(Statement.BY_TIME);
         long from = servers.stream().mapToLong(this::from).min().orElse(0);
         long to = servers.stream().mapToLong(this::to).max().orElse(from);
-        List<Silence> silences = Silence.of(said, directory);
+        List<Silence> silences = Silence.of(statements, directory);
         LogReplay replay =
-                new LogReplay(directory, members(), new MomentMaker(isCluster ? Shape.LOGGED : Shape.REPLICATION));
-        replay.run(from, said, silences);
+                new LogReplay(directory, members(), new SnapshotBuilder(isCluster ? Shape.LOGGED : Shape.REPLICATION));
+        replay.run(from, statements, silences);
         if (!described.assignedSlots().isEmpty()) {
             Map<NodeId, Member> owners = members();
             firstOwners(replay.events())
                     .forEach((node, slots) -> Objects.requireNonNull(owners.get(node)).slots = slots);
-            replay = new LogReplay(directory, owners, new MomentMaker(Shape.CLUSTER));
-            replay.run(from, said, silences);
+            replay = new LogReplay(directory, owners, new SnapshotBuilder(Shape.CLUSTER));
+            replay.run(from, statements, silences);
         }
         return new Recording(name, from, to, replay.snapshots(), replay.events(), List.of());
     }
@@ -181,8 +181,9 @@ public final class LogReading {
                 gaps.add(new LogGap.NoSlots());
             }
             // a clock that agrees with one whose zone is known needs no guess
-            boolean isAnySure = ahead.keySet().stream().anyMatch(server -> server.isUniversal);
-            List<String> assumed = names(server -> !server.isUniversal && !(isAnySure && ahead.containsKey(server)));
+            boolean isAnyZoneKnown = ahead.keySet().stream().anyMatch(server -> server.isUniversal);
+            List<String> assumed =
+                    names(server -> !server.isUniversal && !(isAnyZoneKnown && ahead.containsKey(server)));
             add(gaps, assumed, new LogGap.ZoneAssumed(assumed));
             ahead.forEach((server, micros) -> {
                 if (micros != 0) {
@@ -212,14 +213,14 @@ public final class LogReading {
             for (boolean isNamed : new boolean[] {true, false}) {
                 for (LoggedServer.Run run : runs) {
                     if ((run.id() != null) == isNamed) {
-                        home(servers, run).add(run);
+                        findOrAddServer(servers, run).add(run);
                     }
                 }
             }
             return servers;
         }
 
-        private static LoggedServer home(List<LoggedServer> servers, LoggedServer.Run run) {
+        private static LoggedServer findOrAddServer(List<LoggedServer> servers, LoggedServer.Run run) {
             Optional<LoggedServer> known = servers.stream()
                     .filter(server -> run.id() != null ? run.id().equals(server.id) : follows(server, run))
                     .findFirst();

@@ -15,7 +15,7 @@ import org.clusterarium.model.trace.TraceEvent;
 final class LogReplay {
     private final Directory directory;
     private final Map<NodeId, Member> members;
-    private final MomentMaker moments;
+    private final SnapshotBuilder snapshotBuilder;
     private final List<TraceEvent> events = new ArrayList<>();
     private final Map<NodeId, Long> elections = new TreeMap<>();
 
@@ -24,24 +24,24 @@ final class LogReplay {
      *
      * @param members the nodes in their initial state
      */
-    LogReplay(Directory directory, Map<NodeId, Member> members, MomentMaker moments) {
+    LogReplay(Directory directory, Map<NodeId, Member> members, SnapshotBuilder snapshotBuilder) {
         this.directory = directory;
         this.members = members;
-        this.moments = moments;
+        this.snapshotBuilder = snapshotBuilder;
     }
 
-    void run(long fromMicros, List<Statement> said, List<Silence> silences) {
-        moments.note(fromMicros, members.values());
+    void run(long fromMicros, List<Statement> statements, List<Silence> silences) {
+        snapshotBuilder.note(fromMicros, members.values());
         int next = 0;
-        for (Statement one : said) {
+        for (Statement one : statements) {
             while (next < silences.size() && silences.get(next).micros() <= one.micros()) {
-                tell(silences.get(next++));
+                apply(silences.get(next++));
             }
-            tell(one);
-            moments.note(one.micros(), members.values());
+            apply(one);
+            snapshotBuilder.note(one.micros(), members.values());
         }
-        silences.subList(next, silences.size()).forEach(this::tell);
-        events.addAll(moments.coverage());
+        silences.subList(next, silences.size()).forEach(this::apply);
+        events.addAll(snapshotBuilder.coverage());
         events.sort(Comparator.comparingLong(TraceEvent::timeMicros));
     }
 
@@ -50,25 +50,25 @@ final class LogReplay {
     }
 
     List<DeploymentSnapshot> snapshots() {
-        return moments.all();
+        return snapshotBuilder.all();
     }
 
     private Member member(NodeId id) {
         return members.computeIfAbsent(id, unseen -> new Member(id, directory.address(id)));
     }
 
-    private void tell(Silence silence) {
+    private void apply(Silence silence) {
         Member member = member(silence.node());
         member.isSilent = !silence.isOver();
         events.add(new TraceEvent.Answering(silence.micros(), silence.node(), silence.isOver()));
-        moments.note(silence.micros(), members.values());
+        snapshotBuilder.note(silence.micros(), members.values());
         if (silence.isOver()) {
             member.master.ifPresent(
                     master -> events.add(new TraceEvent.BecameReplica(silence.micros(), member.id, master)));
         }
     }
 
-    private void tell(Statement one) {
+    private void apply(Statement one) {
         Remark remark = one.remark();
         NodeId by = one.by();
         long now = one.micros();
@@ -83,19 +83,19 @@ final class LogReplay {
                 member(subject).isSuspected = true;
                 events.add(new TraceEvent.Suspected(now, subject, by, true));
             }
-            case AGREED, TOLD, CLEARED -> judge(one, remark.kind() != RemarkKind.CLEARED);
+            case AGREED, TOLD, CLEARED -> setFailed(one, remark.kind() != RemarkKind.CLEARED);
             case DELAYED, ELECTION, VOTED, WON, TOLD_TO_LEAD -> elect(one);
             case FOLLOWS -> follow(one, Optional.of(new NodeId(remark.subject())));
-            case REPLICATES -> hearOfReplica(one);
+            case REPLICATES -> applyReplicaGossip(one);
             case TOLD_TO_FOLLOW, CONNECTS -> follow(one, directory.at(remark.subject()));
             case SYNC_BEGINS -> member(by).beginSync(now);
             case SYNCED_FULLY, SYNCED_PARTIALLY -> synchronise(one);
-            case EVENT -> events.add(new TraceEvent.SentinelSaid(now, by, remark.subject(), remark.other()));
+            case EVENT -> events.add(new TraceEvent.SentinelPublished(now, by, remark.subject(), remark.other()));
             default -> {}
         }
     }
 
-    private void judge(Statement one, boolean hasFailed) {
+    private void setFailed(Statement one, boolean hasFailed) {
         NodeId subject = new NodeId(one.remark().subject());
         Member member = member(subject);
         member.hasFailed = hasFailed;
@@ -128,7 +128,7 @@ final class LogReplay {
         if (successor.isReplica) {
             former.ifPresent(
                     master -> events.add(new TraceEvent.Promoted(now, successor.id, master.id, successor.epoch)));
-            successor.lead(former);
+            successor.promote(former);
         }
     }
 
@@ -148,7 +148,7 @@ final class LogReplay {
     }
 
     /** Takes a replica's new master from another node's log. Used only if the replica's own log, which would show it earlier, is missing. */
-    private void hearOfReplica(Statement one) {
+    private void applyReplicaGossip(Statement one) {
         Member replica = member(new NodeId(one.remark().subject()));
         if (!directory.hasLog(replica.id)) {
             NodeId master = new NodeId(one.remark().other());

@@ -29,7 +29,7 @@ import org.clusterarium.model.trace.TraceEvent;
  * defaults, not observed values.
  */
 public final class LoggedSentinels {
-    private static final Pattern VERDICT = Pattern.compile("master (\\S+) (\\S+) (\\d{1,5}) #quorum \\d+/(\\d{1,4})");
+    private static final Pattern ODOWN = Pattern.compile("master (\\S+) (\\S+) (\\d{1,5}) #quorum \\d+/(\\d{1,4})");
     private static final Pattern PEER = Pattern.compile("sentinel ([0-9a-f]{40}) (\\S+) (\\d{1,5}) @ .*");
     private static final int DEFAULT_PORT = 26_379;
     private static final long FAILOVER_TIMEOUT_MILLIS = 180_000;
@@ -49,7 +49,7 @@ public final class LoggedSentinels {
         Map<NodeId, NodeAddress> sentinels = sentinels(timeline);
         return said(timeline, failureMicros)
                 .filter(said -> said.event().equals("+odown"))
-                .map(said -> VERDICT.matcher(said.text()))
+                .map(said -> ODOWN.matcher(said.text()))
                 .filter(Matcher::matches)
                 .findFirst()
                 .filter(verdict -> Integer.parseInt(verdict.group(4)) <= sentinels.size())
@@ -68,10 +68,10 @@ public final class LoggedSentinels {
                 .map(master -> before.with(reports(master, sentinels, before.timeMicros())));
     }
 
-    private static Stream<TraceEvent.SentinelSaid> said(Timeline timeline, long fromMicros) {
+    private static Stream<TraceEvent.SentinelPublished> said(Timeline timeline, long fromMicros) {
         return timeline.events(fromMicros, Long.MAX_VALUE).stream()
-                .filter(TraceEvent.SentinelSaid.class::isInstance)
-                .map(TraceEvent.SentinelSaid.class::cast);
+                .filter(TraceEvent.SentinelPublished.class::isInstance)
+                .map(TraceEvent.SentinelPublished.class::cast);
     }
 
     private static NodeAddress address(Matcher parts) {
@@ -94,7 +94,7 @@ public final class LoggedSentinels {
     private static Map<NodeId, NodeAddress> sentinels(Timeline timeline) {
         Map<NodeId, NodeAddress> all = addresses(timeline);
         List<NodeId> writers = said(timeline, Long.MIN_VALUE)
-                .map(TraceEvent.SentinelSaid::sentinel)
+                .map(TraceEvent.SentinelPublished::sentinel)
                 .distinct()
                 .toList();
         for (NodeId writer : writers) {
@@ -136,7 +136,7 @@ public final class LoggedSentinels {
                     timeMicros,
                     false,
                     "",
-                    List.of(master.knowing(master.replicas(), peers))));
+                    List.of(master.withPeers(master.replicas(), peers))));
         });
         return new SentinelReports(reports);
     }

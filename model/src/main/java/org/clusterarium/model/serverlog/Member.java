@@ -48,7 +48,7 @@ final class Member {
     }
 
     /** Makes it a master. It takes over the slots of the former master, if that is known. */
-    void lead(Optional<Member> former) {
+    void promote(Optional<Member> former) {
         isReplica = false;
         master = Optional.empty();
         successor = Optional.empty();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelNews;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 
 /**
  * The start or end of a period in which a server did not reply, as inferred from logs.
@@ -27,7 +27,7 @@ record Silence(long micros, NodeId node, boolean isOver) {
 
     /** A log remark with the node that wrote it. Its time is corrected for clock offsets. */
     record Statement(NodeId by, Remark remark) {
-        static final Comparator<Statement> IN_TIME =
+        static final Comparator<Statement> BY_TIME =
                 Comparator.comparingLong(one -> one.remark().micros());
 
         long micros() {
@@ -65,14 +65,14 @@ record Silence(long micros, NodeId node, boolean isOver) {
                         lost.remove(masters.getOrDefault(one.by(), one.by()));
                         lost.remove(one.by());
                     }
-                    case AGREED, TOLD -> fell(new NodeId(remark.subject()), Long.MAX_VALUE);
-                    case EVENT -> suspected(remark).ifPresent(node -> fell(node, Long.MAX_VALUE));
+                    case AGREED, TOLD -> markDown(new NodeId(remark.subject()), Long.MAX_VALUE);
+                    case EVENT -> suspected(remark).ifPresent(node -> markDown(node, Long.MAX_VALUE));
                     case ENDED, CRASHED -> {
                         lost.put(one.by(), Math.min(remark.micros(), lost.getOrDefault(one.by(), Long.MAX_VALUE)));
-                        fell(one.by(), remark.micros());
+                        markDown(one.by(), remark.micros());
                     }
-                    case STARTING -> fell(one.by(), remark.micros());
-                    case READY -> rose(one);
+                    case STARTING -> markDown(one.by(), remark.micros());
+                    case READY -> markUp(one);
                     default -> {}
                 }
             }
@@ -84,20 +84,20 @@ record Silence(long micros, NodeId node, boolean isOver) {
         private Optional<NodeId> suspected(Remark event) {
             return Optional.of(event)
                     .filter(said -> said.subject().equals("+sdown"))
-                    .map(said -> SentinelNews.of(said.subject(), said.other()))
+                    .map(said -> ParsedSentinelEvent.of(said.subject(), said.other()))
                     .filter(news -> !news.type().equals("sentinel"))
-                    .flatMap(SentinelNews::subject)
+                    .flatMap(ParsedSentinelEvent::subject)
                     .flatMap(address -> directory.at(address.hostAndPort()));
         }
 
-        private void fell(NodeId node, long latest) {
+        private void markDown(NodeId node, long latest) {
             Long since = lost.remove(node);
             if (since != null && since <= latest && !Boolean.TRUE.equals(silent.put(node, true))) {
                 found.add(new Silence(since, node, false));
             }
         }
 
-        private void rose(Statement one) {
+        private void markUp(Statement one) {
             lost.remove(one.by());
             if (Boolean.TRUE.equals(silent.put(one.by(), false))) {
                 found.add(new Silence(one.micros(), one.by(), true));

@@ -29,7 +29,7 @@ abstract class Form {
 
     private static final Form TEXT = new Word<>(LineWriter::text, LineReader::text);
     private static final Form EXACT_TEXT = new Word<>(LineWriter::text, LineReader::exactText);
-    private static final Form SOME_SLOTS = new Word<>(LineWriter::slots, LineReader::someSlots);
+    private static final Form NON_EMPTY_SLOTS = new Word<>(LineWriter::slots, LineReader::nonEmptySlots);
     private static final Map<Type, Form> WORDS = Map.ofEntries(
             entry(NodeId.class, new Word<>(LineWriter::node, LineReader::node)),
             entry(NodeAddress.class, new Word<>(LineWriter::address, LineReader::address)),
@@ -55,8 +55,8 @@ abstract class Form {
 
     void writeLines(Object value, LineWriter out) throws IOException {}
 
-    Object readLines(Object begun, LineReader in) throws IOException {
-        return begun;
+    Object readLines(Object partial, LineReader in) throws IOException {
+        return partial;
     }
 
     /**
@@ -69,21 +69,21 @@ abstract class Form {
             Type[] arguments = generic.getActualTypeArguments();
             Form first = of(arguments[0], owner, isExact);
             if (generic.getRawType() == Map.class) {
-                return Several.map(first, of(arguments[1], owner, isExact));
+                return CollectionForm.map(first, of(arguments[1], owner, isExact));
             } else if (generic.getRawType() == Optional.class) {
-                return new Perhaps(first);
+                return new OptionalForm(first);
             }
-            return generic.getRawType() == Set.class ? Several.set(first) : Several.list(first);
+            return generic.getRawType() == Set.class ? CollectionForm.set(first) : CollectionForm.list(first);
         }
         Class<?> kind = (Class<?>) type;
         if (kind == SlotSet.class && owner.isOfKind()) {
-            return SOME_SLOTS;
+            return NON_EMPTY_SLOTS;
         } else if (isExact && kind == String.class) {
             return EXACT_TEXT;
         } else if (kind == Object.class) {
-            return new Fact(owner);
+            return new ObjectForm(owner);
         } else if (kind.isEnum()) {
-            return new Name(kind);
+            return new EnumForm(kind);
         }
         Form word = WORDS.get(kind);
         return word != null ? word : kind.isSealed() ? new KindForm(kind) : new RecordForm(kind, owner.isOfKind());
@@ -111,11 +111,11 @@ abstract class Form {
         }
     }
 
-    private static final class Name extends Form {
+    private static final class EnumForm extends Form {
         private final Class<?> type;
         private final Map<String, Object> values = new HashMap<>();
 
-        Name(Class<?> type) {
+        EnumForm(Class<?> type) {
             this.type = type;
             for (Object value : type.getEnumConstants()) {
                 values.put(((Enum<?>) value).name(), value);
@@ -134,10 +134,10 @@ abstract class Form {
     }
 
     /** Encodes an Optional: 0, or 1 and the value. */
-    private static final class Perhaps extends Form {
+    private static final class OptionalForm extends Form {
         private final Form form;
 
-        Perhaps(Form form) {
+        OptionalForm(Form form) {
             this.form = form;
         }
 
@@ -167,20 +167,20 @@ abstract class Form {
         }
 
         @Override
-        Object readLines(Object begun, LineReader in) throws IOException {
-            Optional<?> known = (Optional<?>) begun;
+        Object readLines(Object partial, LineReader in) throws IOException {
+            Optional<?> known = (Optional<?>) partial;
             return known.isEmpty() ? known : Optional.of(form.readLines(known.get(), in));
         }
     }
 
     /** Encodes a collection: its size, then each element. Records get their own lines, other elements are words. */
-    private static final class Several extends Form {
+    private static final class CollectionForm extends Form {
         private final Form element;
         private final boolean isLines;
         private final Function<Object, Collection<?>> elements;
         private final Function<List<Object>, Object> make;
 
-        private Several(
+        private CollectionForm(
                 Form element,
                 boolean isLines,
                 Function<Object, Collection<?>> elements,
@@ -196,12 +196,12 @@ abstract class Form {
         }
 
         static Form list(Form element) {
-            return new Several(element, isLine(element), list -> (List<?>) list, list -> list);
+            return new CollectionForm(element, isLine(element), list -> (List<?>) list, list -> list);
         }
 
         /** Encodes a set in sorted order, because immutable sets iterate in a different order in each run. */
         static Form set(Form element) {
-            return new Several(
+            return new CollectionForm(
                     element,
                     isLine(element),
                     set -> ((Set<?>) set).size() < 2
@@ -211,11 +211,13 @@ abstract class Form {
         }
 
         static Form map(Form key, Form value) {
-            return new Several(new Pair(key, value), isLine(value), map -> ((Map<?, ?>) map).entrySet(), entries -> {
-                Map<Object, Object> map = new LinkedHashMap<>();
-                entries.forEach(one -> map.put(((Map.Entry<?, ?>) one).getKey(), ((Map.Entry<?, ?>) one).getValue()));
-                return map;
-            });
+            return new CollectionForm(
+                    new Pair(key, value), isLine(value), map -> ((Map<?, ?>) map).entrySet(), entries -> {
+                        Map<Object, Object> map = new LinkedHashMap<>();
+                        entries.forEach(
+                                one -> map.put(((Map.Entry<?, ?>) one).getKey(), ((Map.Entry<?, ?>) one).getValue()));
+                        return map;
+                    });
         }
 
         @Override
@@ -257,12 +259,12 @@ abstract class Form {
         }
 
         @Override
-        Object readLines(Object begun, LineReader in) throws IOException {
+        Object readLines(Object partial, LineReader in) throws IOException {
             if (!isLines) {
-                return begun;
+                return partial;
             }
             List<Object> all = new ArrayList<>();
-            while (all.size() < (int) begun) {
+            while (all.size() < (int) partial) {
                 in.expectLine();
                 Object one = element.read(in);
                 in.finish();
@@ -298,14 +300,14 @@ abstract class Form {
         }
 
         @Override
-        Object readLines(Object begun, LineReader in) throws IOException {
-            Map.Entry<?, ?> pair = (Map.Entry<?, ?>) begun;
+        Object readLines(Object partial, LineReader in) throws IOException {
+            Map.Entry<?, ?> pair = (Map.Entry<?, ?>) partial;
             return entry(pair.getKey(), value.readLines(pair.getValue(), in));
         }
     }
 
     /** Encodes a value of any type, after a word that names the type. Values of unknown types are written as text. */
-    private static final class Fact extends Form {
+    private static final class ObjectForm extends Form {
         private static final String NUMBER = "number";
         private static final String TEXT = "text";
         private final Map<String, Form> forms;
@@ -316,7 +318,7 @@ abstract class Form {
          *
          * @param owner the record that contains the value; the value may be such a record itself
          */
-        Fact(RecordForm owner) {
+        ObjectForm(RecordForm owner) {
             this.owner = owner;
             forms = Map.of(
                     "id",
@@ -328,7 +330,7 @@ abstract class Form {
                     TEXT,
                     WORDS.get(String.class),
                     "list",
-                    Several.list(this),
+                    CollectionForm.list(this),
                     "record",
                     owner);
         }

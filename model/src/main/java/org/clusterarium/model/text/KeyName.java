@@ -7,15 +7,15 @@ import java.util.Optional;
 
 /** Converts between binary keys and readable text. */
 public final class KeyName {
-    private static final int LONGEST = 60;
-    private static final char LAST = '~';
+    private static final int MAX_LENGTH = 60;
+    private static final char LAST_PRINTABLE = '~';
 
     private KeyName() {}
 
     /** The key for display: at most 60 characters, escaped as {@link PlainText}. */
     public static String of(byte[] key) {
         String text = PlainText.line(new String(key, StandardCharsets.UTF_8));
-        return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "\u2026";
+        return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "\u2026";
     }
 
     /** The whole key, so that {@link #bytes} finds it again: as it is, or in quotes as redis-cli writes it, such as {@code "\xac\xed"}. */
@@ -31,7 +31,7 @@ public final class KeyName {
         for (byte b : key) {
             if (b == '"' || b == '\\') {
                 quoted.append('\\').append((char) b);
-            } else if (b >= ' ' && b <= LAST) {
+            } else if (b >= ' ' && b <= LAST_PRINTABLE) {
                 quoted.append((char) b);
             } else {
                 quoted.append(String.format("\\x%02x", b & 0xff));

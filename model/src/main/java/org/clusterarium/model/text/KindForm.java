@@ -16,7 +16,7 @@ final class KindForm extends Form {
     private final Map<Class<?>, RecordForm> forms = new ConcurrentHashMap<>();
 
     /** A partly read value with the encoding of its subtype. */
-    private record Begun(RecordForm form, Object value) {}
+    private record Partial(RecordForm form, Object value) {}
 
     KindForm(Class<?> type) {
         this.type = type.getSimpleName().toLowerCase(Locale.ROOT);
@@ -50,12 +50,12 @@ final class KindForm extends Form {
     @Override
     Object read(LineReader in) {
         RecordForm form = form(in.oneOf(kinds, type));
-        return new Begun(form, form.read(in));
+        return new Partial(form, form.read(in));
     }
 
     @Override
-    Object readLines(Object begun, LineReader in) throws IOException {
-        Begun kind = (Begun) begun;
+    Object readLines(Object partial, LineReader in) throws IOException {
+        Partial kind = (Partial) partial;
         return kind.form().readLines(kind.value(), in);
     }
 }

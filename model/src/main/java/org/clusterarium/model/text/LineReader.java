@@ -28,7 +28,7 @@ public final class LineReader {
     private int position;
     private int number;
     private int next;
-    private boolean torn;
+    private boolean truncated;
     private long time;
 
     /**
@@ -49,7 +49,7 @@ public final class LineReader {
     /** Goes to the next line; false at the end of the source. Throws if the last line has no line end. */
     public boolean nextLine() throws IOException {
         boolean found = nextWholeLine();
-        if (torn) {
+        if (truncated) {
             throw malformed("the line does not end: the text is cut off");
         }
         return found;
@@ -61,7 +61,7 @@ public final class LineReader {
         number++;
         while (position == buffered || buffer[position] != '\n') {
             if (position == buffered && !fill()) {
-                torn = !text.isEmpty();
+                truncated = !text.isEmpty();
                 return false;
             }
             if (number > limits.lines()) {
@@ -90,8 +90,8 @@ public final class LineReader {
     }
 
     /** Whether the text ended in the middle of a line. */
-    public boolean isTorn() {
-        return torn;
+    public boolean isTruncated() {
+        return truncated;
     }
 
     public String word() {
@@ -138,7 +138,7 @@ public final class LineReader {
         boolean isNear = !word.isEmpty() && word.charAt(0) == '~';
         try {
             long number = isNear ? time + Long.parseLong(word, 1, word.length(), DECIMAL) : Long.parseLong(word);
-            time = number > LineWriter.TIME ? number : time;
+            time = number > LineWriter.TIMESTAMP_THRESHOLD ? number : time;
             return number;
         } catch (NumberFormatException e) {
             throw malformed("not a number: '" + abbreviated(word) + "'");
@@ -232,7 +232,7 @@ public final class LineReader {
         return SlotSet.ofRanges(ranges);
     }
 
-    SlotSet someSlots() {
+    SlotSet nonEmptySlots() {
         SlotSet slots = slots();
         if (slots.isEmpty()) {
             throw malformed("a step about slots needs slots");

@@ -13,9 +13,9 @@ import org.clusterarium.model.topology.SlotSet;
 public final class LineWriter {
     static final String NOTHING = "-";
     /** Numbers above this are treated as timestamps, in microseconds or milliseconds; most other numbers are smaller. */
-    static final long TIME = 1_000_000_000_000L;
+    static final long TIMESTAMP_THRESHOLD = 1_000_000_000_000L;
 
-    private static final long NEAR = 10_000_000_000L;
+    private static final long MAX_TIME_DELTA = 10_000_000_000L;
     private static final int HEX = 16;
 
     private final Appendable out;
@@ -53,8 +53,8 @@ public final class LineWriter {
     /** Writes a number. A timestamp near the previous one is written as its distance, such as {@code ~250}. */
     public LineWriter number(long number) {
         long distance = number - time;
-        boolean isNear = number > TIME && time > 0 && Math.abs(distance) < NEAR;
-        time = number > TIME ? number : time;
+        boolean isNear = number > TIMESTAMP_THRESHOLD && time > 0 && Math.abs(distance) < MAX_TIME_DELTA;
+        time = number > TIMESTAMP_THRESHOLD ? number : time;
         line.append(isNear ? " ~" : " ").append(isNear ? distance : number);
         return this;
     }

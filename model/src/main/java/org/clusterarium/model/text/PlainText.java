@@ -5,8 +5,8 @@ package org.clusterarium.model.text;
  * clear a terminal, forge its lines, or break the layout of the window. Letters of all languages stay.
  */
 public final class PlainText {
-    private static final char FIRST = ' ';
-    private static final char LAST = '~';
+    private static final char FIRST_PRINTABLE = ' ';
+    private static final char LAST_PRINTABLE = '~';
     private static final int BYTE = 0x100;
     /** Zero-width joiners and non-joiners. They are needed in some scripts and emoji; elsewhere they are just invisible. */
     private static final String JOINERS = "\u200c\u200d";
@@ -50,7 +50,7 @@ public final class PlainText {
         if (plain == text.length()) {
             return text;
         }
-        StringBuilder shown = new StringBuilder(text.length() + FIRST).append(text, 0, plain);
+        StringBuilder shown = new StringBuilder(text.length() + FIRST_PRINTABLE).append(text, 0, plain);
         for (int at = plain; at < text.length(); at++) {
             char character = text.charAt(at);
             if (isPlain(text, at, hasLines)) {
@@ -64,15 +64,15 @@ public final class PlainText {
 
     private static boolean isPlain(String text, int at, boolean hasLines) {
         char character = text.charAt(at);
-        if (character >= FIRST && character <= LAST) {
+        if (character >= FIRST_PRINTABLE && character <= LAST_PRINTABLE) {
             return true;
         } else if (character == '\n' || character == '\r' || character == '\t') {
             return hasLines;
         }
         if (JOINERS.indexOf(character) >= 0) {
-            return at > 0 && text.charAt(at - 1) > LAST;
+            return at > 0 && text.charAt(at - 1) > LAST_PRINTABLE;
         }
-        return BLANKS.indexOf(character) < 0 && isSeen(codePoint(text, at));
+        return BLANKS.indexOf(character) < 0 && isVisible(codePoint(text, at));
     }
 
     /** The code point at a position, also at the second half of a surrogate pair. */
@@ -82,7 +82,7 @@ public final class PlainText {
         return text.codePointAt(isSecond ? at - 1 : at);
     }
 
-    private static boolean isSeen(int codePoint) {
+    private static boolean isVisible(int codePoint) {
         return switch (Character.getType(codePoint)) {
             case Character.CONTROL,
                     Character.FORMAT,

@@ -51,9 +51,9 @@ public final class RecordFile<T> {
     }
 
     /** Reads a record within other limits than the default ones. */
-    public T read(Reader source, TextLimits others) throws IOException {
-        LineReader lines = new LineReader(name, source, others);
-        T record = begin(lines);
+    public T read(Reader source, TextLimits customLimits) throws IOException {
+        LineReader lines = new LineReader(name, source, customLimits);
+        T record = readPrefix(lines);
         if (lines.nextLine()) {
             throw lines.malformed("something follows after the end");
         }
@@ -61,7 +61,7 @@ public final class RecordFile<T> {
     }
 
     /** Reads the record from the start of a text; more lines may follow it. */
-    public T begin(LineReader lines) throws IOException {
+    public T readPrefix(LineReader lines) throws IOException {
         if (!lines.nextLine() || !lines.word().equals(magic)) {
             throw lines.malformed(
                     "this is no " + name.toLowerCase(Locale.ROOT) + ": it must begin with '" + magic + "'");

@@ -83,9 +83,9 @@ final class RecordForm extends Form {
         for (int i = 0; i < forms.length; i++) {
             in.expectLine();
             in.expect(components[i].getName());
-            Object begun = forms[i].read(in);
+            Object partial = forms[i].read(in);
             in.finish();
-            values[i] = forms[i].readLines(begun, in);
+            values[i] = forms[i].readLines(partial, in);
         }
         return make(values, in);
     }
@@ -101,11 +101,11 @@ final class RecordForm extends Form {
     }
 
     @Override
-    Object readLines(Object begun, LineReader in) throws IOException {
+    Object readLines(Object partial, LineReader in) throws IOException {
         if (!hasLines) {
-            return begun;
+            return partial;
         }
-        Object[] values = (Object[]) begun;
+        Object[] values = (Object[]) partial;
         for (int i = 0; i < forms.length; i++) {
             values[i] = forms[i].readLines(values[i], in);
         }

@@ -10,7 +10,7 @@ public final class ShellText {
     /** PowerShell also ends a string at typographic quotes. A backslash at the end would escape the closing quote. */
     private static final Pattern SPECIAL_ON_WINDOWS = Pattern.compile("[\"“”„$`%!]|\\\\$");
 
-    private static final char LAST = '~';
+    private static final char LAST_PRINTABLE = '~';
 
     private ShellText() {}
 
@@ -50,7 +50,7 @@ public final class ShellText {
     private static String escaped(String word) {
         StringBuilder text = new StringBuilder("$'");
         for (byte b : word.getBytes(StandardCharsets.UTF_8)) {
-            boolean isPlain = b >= ' ' && b <= LAST && "'\\!".indexOf(b) < 0;
+            boolean isPlain = b >= ' ' && b <= LAST_PRINTABLE && "'\\!".indexOf(b) < 0;
             text.append(isPlain ? String.valueOf((char) b) : String.format("\\x%02x", b & 0xff));
         }
         return text.append('\'').toString();

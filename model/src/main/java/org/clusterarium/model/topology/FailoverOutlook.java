@@ -13,7 +13,7 @@ import java.util.Set;
  * <p>Quorum and majority are two numbers. Example: five Sentinels with quorum 2, of which two are left. They agree that the master is down, for the quorum is
  * reached; but no Sentinel gets the three votes that a leader needs, so that nothing happens.
  *
- * @param hindrance why not; {@link Hindrance#NONE} if they would
+ * @param hindrance why not; {@link Obstacle#NONE} if they would
  * @param usable Sentinels that reach each other, according to the Sentinel that sees the most
  * @param voters Sentinels that count, the dead ones included
  * @param needed how many Sentinels a failover needs
@@ -24,7 +24,7 @@ import java.util.Set;
  * @param unfit why each of the other replicas could not, by address; those that could are left out
  */
 public record FailoverOutlook(
-        Hindrance hindrance,
+        Obstacle hindrance,
         int usable,
         int voters,
         int needed,
@@ -35,7 +35,7 @@ public record FailoverOutlook(
     private static final Set<String> BEFORE_CHOICE = Set.of("wait_start", "select_slave");
 
     /** Why there would be no failover. */
-    public enum Hindrance {
+    public enum Obstacle {
         NONE,
         /** A failover is already in progress. */
         UNDER_WAY,
@@ -65,14 +65,14 @@ public record FailoverOutlook(
 
     public static FailoverOutlook of(SentinelReports reports, String name) {
         List<SentinelReports.Opinion> opinions =
-                reports.opinions(name).stream().map(reports::voting).toList();
+                reports.opinions(name).stream().map(reports::withoutNonVoters).toList();
         Optional<SentinelReports.Opinion> best = opinions.stream()
                 .max(Comparator.comparing(
                                 (SentinelReports.Opinion one) -> !one.sentinel().inTilt())
                         .thenComparingInt(one ->
                                 one.master().usableSentinels() - one.master().neededSentinels()));
         if (best.isEmpty()) {
-            return new FailoverOutlook(Hindrance.UNKNOWN, 0, 0, 0, 0, 0, List.of(), Map.of());
+            return new FailoverOutlook(Obstacle.UNKNOWN, 0, 0, 0, 0, 0, List.of(), Map.of());
         }
         MasterReport master = best.get().master();
         // without a promotable replica, every attempt ends at the selection step
@@ -88,15 +88,15 @@ public record FailoverOutlook(
                 unfit.put(replica.instance().address(), fitness);
             }
         }
-        Hindrance hindrance = isUnderWay ? Hindrance.UNDER_WAY : hindrance(best.get(), reports);
+        Obstacle obstacle = isUnderWay ? Obstacle.UNDER_WAY : obstacle(best.get(), reports);
         return new FailoverOutlook(
-                hindrance,
+                obstacle,
                 master.usableSentinels(),
                 master.voters(),
                 master.neededSentinels(),
                 master.settings().quorum(),
                 spare(opinions),
-                successors(master, reports, hindrance),
+                successors(master, reports, obstacle),
                 unfit);
     }
 
@@ -117,43 +117,45 @@ public record FailoverOutlook(
         return losses;
     }
 
-    private static Hindrance hindrance(SentinelReports.Opinion best, SentinelReports reports) {
+    private static Obstacle obstacle(SentinelReports.Opinion best, SentinelReports reports) {
         MasterReport master = best.master();
         if (master.usableSentinels() < master.settings().quorum()) {
-            return Hindrance.NO_QUORUM;
+            return Obstacle.NO_QUORUM;
         } else if (master.usableSentinels() < master.majority()) {
-            return Hindrance.NO_MAJORITY;
+            return Obstacle.NO_MAJORITY;
         } else if (best.sentinel().inTilt()) {
-            return Hindrance.TILT;
+            return Obstacle.TILT;
         } else if (master.replicas().isEmpty()) {
-            return Hindrance.NO_REPLICA;
+            return Obstacle.NO_REPLICA;
         }
-        return master.promotableReplicas().isEmpty() ? Hindrance.NO_FIT_REPLICA : ofOrders(master, reports);
+        return master.promotableReplicas().isEmpty()
+                ? Obstacle.NO_FIT_REPLICA
+                : worstPromotionObstacle(master, reports);
     }
 
     /** The worst obstacle to promoting any of the likely successors. */
-    private static Hindrance ofOrders(MasterReport master, SentinelReports reports) {
+    private static Obstacle worstPromotionObstacle(MasterReport master, SentinelReports reports) {
         return ReplicaFitness.firstChoices(master).stream()
-                .map(choice -> ofOrder(choice, reports))
+                .map(choice -> promotionObstacle(choice, reports))
                 .max(Comparator.naturalOrder())
-                .orElse(Hindrance.NONE);
+                .orElse(Obstacle.NONE);
     }
 
-    private static Hindrance ofOrder(ReplicaReport choice, SentinelReports reports) {
-        OrderTrial trial = reports.trial(choice.instance());
+    private static Obstacle promotionObstacle(ReplicaReport choice, SentinelReports reports) {
+        PromotionCheck trial = reports.promotionCheck(choice.instance());
         if (reports.isWithoutData(choice)) {
-            return Hindrance.NO_DATA;
+            return Obstacle.NO_DATA;
         } else if (!trial.denied().isEmpty()) {
-            return Hindrance.NO_RIGHTS;
+            return Obstacle.NO_RIGHTS;
         }
-        return trial.missing().isEmpty() ? Hindrance.NONE : Hindrance.RENAMED_COMMANDS;
+        return trial.missing().isEmpty() ? Obstacle.NONE : Obstacle.RENAMED_COMMANDS;
     }
 
     /** The likely successors. If the promotion itself would be the obstacle, only the replicas that have this obstacle. */
-    private static List<NodeAddress> successors(MasterReport master, SentinelReports reports, Hindrance hindrance) {
-        boolean isOfOrder = hindrance.compareTo(Hindrance.NO_FIT_REPLICA) > 0;
+    private static List<NodeAddress> successors(MasterReport master, SentinelReports reports, Obstacle obstacle) {
+        boolean isPromotionObstacle = obstacle.compareTo(Obstacle.NO_FIT_REPLICA) > 0;
         return ReplicaFitness.firstChoices(master).stream()
-                .filter(choice -> !isOfOrder || ofOrder(choice, reports) == hindrance)
+                .filter(choice -> !isPromotionObstacle || promotionObstacle(choice, reports) == obstacle)
                 .map(choice -> choice.instance().address())
                 .sorted(Comparator.comparing(NodeAddress::hostAndPort))
                 .toList();

@@ -9,8 +9,8 @@ public final class HashSlot {
     /** Number of hash slots of every cluster. */
     public static final int COUNT = 16_384;
 
-    private static final int AT_ONCE = Long.BYTES;
-    private static final long EACH = 0x0101010101010101L;
+    private static final int WORD_BYTES = Long.BYTES;
+    private static final long ONE_IN_EACH_BYTE = 0x0101010101010101L;
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     /** Slicing-by-8 tables: 256 entries for each number of following bytes, so that the look-ups for eight bytes are independent. */
     private static final char[] CRC_TABLE = crcTable();
@@ -36,19 +36,19 @@ public final class HashSlot {
 
     /** Quick test whether the range may contain the character. Scans eight bytes at a time; the last word may overlap the one before. */
     private static boolean mayHave(char wanted, byte[] bytes, int from, int to) {
-        if (to - from < AT_ONCE) {
+        if (to - from < WORD_BYTES) {
             return true;
         }
         long found = 0;
-        for (int i = from; i < to - AT_ONCE; i += AT_ONCE) {
-            found |= zeros((long) LONG.get(bytes, i) ^ EACH * wanted);
+        for (int i = from; i < to - WORD_BYTES; i += WORD_BYTES) {
+            found |= zeros((long) LONG.get(bytes, i) ^ ONE_IN_EACH_BYTE * wanted);
         }
-        return (found | zeros((long) LONG.get(bytes, to - AT_ONCE) ^ EACH * wanted)) != 0;
+        return (found | zeros((long) LONG.get(bytes, to - WORD_BYTES) ^ ONE_IN_EACH_BYTE * wanted)) != 0;
     }
 
     /** Not 0 if one of the eight bytes is 0. */
     private static long zeros(long word) {
-        return word - EACH & ~word & EACH << 7;
+        return word - ONE_IN_EACH_BYTE & ~word & ONE_IN_EACH_BYTE << 7;
     }
 
     private static int indexOf(byte[] bytes, char wanted, int from, int to) {
@@ -65,11 +65,11 @@ public final class HashSlot {
             return 0;
         }
         // the first one to eight bytes, so that only whole words are left
-        int first = (to - from - 1) % AT_ONCE + 1;
+        int first = (to - from - 1) % WORD_BYTES + 1;
         int i = from + first;
-        long word = i < AT_ONCE ? word(bytes, from, i) : (long) LONG.get(bytes, i - AT_ONCE);
+        long word = i < WORD_BYTES ? word(bytes, from, i) : (long) LONG.get(bytes, i - WORD_BYTES);
         int crc = crc16(word & -1L << Long.SIZE - Byte.SIZE * first);
-        for (; i < to; i += AT_ONCE) {
+        for (; i < to; i += WORD_BYTES) {
             crc = crc16((long) LONG.get(bytes, i) ^ crc >>> 8 ^ (crc & 0xff) << 8);
         }
         return crc;
@@ -97,7 +97,7 @@ public final class HashSlot {
     }
 
     private static char[] crcTable() {
-        char[] table = new char[AT_ONCE << 8];
+        char[] table = new char[WORD_BYTES << 8];
         for (int i = 0; i < table.length; i++) {
             boolean isFirst = i < 1 << 8;
             int crc = isFirst ? i << 8 : table[i - (1 << 8)];

@@ -33,7 +33,7 @@ public record MasterReport(
     }
 
     /** Returns a copy in which the Sentinel knows other replicas and Sentinels. */
-    public MasterReport knowing(List<ReplicaReport> otherReplicas, List<InstanceReport> otherSentinels) {
+    public MasterReport withPeers(List<ReplicaReport> otherReplicas, List<InstanceReport> otherSentinels) {
         return new MasterReport(
                 name,
                 instance,

@@ -51,13 +51,13 @@ public record NodeAddress(String host, int port, int busPort) {
     /** Validates IP addresses and host names from untrusted sources. */
     static final class HostText {
         /** The longest name that DNS has (RFC 1035, 2.3.4). */
-        private static final int LONGEST = 255;
+        private static final int MAX_LENGTH = 255;
 
         private HostText() {}
 
         /** Whether the text is an IP address or the name of a host: letters and digits of any language, with {@code . - _} between them. */
         static boolean isHost(String text) {
-            if (text.length() > LONGEST) {
+            if (text.length() > MAX_LENGTH) {
                 return false;
             }
             for (int i = 0; i < text.length(); i++) {
@@ -141,7 +141,7 @@ public record NodeAddress(String host, int port, int busPort) {
         private static final Pattern BEFORE_A_PORT = Pattern.compile("\\b[0-9a-f]{40}[^\\s:@]{0,6}(?=:[0-9]+)");
 
         /** Matches the secret in a node line or a redirect. The bytes after the digits are arbitrary, and may include blanks and line ends. */
-        private static final Pattern IN_ITS_PLACE = Pattern.compile(
+        private static final Pattern SECRET_AS_ADDRESS = Pattern.compile(
                 "(^[0-9a-f]{40} |(?:MOVED|ASK) [0-9]{1,5} )[0-9a-f]{40}.{0,6}?(?=:[0-9])",
                 Pattern.DOTALL | Pattern.MULTILINE);
 
@@ -160,15 +160,15 @@ public record NodeAddress(String host, int port, int busPort) {
         }
 
         /** Replaces leaked secrets in a reply, such as a redirect, with {@code ?}, which servers use for an unknown address. */
-        public static String hiddenIn(String text) {
+        public static String maskSecrets(String text) {
             return BEFORE_A_PORT
-                    .matcher(IN_ITS_PLACE.matcher(text).replaceAll("$1?"))
+                    .matcher(SECRET_AS_ADDRESS.matcher(text).replaceAll("$1?"))
                     .replaceAll("?");
         }
 
         /** Removes leaked secrets from a CLUSTER NODES reply, so that their stray bytes do not break its lines. */
-        public static String leftOutOf(String nodes) {
-            return hasLongAddress(nodes) ? IN_ITS_PLACE.matcher(nodes).replaceAll("$1") : nodes;
+        public static String removeSecrets(String nodes) {
+            return hasLongAddress(nodes) ? SECRET_AS_ADDRESS.matcher(nodes).replaceAll("$1") : nodes;
         }
 
         /** A cheap test that avoids the slow pattern: whether the first colon of some line comes late enough for a secret. */

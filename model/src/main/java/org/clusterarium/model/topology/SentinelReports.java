@@ -18,7 +18,7 @@ import org.clusterarium.model.topology.InstanceReport.DownState;
  * @param all in order of address
  * @param trials whether each server would accept the Sentinels' failover commands; servers that were not checked are absent
  */
-public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> trials) {
+public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionCheck> trials) {
     public static final SentinelReports EMPTY = new SentinelReports(List.of());
 
     /** One Sentinel's report on one master. */
@@ -37,17 +37,17 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
     }
 
     /** Returns a copy with the results of the servers' promotion checks. */
-    public SentinelReports with(Map<NodeId, OrderTrial> orders) {
-        return new SentinelReports(all, orders);
+    public SentinelReports with(Map<NodeId, PromotionCheck> checks) {
+        return new SentinelReports(all, checks);
     }
 
-    OrderTrial trial(InstanceReport server) {
-        return trials.getOrDefault(AddressId.of(server.address()), OrderTrial.FINE);
+    PromotionCheck promotionCheck(InstanceReport server) {
+        return trials.getOrDefault(AddressId.of(server.address()), PromotionCheck.FINE);
     }
 
     /** Whether a replica holds none of its master's data. A Sentinel would promote it all the same. */
     public boolean isWithoutData(ReplicaReport replica) {
-        return replica.hasNoCopy() || trial(replica.instance()).isEmpty();
+        return replica.hasNoCopy() || promotionCheck(replica.instance()).isEmpty();
     }
 
     public boolean isEmpty() {
@@ -73,7 +73,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
     }
 
     /** The report of a peer Sentinel that replies but does not monitor this master, and so does not vote. This happens after it lost its file or got a wrong address. */
-    public Optional<SentinelReport> idle(InstanceReport sentinel, MasterReport master) {
+    public Optional<SentinelReport> nonVoting(InstanceReport sentinel, MasterReport master) {
         String address = sentinel.address().hostAndPort();
         return all.stream()
                 .filter(one -> one.answers() && one.address().hostAndPort().equals(address))
@@ -93,14 +93,14 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
     }
 
     /** Returns the opinion with the peers that will not vote marked as down. */
-    Opinion voting(Opinion opinion) {
+    Opinion withoutNonVoters(Opinion opinion) {
         MasterReport master = opinion.master();
         return new Opinion(
                 opinion.sentinel(),
-                master.knowing(
+                master.withPeers(
                         master.replicas(),
                         master.sentinels().stream()
-                                .map(other -> idle(other, master).isPresent() ? other.down() : other)
+                                .map(other -> nonVoting(other, master).isPresent() ? other.down() : other)
                                 .toList()));
     }
 
@@ -165,14 +165,14 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
                             SentinelReport left = one.with(one.masters().stream()
                                     .map(master -> after(died, master))
                                     .toList());
-                            return died.test(one.address()) ? left.fallenSilent() : left;
+                            return died.test(one.address()) ? left.asUnreachable() : left;
                         })
                         .toList(),
                 trials);
     }
 
     private static MasterReport after(Predicate<NodeAddress> died, MasterReport master) {
-        return master.knowing(
+        return master.withPeers(
                 master.replicas().stream()
                         .map(replica -> died.test(replica.instance().address())
                                 ? replica.with(replica.instance().down())
@@ -213,7 +213,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
     }
 
     /** The Sentinels that answer and say that the server is down. */
-    public List<SentinelReport> holdingDown(NodeAddress server) {
+    public List<SentinelReport> reportingDown(NodeAddress server) {
         return all.stream()
                 .filter(sentinel -> sentinel.answers()
                         && sentinel.masters().stream()
@@ -261,7 +261,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, OrderTrial> 
         }
 
         /** Returns a copy that is marked as not replying. */
-        public SentinelReport fallenSilent() {
+        public SentinelReport asUnreachable() {
             return new SentinelReport(address, id, runId, false, asOfMicros, inTilt, version, masters);
         }
 

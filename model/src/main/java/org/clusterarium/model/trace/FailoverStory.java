@@ -17,12 +17,12 @@ import org.clusterarium.model.topology.HashSlot;
  */
 public record FailoverStory(long startMicros, List<StoryStep> steps) {
     /** Faults at most this far apart count as one incident with one story. */
-    public static final long ONE_BLOW_MICROS = 1_000_000;
+    public static final long SIMULTANEOUS_FAULTS_MICROS = 1_000_000;
 
     private static final long FIRST_LOOK_BACK_MICROS = 60_000_000;
-    private static final long ONE_TROUBLE_MICROS = 60_000_000;
+    private static final long MAX_INCIDENT_GAP_MICROS = 60_000_000;
     /** Symptoms further apart than this belong to separate incidents, if the deployment was healthy between them. */
-    private static final long ONE_STEP_MICROS = 10_000_000;
+    private static final long MIN_INCIDENT_GAP_MICROS = 10_000_000;
 
     private static final Set<String> SENTINEL_SIGNS =
             Set.of("+sdown", "+odown", "+try-failover", "+switch-master", "+tilt", "+reboot");
@@ -45,7 +45,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
                 return Optional.of(since(timeline, start.getAsLong(), nowMicros));
             }
             if (all) {
-                OptionalLong trouble = firstSign(timeline, events);
+                OptionalLong trouble = firstSymptom(timeline, events);
                 return trouble.isPresent()
                         ? Optional.of(since(timeline, trouble.getAsLong(), nowMicros))
                         : Optional.empty();
@@ -86,11 +86,11 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     /** The story that begins at a moment, with or without a fault: also that of a manual failover. */
     public static FailoverStory since(Timeline timeline, long startMicros, long nowMicros) {
-        StoryBuilder teller = new StoryBuilder(timeline, startMicros);
+        StoryBuilder builder = new StoryBuilder(timeline, startMicros);
         List<TraceEvent> events = timeline.events(startMicros, after(nowMicros));
-        teller.prepare(events);
-        events.forEach(teller::tell);
-        return teller.story();
+        builder.prepare(events);
+        events.forEach(builder::accept);
+        return builder.story();
     }
 
     private static long after(long nowMicros) {
@@ -98,7 +98,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
     }
 
     /** When the last incident began. Symptoms that follow each other closely belong together, and so do all symptoms of one outage. */
-    private static OptionalLong firstSign(Timeline timeline, List<TraceEvent> events) {
+    private static OptionalLong firstSymptom(Timeline timeline, List<TraceEvent> events) {
         OptionalLong first = OptionalLong.empty();
         boolean isSure = false;
         for (int i = events.size() - 1; i >= 0; i--) {
@@ -106,7 +106,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
             boolean isSign = event instanceof TraceEvent.Answering answering && !answering.answers()
                     || event instanceof TraceEvent.Failed failed && failed.failed()
                     || event instanceof TraceEvent.ProcessChanged change && change.state() == ProcessState.KILLED
-                    || event instanceof TraceEvent.SentinelSaid said && SENTINEL_SIGNS.contains(said.event())
+                    || event instanceof TraceEvent.SentinelPublished said && SENTINEL_SIGNS.contains(said.event())
                     || event instanceof TraceEvent.Refusing refusing
                             && refusing.reason().isPresent()
                     || event instanceof TraceEvent.CoverageChanged change && losesSlots(timeline, change)
@@ -114,7 +114,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
             boolean isHint = event instanceof TraceEvent.Suspected suspected && suspected.suspected()
                     || event instanceof TraceEvent.ElectionScheduled
                     || event instanceof TraceEvent.ElectionStarted;
-            if (isSure && isOfEarlierTrouble(timeline, event, first.orElseThrow())) {
+            if (isSure && isOfEarlierIncident(timeline, event, first.orElseThrow())) {
                 return first;
             }
             if (isSign || isSure && isHint) {
@@ -125,16 +125,16 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         return first;
     }
 
-    private static boolean isOfEarlierTrouble(Timeline timeline, TraceEvent event, long signMicros) {
+    private static boolean isOfEarlierIncident(Timeline timeline, TraceEvent event, long signMicros) {
         long gap = signMicros - event.timeMicros();
-        if (gap <= ONE_STEP_MICROS) {
+        if (gap <= MIN_INCIDENT_GAP_MICROS) {
             return false;
         }
         DeploymentSnapshot before = timeline.snapshotAt(signMicros - 1);
-        return gap > ONE_TROUBLE_MICROS ? !hasSilentOwner(before) : isWell(before);
+        return gap > MAX_INCIDENT_GAP_MICROS ? !hasSilentOwner(before) : isHealthy(before);
     }
 
-    private static boolean isWell(DeploymentSnapshot snapshot) {
+    private static boolean isHealthy(DeploymentSnapshot snapshot) {
         return !snapshot.nodes().isEmpty()
                 && snapshot.refusals().isEmpty()
                 && snapshot.topology().nodes().stream().allMatch(node -> node.isUsable() && snapshot.answers(node.id()))
@@ -160,11 +160,11 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         OptionalLong start = OptionalLong.empty();
         for (int i = events.size() - 1; i >= 0; i--) {
             TraceEvent event = events.get(i);
-            if (start.isPresent() && event.timeMicros() < start.getAsLong() - ONE_BLOW_MICROS) {
+            if (start.isPresent() && event.timeMicros() < start.getAsLong() - SIMULTANEOUS_FAULTS_MICROS) {
                 return start;
             }
             if (event instanceof TraceEvent.FaultInjected injected
-                    && injected.fault().heals().isPresent()) {
+                    && injected.fault().healedBy().isPresent()) {
                 start = OptionalLong.of(event.timeMicros());
             }
         }

@@ -33,7 +33,7 @@ public final class GossipInference {
     private static final List<BusMessageType> BROADCAST =
             List.of(BusMessageType.FAIL, BusMessageType.FAILOVER_AUTH_REQUEST);
 
-    private final Map<NodeId, Known> known = new TreeMap<>();
+    private final Map<NodeId, ObserverState> known = new TreeMap<>();
 
     /**
      * One node's replies in a poll.
@@ -43,7 +43,7 @@ public final class GossipInference {
      * @param sent its counters of messages sent since its start
      * @param links its bus connections; empty if it does not report them
      */
-    public record Testimony(
+    public record NodePoll(
             NodeId observer,
             long askedMicros,
             ClusterTopology view,
@@ -51,7 +51,7 @@ public final class GossipInference {
             List<BusLink> links) {}
 
     /** What is remembered of an observer. */
-    private static final class Known {
+    private static final class ObserverState {
         private final Map<NodeId, Long> pongs = new TreeMap<>();
         private final Map<NodeId, Long> pings = new TreeMap<>();
         private final Map<NodeId, Long> links = new TreeMap<>();
@@ -62,47 +62,47 @@ public final class GossipInference {
     }
 
     /** The messages concluded from a poll, in order of sending; none from the first poll of an observer. */
-    public List<BusTraffic> conclude(List<Testimony> poll) {
+    public List<BusTraffic> infer(List<NodePoll> poll) {
         List<BusTraffic> messages = new ArrayList<>();
         List<NodeId> candidates = candidates(poll);
-        for (Testimony testimony : poll) {
-            Known before = known.computeIfAbsent(testimony.observer(), id -> new Known());
-            if (testimony.askedMicros() > before.askedMicros) {
+        for (NodePoll nodePoll : poll) {
+            ObserverState before = known.computeIfAbsent(nodePoll.observer(), id -> new ObserverState());
+            if (nodePoll.askedMicros() > before.askedMicros) {
                 boolean isFirst = before.askedMicros == 0;
-                adjustClock(before, testimony);
-                connected(before, testimony, messages);
-                exchanges(before, testimony, isFirst, messages);
+                adjustClock(before, nodePoll);
+                inferFromLinks(before, nodePoll, messages);
+                exchanges(before, nodePoll, isFirst, messages);
                 if (!isFirst) {
-                    counted(before, testimony, candidates, messages);
+                    inferFromCounters(before, nodePoll, candidates, messages);
                 }
-                before.sent = testimony.sent();
-                before.askedMicros = testimony.askedMicros();
+                before.sent = nodePoll.sent();
+                before.askedMicros = nodePoll.askedMicros();
             }
         }
         messages.sort(Comparator.comparingLong(BusTraffic::timeMicros));
         return List.copyOf(messages.subList(Math.max(0, messages.size() - MAX_PER_POLL), messages.size()));
     }
 
-    private static void adjustClock(Known before, Testimony testimony) {
-        long newest = testimony.view().nodes().stream()
+    private static void adjustClock(ObserverState before, NodePoll nodePoll) {
+        long newest = nodePoll.view().nodes().stream()
                 .mapToLong(peer -> Math.max(peer.pongReceivedMillis(), peer.pingSentMillis()))
                 .max()
                 .orElse(0);
         if (newest > 0) {
-            before.aheadMicros = Math.min(before.aheadMicros, testimony.askedMicros() - newest * 1_000);
+            before.aheadMicros = Math.min(before.aheadMicros, nodePoll.askedMicros() - newest * 1_000);
         }
     }
 
     /** Infers a PING for each new outgoing link, unless the peer has replied since. Runs before the pongs are recorded. */
-    private static void connected(Known before, Testimony testimony, List<BusTraffic> messages) {
-        Map<NodeId, ClusterNode> peers = testimony.view().byId();
-        for (BusLink link : testimony.links()) {
+    private static void inferFromLinks(ObserverState before, NodePoll nodePoll, List<BusTraffic> messages) {
+        Map<NodeId, ClusterNode> peers = nodePoll.view().byId();
+        for (BusLink link : nodePoll.links()) {
             Long madeBefore = link.outgoing() ? before.links.put(link.peer(), link.createdMillis()) : null;
             ClusterNode peer = peers.get(link.peer());
             boolean isNew = madeBefore != null && link.createdMillis() > madeBefore;
             if (isNew && peer != null && peer.pongReceivedMillis() < link.createdMillis()) {
                 long sent = link.createdMillis() * 1_000 + before.aheadMicros;
-                messages.add(unanswered(Math.min(sent, testimony.askedMicros()), testimony.observer(), link.peer()));
+                messages.add(unanswered(Math.min(sent, nodePoll.askedMicros()), nodePoll.observer(), link.peer()));
             }
         }
     }
@@ -112,17 +112,17 @@ public final class GossipInference {
                 sentMicros, BusMessageType.PING, from, to, OptionalLong.empty(), true, 0, Evidence.INFERRED);
     }
 
-    private static void exchanges(Known before, Testimony testimony, boolean isFirst, List<BusTraffic> messages) {
-        for (ClusterNode peer : testimony.view().nodes()) {
-            if (peer.id().equals(testimony.observer()) || peer.has(NodeFlag.HANDSHAKE)) {
+    private static void exchanges(ObserverState before, NodePoll nodePoll, boolean isFirst, List<BusTraffic> messages) {
+        for (ClusterNode peer : nodePoll.view().nodes()) {
+            if (peer.id().equals(nodePoll.observer()) || peer.has(NodeFlag.HANDSHAKE)) {
                 continue;
             }
             long pong = peer.pongReceivedMillis();
             Long oldPong = before.pongs.put(peer.id(), pong);
-            boolean isHearsay = pong % WHOLE_SECOND_MILLIS == 0;
-            if (!isFirst && !isHearsay && oldPong != null && pong > oldPong) {
+            boolean isFromGossip = pong % WHOLE_SECOND_MILLIS == 0;
+            if (!isFirst && !isFromGossip && oldPong != null && pong > oldPong) {
                 long arrived = pong * 1_000 + before.aheadMicros;
-                NodeId observer = testimony.observer();
+                NodeId observer = nodePoll.observer();
                 messages.add(answered(
                         BusMessageType.PING,
                         observer,
@@ -131,22 +131,22 @@ public final class GossipInference {
                         arrived - FLIGHT_MICROS));
                 messages.add(answered(BusMessageType.PONG, peer.id(), observer, arrived - FLIGHT_MICROS, arrived));
             }
-            pending(before, testimony, peer, isFirst, messages);
+            pending(before, nodePoll, peer, isFirst, messages);
         }
     }
 
     /** Reports an unanswered PING once, when its receiver is considered down. Until then its PONG may still arrive. */
     private static void pending(
-            Known before, Testimony testimony, ClusterNode peer, boolean isFirst, List<BusTraffic> messages) {
+            ObserverState before, NodePoll nodePoll, ClusterNode peer, boolean isFirst, List<BusTraffic> messages) {
         boolean isDead = peer.has(NodeFlag.PFAIL) || peer.has(NodeFlag.FAIL);
         long ping = peer.pingSentMillis();
         if (ping == 0 || !isDead) {
             return;
         }
-        Long told = before.pings.put(peer.id(), ping);
-        if (!isFirst && (told == null || told != ping)) {
+        Long reportedPing = before.pings.put(peer.id(), ping);
+        if (!isFirst && (reportedPing == null || reportedPing != ping)) {
             // sent long ago; shown when it became clear that there is no answer
-            messages.add(unanswered(testimony.askedMicros(), testimony.observer(), peer.id()));
+            messages.add(unanswered(nodePoll.askedMicros(), nodePoll.observer(), peer.id()));
         }
     }
 
@@ -155,20 +155,21 @@ public final class GossipInference {
         return new BusTraffic(sentMicros, type, from, to, OptionalLong.of(receivedMicros), false, 0, Evidence.INFERRED);
     }
 
-    private static void counted(Known before, Testimony testimony, List<NodeId> candidates, List<BusTraffic> messages) {
-        long middle = before.askedMicros + (testimony.askedMicros() - before.askedMicros) / 2;
+    private static void inferFromCounters(
+            ObserverState before, NodePoll nodePoll, List<NodeId> candidates, List<BusTraffic> messages) {
+        long middle = before.askedMicros + (nodePoll.askedMicros() - before.askedMicros) / 2;
         for (BusMessageType type : BROADCAST) {
-            if (hasSent(type, before, testimony)) {
-                testimony.view().nodes().stream()
-                        .filter(peer -> peer.isUsable() && !peer.id().equals(testimony.observer()))
+            if (hasSent(type, before, nodePoll)) {
+                nodePoll.view().nodes().stream()
+                        .filter(peer -> peer.isUsable() && !peer.id().equals(nodePoll.observer()))
                         .forEach(peer -> messages.add(
-                                answered(type, testimony.observer(), peer.id(), middle, middle + FLIGHT_MICROS)));
+                                answered(type, nodePoll.observer(), peer.id(), middle, middle + FLIGHT_MICROS)));
             }
         }
-        if (candidates.size() == 1 && hasSent(BusMessageType.FAILOVER_AUTH_ACK, before, testimony)) {
+        if (candidates.size() == 1 && hasSent(BusMessageType.FAILOVER_AUTH_ACK, before, nodePoll)) {
             messages.add(answered(
                     BusMessageType.FAILOVER_AUTH_ACK,
-                    testimony.observer(),
+                    nodePoll.observer(),
                     candidates.get(0),
                     middle + FLIGHT_MICROS,
                     middle + 2 * FLIGHT_MICROS));
@@ -176,17 +177,17 @@ public final class GossipInference {
     }
 
     /** The nodes that asked for votes since the previous poll. Votes are only inferred if there is exactly one candidate. */
-    private List<NodeId> candidates(List<Testimony> poll) {
+    private List<NodeId> candidates(List<NodePoll> poll) {
         return poll.stream()
-                .filter(testimony -> {
-                    Known before = known.get(testimony.observer());
-                    return before != null && hasSent(BusMessageType.FAILOVER_AUTH_REQUEST, before, testimony);
+                .filter(nodePoll -> {
+                    ObserverState before = known.get(nodePoll.observer());
+                    return before != null && hasSent(BusMessageType.FAILOVER_AUTH_REQUEST, before, nodePoll);
                 })
-                .map(Testimony::observer)
+                .map(NodePoll::observer)
                 .toList();
     }
 
-    private static boolean hasSent(BusMessageType type, Known before, Testimony testimony) {
-        return testimony.sent().getOrDefault(type, 0L) > before.sent.getOrDefault(type, 0L);
+    private static boolean hasSent(BusMessageType type, ObserverState before, NodePoll nodePoll) {
+        return nodePoll.sent().getOrDefault(type, 0L) > before.sent.getOrDefault(type, 0L);
     }
 }

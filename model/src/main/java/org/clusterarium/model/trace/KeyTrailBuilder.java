@@ -26,7 +26,7 @@ final class KeyTrailBuilder {
     private Optional<Write> write = Optional.empty();
     private Optional<Loss> loss = Optional.empty();
     /** The master that should have the write. */
-    private Optional<NodeId> home = Optional.empty();
+    private Optional<NodeId> expectedMaster = Optional.empty();
     /** Whether that master is a new one, or has restarted. Otherwise only another client can have changed the key. */
     private boolean isAtRisk;
 
@@ -67,8 +67,8 @@ final class KeyTrailBuilder {
     }
 
     private void replace(NodeId former, NodeId successor) {
-        if (home.equals(Optional.of(former))) {
-            home = Optional.of(successor);
+        if (expectedMaster.equals(Optional.of(former))) {
+            expectedMaster = Optional.of(successor);
             isAtRisk = true;
         }
     }
@@ -92,7 +92,7 @@ final class KeyTrailBuilder {
             copies.clear();
             write = Optional.empty();
             loss = Optional.empty();
-            home = Optional.empty();
+            expectedMaster = Optional.empty();
             hops.clear();
         } else if (!redirects(hops.getLast().latest(), command)) {
             hops.clear();
@@ -111,7 +111,7 @@ final class KeyTrailBuilder {
         Optional<String> value = command.words().stream().skip(2).findFirst();
         write = Optional.of(new Write(command.node(), value));
         loss = Optional.empty();
-        home = Optional.of(command.node());
+        expectedMaster = Optional.of(command.node());
         isAtRisk = false;
         change(command.node(), value, command.timeMicros(), Optional.empty());
     }
@@ -119,19 +119,20 @@ final class KeyTrailBuilder {
     private void add(KeyCopies seen) {
         boolean hasChanged = false;
         for (KeyCopy copy : seen.copies()) {
-            Optional<NodeId> source =
-                    copy.master().or(() -> home).filter(other -> isWritten(copy) && !other.equals(copy.node()));
+            Optional<NodeId> source = copy.master()
+                    .or(() -> expectedMaster)
+                    .filter(other -> isWritten(copy) && !other.equals(copy.node()));
             hasChanged |= change(copy.node(), copy.value(), seen.timeMicros(), source);
         }
         long lostMicros = loss.isPresent() && !hasChanged ? loss.get().timeMicros() : seen.timeMicros();
         seen.copies().stream()
-                .filter(copy ->
-                        home.equals(Optional.of(copy.node())) && copy.master().isEmpty())
+                .filter(copy -> expectedMaster.equals(Optional.of(copy.node()))
+                        && copy.master().isEmpty())
                 .findFirst()
-                .ifPresent(own -> judge(own, seen, lostMicros));
+                .ifPresent(own -> checkForLoss(own, seen, lostMicros));
     }
 
-    private void judge(KeyCopy own, KeyCopies seen, long lostMicros) {
+    private void checkForLoss(KeyCopy own, KeyCopies seen, long lostMicros) {
         if (isWritten(own)) {
             isAtRisk = false;
             loss = Optional.empty();
@@ -142,7 +143,7 @@ final class KeyTrailBuilder {
             seen.copies().stream()
                     .filter(copy -> copy.master().isEmpty() && isWritten(copy))
                     .findFirst()
-                    .ifPresent(copy -> home = Optional.of(copy.node()));
+                    .ifPresent(copy -> expectedMaster = Optional.of(copy.node()));
         }
     }
 

@@ -33,7 +33,7 @@ public record LastingFaults(List<Fault.Lasting> all) {
             }
             if (injected.fault() instanceof Fault.Lasting fault
                     && settled.add(fault.subject())
-                    && fault.heals().isPresent()) {
+                    && fault.healedBy().isPresent()) {
                 lasting.add(fault);
             }
         }
@@ -41,12 +41,12 @@ public record LastingFaults(List<Fault.Lasting> all) {
     }
 
     /** The network conditions between all hosts. */
-    public Fault.Weather weather() {
+    public Fault.NetworkLatency weather() {
         return all.stream()
-                .filter(Fault.Weather.class::isInstance)
-                .map(Fault.Weather.class::cast)
+                .filter(Fault.NetworkLatency.class::isInstance)
+                .map(Fault.NetworkLatency.class::cast)
                 .findFirst()
-                .orElse(Fault.Weather.QUIET);
+                .orElse(Fault.NetworkLatency.QUIET);
     }
 
     /** Hosts that are cut off from the others, in one direction at least. */
@@ -64,7 +64,7 @@ public record LastingFaults(List<Fault.Lasting> all) {
     }
 
     /** The fault that toggles whether the host is cut off, and leaves the other hosts as they are. */
-    public Fault turning(String host) {
+    public Fault toggleCutOff(String host) {
         Set<String> others = new TreeSet<>(cutOff());
         if (!others.remove(host)) {
             others.add(host);

@@ -17,23 +17,23 @@ import org.clusterarium.model.topology.BusMessageType;
  * with {@link #received} or {@link #lost}. Both orders of arrival give the same timeline.
  */
 public final class RecordedTimeline implements Timeline {
-    private final int mostNodes;
+    private final int maxNodes;
     private final TimeRing<TraceEvent.BusTraffic> traffic;
     private final TimeRing<DeploymentSnapshot> snapshots;
     private final TimeRing<TraceEvent> events;
     private final TrafficCounter counter;
     private long endMicros;
     private volatile long revision;
-    private volatile long turns;
-    private volatile long moves;
-    private volatile Runnable onTurn = () -> {};
+    private volatile long eventCount;
+    private volatile long activityCount;
+    private volatile Runnable onEvent = () -> {};
 
     public RecordedTimeline() {
         this(TimelineBudget.DEFAULT);
     }
 
     public RecordedTimeline(TimelineBudget budget) {
-        mostNodes = budget.nodes();
+        maxNodes = budget.nodes();
         traffic = new TimeRing<>(budget.trafficMessages(), TraceEvent.BusTraffic::timeMicros);
         snapshots = new TimeRing<>(budget.snapshots(), DeploymentSnapshot::timeMicros);
         events = new TimeRing<>(budget.events(), TraceEvent::timeMicros);
@@ -52,7 +52,7 @@ public final class RecordedTimeline implements Timeline {
     /** Appends a snapshot; a late one is put in its place in time. Fewer snapshots are kept for large deployments. */
     public synchronized void append(DeploymentSnapshot snapshot) {
         long nodes = snapshot.topology().nodes().size();
-        while (snapshots.size() > 1 && (snapshots.size() + 1) * nodes > mostNodes) {
+        while (snapshots.size() > 1 && (snapshots.size() + 1) * nodes > maxNodes) {
             snapshots.removeOldest();
         }
         snapshots.add(snapshot);
@@ -60,11 +60,11 @@ public final class RecordedTimeline implements Timeline {
     }
 
     /** Drops all but the newest snapshots and bus messages, and the message counts from before these snapshots. Other events stay. */
-    public synchronized void shrink(int mostSnapshots, int mostMessages) {
-        while (snapshots.size() > mostSnapshots) {
+    public synchronized void shrink(int maxSnapshots, int maxMessages) {
+        while (snapshots.size() > maxSnapshots) {
             snapshots.removeOldest();
         }
-        while (traffic.size() > mostMessages) {
+        while (traffic.size() > maxMessages) {
             traffic.removeOldest();
         }
         if (snapshots.size() > 0) {
@@ -80,26 +80,26 @@ public final class RecordedTimeline implements Timeline {
             changed(message.receivedMicros().orElse(message.timeMicros()));
         } else {
             events.add(event);
-            turns = turns + 1;
-            onTurn.run();
+            eventCount = eventCount + 1;
+            onEvent.run();
             changed(event.timeMicros());
         }
-        moves = moves + 1;
+        activityCount = activityCount + 1;
     }
 
     /** The number of events so far, excluding bus messages. */
-    public long turns() {
-        return turns;
+    public long eventCount() {
+        return eventCount;
     }
 
     /** Sets the listener that runs for every event except bus messages. It runs on the appending thread and must not block. */
-    public void setOnTurn(Runnable listener) {
-        onTurn = listener;
+    public void setOnEvent(Runnable listener) {
+        onEvent = listener;
     }
 
     /** Number of messages that were sent or arrived, and of other events. */
-    public long moves() {
-        return moves;
+    public long activityCount() {
+        return activityCount;
     }
 
     /**
@@ -111,7 +111,7 @@ public final class RecordedTimeline implements Timeline {
     public synchronized boolean received(TraceEvent.BusTraffic inFlight, long receivedMicros) {
         boolean known = traffic.replace(inFlight, withFate(inFlight, OptionalLong.of(receivedMicros), false));
         if (known) {
-            moves = moves + 1;
+            activityCount = activityCount + 1;
             changed(receivedMicros);
         }
         return known;

@@ -43,7 +43,7 @@ final class RefusalStory {
     }
 
     /** Whether a master refuses writes after the events so far. */
-    boolean lasts() {
+    boolean isAnyRefusing() {
         return !refusing.isEmpty();
     }
 }

@@ -9,12 +9,12 @@ import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.ReplicaFitness.ReplicaComparison;
 import org.clusterarium.model.topology.ReplicaReport;
-import org.clusterarium.model.topology.SentinelNews;
 import org.clusterarium.model.topology.SentinelReports;
-import org.clusterarium.model.trace.TraceEvent.SentinelSaid;
+import org.clusterarium.model.trace.TraceEvent.SentinelPublished;
 
 /** The steps of a {@link FailoverStory} that Sentinels take: their events, and the reasons that Sentinels do not publish. */
 final class SentinelStory {
@@ -29,28 +29,28 @@ final class SentinelStory {
         this.timeline = timeline;
     }
 
-    List<StoryStepBuilder> of(SentinelSaid said) {
+    List<StoryStepBuilder> of(SentinelPublished sentinelEvent) {
         // after a promotion, it only means that the other Sentinels no longer watch the old master
-        if (said.event().equals("-odown") && promoters.remove(said.sentinel())) {
+        if (sentinelEvent.event().equals("-odown") && promoters.remove(sentinelEvent.sentinel())) {
             return List.of();
         }
-        SentinelNews news = SentinelNews.of(said.event(), said.text());
+        ParsedSentinelEvent news = ParsedSentinelEvent.of(sentinelEvent.event(), sentinelEvent.text());
         List<StoryStepBuilder> steps = new ArrayList<>();
-        steps.add(new StoryStepBuilder(StoryKind.SENTINEL_EVENT, said)
-                .actor(said.sentinel())
+        steps.add(new StoryStepBuilder(StoryKind.SENTINEL_EVENT, sentinelEvent)
+                .actor(sentinelEvent.sentinel())
                 .news(news));
         news.subject().ifPresent(subject -> {
-            switch (said.event()) {
-                case "+promoted-slave" -> promoters.add(said.sentinel());
+            switch (sentinelEvent.event()) {
+                case "+promoted-slave" -> promoters.add(sentinelEvent.sentinel());
                 case "+selected-slave", "-failover-abort-no-good-slave" ->
-                    masters(said).stream()
+                    masters(sentinelEvent).stream()
                             .filter(master -> master.has(subject))
-                            .forEach(master -> passedOver(said, master, master.replica(subject), steps));
-                case "-sdown" -> down.remove(List.of(said.sentinel(), subject.hostAndPort()));
+                            .forEach(master -> passedOver(sentinelEvent, master, master.replica(subject), steps));
+                case "-sdown" -> down.remove(List.of(sentinelEvent.sentinel(), subject.hostAndPort()));
                 case "+sdown" -> {
-                    boolean wasKnown = tooFew(said).isPresent();
-                    down.add(List.of(said.sentinel(), subject.hostAndPort()));
-                    tooFew(said).filter(step -> !wasKnown).ifPresent(steps::add);
+                    boolean wasKnown = tooFew(sentinelEvent).isPresent();
+                    down.add(List.of(sentinelEvent.sentinel(), subject.hostAndPort()));
+                    tooFew(sentinelEvent).filter(step -> !wasKnown).ifPresent(steps::add);
                 }
                 default -> {}
             }
@@ -59,25 +59,26 @@ final class SentinelStory {
     }
 
     /** What the Sentinel knew at the moment of its event. */
-    private List<MasterReport> masters(SentinelSaid said) {
-        SentinelReports reports = timeline.snapshotAt(said.timeMicros()).sentinels();
-        return reports.after(address -> isDown(said, address)).all().stream()
-                .filter(one -> one.key().equals(said.sentinel()))
+    private List<MasterReport> masters(SentinelPublished sentinelEvent) {
+        SentinelReports reports =
+                timeline.snapshotAt(sentinelEvent.timeMicros()).sentinels();
+        return reports.after(address -> isDown(sentinelEvent, address)).all().stream()
+                .filter(one -> one.key().equals(sentinelEvent.sentinel()))
                 .flatMap(one -> one.masters().stream())
                 .toList();
     }
 
-    private boolean isDown(SentinelSaid said, NodeAddress address) {
-        return down.contains(List.of(said.sentinel(), address.hostAndPort()));
+    private boolean isDown(SentinelPublished sentinelEvent, NodeAddress address) {
+        return down.contains(List.of(sentinelEvent.sentinel(), address.hostAndPort()));
     }
 
-    private Optional<StoryStepBuilder> tooFew(SentinelSaid said) {
-        return masters(said).stream()
-                .filter(master -> isDown(said, master.instance().address())
+    private Optional<StoryStepBuilder> tooFew(SentinelPublished sentinelEvent) {
+        return masters(sentinelEvent).stream()
+                .filter(master -> isDown(sentinelEvent, master.instance().address())
                         && master.usableSentinels() < master.neededSentinels())
                 .findFirst()
-                .map(master -> new StoryStepBuilder(StoryKind.TOO_FEW_SENTINELS, said)
-                        .actor(said.sentinel())
+                .map(master -> new StoryStepBuilder(StoryKind.TOO_FEW_SENTINELS, sentinelEvent)
+                        .actor(sentinelEvent.sentinel())
                         .count(master.usableSentinels(), master.neededSentinels()));
     }
 
@@ -87,13 +88,17 @@ final class SentinelStory {
      * @param chosen empty if the Sentinel found no replica
      */
     private static void passedOver(
-            SentinelSaid said, MasterReport master, Optional<ReplicaReport> chosen, List<StoryStepBuilder> steps) {
+            SentinelPublished sentinelEvent,
+            MasterReport master,
+            Optional<ReplicaReport> chosen,
+            List<StoryStepBuilder> steps) {
         for (ReplicaReport other : master.replicas()) {
             ReplicaFitness fitness = ReplicaFitness.of(other, master);
             if (chosen.map(successor -> !successor.equals(other)).orElse(fitness != ReplicaFitness.FIT)) {
-                steps.add(new StoryStepBuilder(StoryKind.NOT_CHOSEN, said)
+                steps.add(new StoryStepBuilder(StoryKind.NOT_CHOSEN, sentinelEvent)
                         .subject(AddressId.of(other.instance().address()))
-                        .handicap(new StoryStep.Handicap(fitness, ReplicaComparison.of(chosen.orElse(other), other))));
+                        .handicap(new StoryStep.RejectionReason(
+                                fitness, ReplicaComparison.of(chosen.orElse(other), other))));
             }
         }
     }

@@ -22,7 +22,7 @@ public final class ShardHistory {
 
     /** The numbering in force at the moment; that of the oldest snapshot for moments before it. */
     public ShardNumbering at(long timeMicros) {
-        readOn();
+        catchUp();
         Map.Entry<Long, ShardNumbering> change = changes.floorEntry(timeMicros);
         if (change == null) {
             change = changes.firstEntry();
@@ -30,7 +30,7 @@ public final class ShardHistory {
         return change == null ? ShardNumbering.EMPTY : change.getValue();
     }
 
-    private void readOn() {
+    private void catchUp() {
         if (timeline.revision() == revision) {
             return;
         }

@@ -46,7 +46,7 @@ final class StoryBuilder {
     private final Map<NodeId, SlotSet> slotsOfMaster = new LinkedHashMap<>();
     private final Map<NodeId, Optional<NodeId>> shards = new LinkedHashMap<>();
     private final List<StoryStep> steps = new ArrayList<>();
-    private final Set<Object> told = new HashSet<>();
+    private final Set<Object> addedKeys = new HashSet<>();
     private final Set<VoteGranted> counted = new HashSet<>();
     private final Map<NodeId, VoteCounted> votes = new LinkedHashMap<>();
     private final Map<NodeId, Integer> voters = new LinkedHashMap<>();
@@ -91,39 +91,39 @@ final class StoryBuilder {
         }
     }
 
-    void tell(TraceEvent event) {
+    void accept(TraceEvent event) {
         switch (event) {
-            case FaultInjected fault -> tellFault(fault);
-            case ProcessChanged change -> tellProcess(change);
-            case Answering change -> tellAnswering(change);
-            case Suspected suspicion -> tellSuspicion(suspicion);
-            case Failed verdict -> tellVerdict(verdict);
-            case ClusterStateChanged change -> tellClusterState(change);
-            case CoverageChanged change -> tellCoverage(change);
-            case BecameReplica change -> tellReplica(change);
-            case Synchronised synchronised -> tellSynchronised(synchronised);
-            case TraceEvent.SentinelSaid said -> sentinels.of(said).forEach(this::add);
+            case FaultInjected fault -> onFault(fault);
+            case ProcessChanged change -> onProcessChanged(change);
+            case Answering change -> onAnswering(change);
+            case Suspected suspicion -> onSuspected(suspicion);
+            case Failed verdict -> onFailed(verdict);
+            case ClusterStateChanged change -> onClusterStateChanged(change);
+            case CoverageChanged change -> onCoverageChanged(change);
+            case BecameReplica change -> onBecameReplica(change);
+            case Synchronised synchronised -> onSynchronised(synchronised);
+            case TraceEvent.SentinelPublished said -> sentinels.of(said).forEach(this::add);
             case TraceEvent.Refusing change -> refusals.of(change).ifPresent(this::add);
-            default -> tellElection(event);
+            default -> onElectionEvent(event);
         }
         if (event instanceof FaultInjected || event instanceof ProcessChanged || event instanceof Answering) {
-            tellWhoIsLeft(event);
+            addFailoverBlockers(event);
         }
-        tellReturn(event.timeMicros());
+        addAllReturned(event.timeMicros());
     }
 
     FailoverStory story() {
         return new FailoverStory(start, steps);
     }
 
-    private void tellFault(FaultInjected event) {
+    private void onFault(FaultInjected event) {
         Fault fault = event.fault();
-        boolean breaks = fault.heals().isPresent();
+        boolean breaks = fault.healedBy().isPresent();
         add(new StoryStepBuilder(breaks ? StoryKind.FAULT : StoryKind.REPAIR, event).fault(fault));
         if (breaks) {
             // a later fault has consequences of its own, even if they are the same
-            if (event.timeMicros() - lastFaultMicros > FailoverStory.ONE_BLOW_MICROS) {
-                told.removeIf(key -> !(key instanceof List<?> parts && parts.contains(StoryKind.NO_REPLICA)));
+            if (event.timeMicros() - lastFaultMicros > FailoverStory.SIMULTANEOUS_FAULTS_MICROS) {
+                addedKeys.removeIf(key -> !(key instanceof List<?> parts && parts.contains(StoryKind.NO_REPLICA)));
                 firstSuspecter.clear();
             }
             lastFaultMicros = event.timeMicros();
@@ -140,29 +140,29 @@ final class StoryBuilder {
         }
     }
 
-    private void tellProcess(ProcessChanged change) {
+    private void onProcessChanged(ProcessChanged change) {
         switch (change.state()) {
             case KILLED -> {
                 hit(change.node(), true);
                 ProcessStory.stopped(change, timeline).ifPresent(this::add);
             }
             case PAUSED -> hit(change.node(), false);
-            case RUNNING -> tellBack(change.node(), change);
+            case RUNNING -> onNodeBack(change.node(), change);
             case UNKNOWN -> {}
         }
     }
 
-    private void tellAnswering(Answering event) {
+    private void onAnswering(Answering event) {
         add(new StoryStepBuilder(event.answers() ? StoryKind.ANSWERS : StoryKind.SILENT, event).subject(event.node()));
         if (event.answers()) {
-            tellBack(event.node(), event);
+            onNodeBack(event.node(), event);
         } else {
             hit(event.node(), false);
         }
     }
 
     /** Handles a node that is back. Checks for split brain only outside clusters: a cluster node learns of its successor before it accepts writes. */
-    private void tellBack(NodeId node, TraceEvent event) {
+    private void onNodeBack(NodeId node, TraceEvent event) {
         absent.running(node);
         if (!absent.isAwaited(node)) {
             ProcessStory.emptied(node, event, timeline).ifPresent(line -> {
@@ -173,10 +173,10 @@ final class StoryBuilder {
         shards.getOrDefault(node, Optional.empty())
                 .filter(successor ->
                         !successor.equals(node) && !before.topology().has(Capability.BUS))
-                .ifPresent(successor -> tellSplit(node, successor, event));
+                .ifPresent(successor -> addSplitBrain(node, successor, event));
     }
 
-    private boolean tellSplit(NodeId former, NodeId successor, TraceEvent event) {
+    private boolean addSplitBrain(NodeId former, NodeId successor, TraceEvent event) {
         Optional<StoryStepBuilder> line = SplitBrain.between(former, successor, event, timeline);
         if (line.isPresent()) {
             add(line.get());
@@ -186,7 +186,7 @@ final class StoryBuilder {
     }
 
     /** Adds why no failover can happen: no live replica, or no majority. Partitions are skipped, because the cut-off hosts may be the majority. */
-    private void tellWhoIsLeft(TraceEvent event) {
+    private void addFailoverBlockers(TraceEvent event) {
         if (event instanceof FaultInjected injected && !(injected.fault() instanceof Fault.OfProcesses)) {
             return;
         }
@@ -233,22 +233,22 @@ final class StoryBuilder {
     private void hit(NodeId node, boolean killed) {
         boolean replica = !shardOf.getOrDefault(node, node).equals(node);
         absent.hit(node, killed && replica);
-        concerns(node);
+        trackShard(node);
     }
 
     /** Starts tracking a shard once its master is affected. */
-    private void concerns(NodeId master) {
+    private void trackShard(NodeId master) {
         if (slotsOfMaster.containsKey(master)) {
             shards.putIfAbsent(master, Optional.empty());
         }
     }
 
-    private void tellSuspicion(Suspected event) {
+    private void onSuspected(Suspected event) {
         StoryStepBuilder line = new StoryStepBuilder(
                         event.suspected() ? StoryKind.PFAIL : StoryKind.PFAIL_CLEARED, event)
                 .subject(event.subject())
                 .actor(event.by());
-        boolean isUndecided = !told.contains(List.of(StoryKind.FAIL_AGREED, event.subject()));
+        boolean isUndecided = !addedKeys.contains(List.of(StoryKind.FAIL_AGREED, event.subject()));
         NodeId first = firstSuspecter.get(event.subject());
         if (!event.suspected()) {
             if (first != null && isUndecided) {
@@ -258,7 +258,7 @@ final class StoryBuilder {
             firstSuspecter.put(event.subject(), event.by());
             add(line);
         } else if (isUndecided
-                && !told.contains(List.of(line.kind(), event.subject()))
+                && !addedKeys.contains(List.of(line.kind(), event.subject()))
                 && !event.by().equals(first)
                 && counts(event.by())) {
             // a second master shows how masters come to agree; more of them would fill the story
@@ -274,7 +274,7 @@ final class StoryBuilder {
         return masters.contains(observer) || masters.stream().allMatch(absent::isAway);
     }
 
-    private void tellVerdict(Failed event) {
+    private void onFailed(Failed event) {
         if (!event.failed()) {
             // the only sign that a node behind a cut is back: its process never stopped
             absent.running(event.subject());
@@ -286,14 +286,14 @@ final class StoryBuilder {
                 .count(event.reports(), event.needed());
         if (event.failed()) {
             failed.add(event.subject());
-            concerns(event.subject());
+            trackShard(event.subject());
             addOnce(List.of(line.kind(), event.subject()), line);
         } else if (failed.contains(event.subject())) {
             addOnce(List.of(line.kind(), event.subject()), line);
         }
     }
 
-    private void tellClusterState(ClusterStateChanged event) {
+    private void onClusterStateChanged(ClusterStateChanged event) {
         if (!event.ok()) {
             callingItDown.add(event.observer());
             addOnce(
@@ -316,26 +316,26 @@ final class StoryBuilder {
                 .sum();
     }
 
-    private void tellCoverage(CoverageChanged event) {
+    private void onCoverageChanged(CoverageChanged event) {
         if (event.coveredSlots() < covered) {
             add(new StoryStepBuilder(StoryKind.SLOTS_LOST, event).count(event.coveredSlots(), 0));
         } else if (event.coveredSlots() >= coveredBefore && covered < coveredBefore) {
             add(new StoryStepBuilder(StoryKind.SLOTS_COVERED, event).count(event.coveredSlots(), 0));
-        } else if (covered == 0 && event.coveredSlots() > 0 && lasts(event)) {
+        } else if (covered == 0 && event.coveredSlots() > 0 && isConfirmedByNextPoll(event)) {
             add(new StoryStepBuilder(StoryKind.SLOTS_PARTLY_COVERED, event).count(event.coveredSlots(), 0));
         }
         covered = event.coveredSlots();
     }
 
     /** Whether the next poll confirms the coverage. At the end of a failover one poll can find only some masters back, which is not worth a step. */
-    private boolean lasts(CoverageChanged change) {
+    private boolean isConfirmedByNextPoll(CoverageChanged change) {
         return timeline.snapshots(change.timeMicros() + 1, change.timeMicros() + NEXT_POLL_MICROS).stream()
                 .findFirst()
                 .filter(next -> next.health().coveredSlots().size() == change.coveredSlots())
                 .isPresent();
     }
 
-    private void tellElection(TraceEvent event) {
+    private void onElectionEvent(TraceEvent event) {
         if (event instanceof ElectionScheduled scheduled) {
             add(new StoryStepBuilder(StoryKind.ELECTION_SCHEDULED, event)
                     .actor(scheduled.candidate())
@@ -349,22 +349,22 @@ final class StoryBuilder {
                             .epoch(started.epoch()));
         } else if (event instanceof VoteCounted vote) {
             votes.put(vote.candidate(), vote);
-            tellVote(event, vote.candidate(), vote.voter(), vote.votes(), vote.needed(), vote.epoch());
+            addVote(event, vote.candidate(), vote.voter(), vote.votes(), vote.needed(), vote.epoch());
         } else if (event instanceof VoteGranted vote && !counted.contains(timeless(vote))) {
             int count = voters.merge(vote.candidate(), 1, Integer::sum);
-            tellVote(event, vote.candidate(), vote.voter(), count, 0, vote.epoch());
+            addVote(event, vote.candidate(), vote.voter(), count, 0, vote.epoch());
         } else if (event instanceof Promoted promoted) {
             // without Sentinels or a cluster, a second master is no takeover
             if (!SplitBrain.isUnwatched(timeline.snapshotAt(event.timeMicros()))) {
-                tellPromotion(promoted);
-                tellSplit(promoted.formerMaster(), promoted.node(), event);
-            } else if (!tellSplit(promoted.formerMaster(), promoted.node(), event)) {
-                tellPromotion(promoted);
+                addPromotion(promoted);
+                addSplitBrain(promoted.formerMaster(), promoted.node(), event);
+            } else if (!addSplitBrain(promoted.formerMaster(), promoted.node(), event)) {
+                addPromotion(promoted);
             }
         }
     }
 
-    private void tellVote(TraceEvent event, NodeId candidate, NodeId voter, int count, int needed, long epoch) {
+    private void addVote(TraceEvent event, NodeId candidate, NodeId voter, int count, int needed, long epoch) {
         addOnce(
                 List.of(StoryKind.VOTE, candidate, voter, epoch),
                 new StoryStepBuilder(StoryKind.VOTE, event)
@@ -374,7 +374,7 @@ final class StoryBuilder {
                         .epoch(epoch));
     }
 
-    private void tellPromotion(Promoted event) {
+    private void addPromotion(Promoted event) {
         VoteCounted last = votes.get(event.node());
         absent.replaced(event.formerMaster());
         NodeId shard = shardOf.getOrDefault(event.formerMaster(), event.formerMaster());
@@ -390,7 +390,7 @@ final class StoryBuilder {
     }
 
     /** Adds a step for a node that became a replica, unless it only returned to the master that it had before. */
-    private void tellReplica(BecameReplica event) {
+    private void onBecameReplica(BecameReplica event) {
         boolean isKnown = Optional.ofNullable(before.topology().byId().get(event.node()))
                 .flatMap(ClusterNode::masterId)
                 .equals(Optional.of(event.master()));
@@ -400,13 +400,13 @@ final class StoryBuilder {
         }
         StoryKind kind = absent.isAwaited(event.node()) ? StoryKind.RETURNED_AS_REPLICA : StoryKind.REPLICA_FOLLOWS;
         shardOf.put(event.node(), shardOf.getOrDefault(event.master(), event.master()));
-        if (told.add(List.of(event.node(), event.master())) || endsSplit) {
+        if (addedKeys.add(List.of(event.node(), event.master())) || endsSplit) {
             add(new StoryStepBuilder(kind, event).subject(event.master()).actor(event.node()));
         }
         rivals = endsSplit ? List.of() : rivals;
     }
 
-    private void tellSynchronised(Synchronised event) {
+    private void onSynchronised(Synchronised event) {
         absent.synchronised(event.replica());
         add(new StoryStepBuilder(event.full() ? StoryKind.SYNCHRONISED_FULLY : StoryKind.SYNCHRONISED_PARTIALLY, event)
                 .subject(event.master())
@@ -414,8 +414,8 @@ final class StoryBuilder {
                 .duration(event.durationMicros()));
     }
 
-    private void tellReturn(long now) {
-        boolean isServed = covered >= coveredBefore && !refusals.lasts() && rivals.isEmpty() && !hasLostKeys;
+    private void addAllReturned(long now) {
+        boolean isServed = covered >= coveredBefore && !refusals.isAnyRefusing() && rivals.isEmpty() && !hasLostKeys;
         boolean isNews = absent.allReturned() && isServed && !hasReturned && !ProcessStory.lacksMaster(now, timeline);
         if (isNews) {
             add(new StoryStepBuilder(StoryKind.ALL_RETURNED, now).count(absent.size(), 0));
@@ -424,7 +424,7 @@ final class StoryBuilder {
     }
 
     private void addOnce(Object key, StoryStepBuilder line) {
-        if (told.add(key)) {
+        if (addedKeys.add(key)) {
             add(line);
         }
     }

@@ -4,9 +4,9 @@ import java.util.Optional;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.ReplicaFitness.ReplicaComparison;
-import org.clusterarium.model.topology.SentinelNews;
 
 /**
  * One line of a {@link FailoverStory}; {@link StoryKind} says which of the arguments it uses and how. Unused ones are empty or 0.
@@ -20,8 +20,8 @@ public record StoryStep(
         Optional<NodeId> subject,
         Optional<NodeId> actor,
         Optional<Fault> fault,
-        Optional<SentinelNews> news,
-        Optional<Handicap> handicap,
+        Optional<ParsedSentinelEvent> news,
+        Optional<RejectionReason> handicap,
         Optional<WriteObstacle> obstacle,
         int count,
         int needed,
@@ -33,5 +33,5 @@ public record StoryStep(
      *
      * @param comparison with the chosen replica; matters only if this one is fit
      */
-    public record Handicap(ReplicaFitness fitness, ReplicaComparison comparison) {}
+    public record RejectionReason(ReplicaFitness fitness, ReplicaComparison comparison) {}
 }

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelNews;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link StoryStep}. */
@@ -14,8 +14,8 @@ final class StoryStepBuilder {
     private @Nullable NodeId subject;
     private @Nullable NodeId actor;
     private @Nullable Fault fault;
-    private @Nullable SentinelNews news;
-    private StoryStep.@Nullable Handicap handicap;
+    private @Nullable ParsedSentinelEvent news;
+    private StoryStep.@Nullable RejectionReason handicap;
     private @Nullable WriteObstacle obstacle;
     private int count;
     private int needed;
@@ -50,12 +50,12 @@ final class StoryStepBuilder {
         return this;
     }
 
-    StoryStepBuilder news(SentinelNews published) {
+    StoryStepBuilder news(ParsedSentinelEvent published) {
         news = published;
         return this;
     }
 
-    StoryStepBuilder handicap(StoryStep.Handicap reason) {
+    StoryStepBuilder handicap(StoryStep.RejectionReason reason) {
         handicap = reason;
         return this;
     }

@@ -127,7 +127,7 @@ public sealed interface TraceEvent {
      * @param text as the Sentinel wrote it
      */
     @WireName("Sentinel")
-    record SentinelSaid(long timeMicros, NodeId sentinel, String event, String text) implements TraceEvent {}
+    record SentinelPublished(long timeMicros, NodeId sentinel, String event, String text) implements TraceEvent {}
 
     /** An external server stopped replying to us, or replies again. */
     @WireName("Answering")

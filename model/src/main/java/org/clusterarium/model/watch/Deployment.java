@@ -29,7 +29,7 @@ public interface Deployment {
     long nowMicros();
 
     /** Called on every frame with whether the user has been idle for a while. Metrics may then be some seconds old; events never are. */
-    default void untouched(boolean isUntouched) {}
+    default void setUserIdle(boolean isUserIdle) {}
 
     /** Everything that was recorded; grows while the deployment lives. */
     Timeline timeline();

@@ -36,7 +36,7 @@ public final class KeyFollower {
     private final RecordedTimeline timeline;
     private final LongSupplier nowMicros;
     private final ClusterGateway client;
-    private final ClusterGateway onlooker;
+    private final ClusterGateway observer;
     private volatile boolean isFollowing;
     private List<Object> recorded = List.of();
     private long recordedPollMicros;
@@ -46,14 +46,14 @@ public final class KeyFollower {
      *
      * @param timeline of the lab; it may have a key from an earlier run
      * @param client sends the commands of the user
-     * @param onlooker polls the nodes for the key
+     * @param observer polls the nodes for the key
      */
     public KeyFollower(
-            RecordedTimeline timeline, LongSupplier nowMicros, ClusterGateway client, ClusterGateway onlooker) {
+            RecordedTimeline timeline, LongSupplier nowMicros, ClusterGateway client, ClusterGateway observer) {
         this.timeline = timeline;
         this.nowMicros = nowMicros;
         this.client = client;
-        this.onlooker = onlooker;
+        this.observer = observer;
         isFollowing = KeyTrail.at(timeline, timeline.endMicros()).isPresent();
     }
 
@@ -120,7 +120,7 @@ public final class KeyFollower {
     }
 
     /** Asks the nodes that may have the key. Call it with each new snapshot. */
-    public void look() {
+    public void poll() {
         long askedMicros = nowMicros.getAsLong();
         Optional<KeyTrail> trail = isFollowing ? KeyTrail.at(timeline, askedMicros) : Optional.empty();
         if (trail.isEmpty()) {
@@ -153,7 +153,7 @@ public final class KeyFollower {
         List<NodeCommand> commands = isCluster
                 ? List.of(NodeCommand.of("READONLY"), NodeCommand.of("ASKING"), get, NodeCommand.of("READWRITE"))
                 : List.of(get);
-        return onlooker.sendAll(node.address(), commands)
+        return observer.sendAll(node.address(), commands)
                 .thenApply(replies -> Optional.of(replies.get(commands.indexOf(get)))
                         .filter(reply -> kind(get, reply) != KeyReply.REFUSED && reply.answered())
                         .map(reply -> new KeyCopy(node.id(), node.masterId(), value(reply))))
@@ -163,11 +163,11 @@ public final class KeyFollower {
     /** Records the replies of a poll, unless they are unchanged, or outdated by a later poll or a command. */
     private synchronized void record(KeyTrail asked, List<KeyCopy> copies, long askedMicros) {
         List<Object> news = List.of(asked.latest(), asked.lastFaultMicros(), copies);
-        boolean isOvertaken = askedMicros < recordedPollMicros
+        boolean isOutdated = askedMicros < recordedPollMicros
                 || asked.latest().reply() == KeyReply.PENDING
                         && askedMicros - asked.latest().timeMicros() < ANSWER_MICROS
                 || timeline.events(askedMicros + 1, Long.MAX_VALUE).stream().anyMatch(KeyCommand.class::isInstance);
-        if (!isOvertaken && !news.equals(recorded)) {
+        if (!isOutdated && !news.equals(recorded)) {
             recorded = news;
             recordedPollMicros = askedMicros;
             timeline.append(new KeyCopies(nowMicros.getAsLong(), asked.key(), copies));

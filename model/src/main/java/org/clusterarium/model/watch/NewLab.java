@@ -51,7 +51,7 @@ public record NewLab(
         SERVERS;
 
         /** The default lab of this kind. */
-        public NewLab usual() {
+        public NewLab defaults() {
             return this == SENTINELS
                     ? new NewLab(this, false, 3, 1, 2, 3, 5_000, 0)
                     : new NewLab(this, false, 3, 3, 1, 0, 5_000, 0);
@@ -64,7 +64,7 @@ public record NewLab(
     }
 
     /** Returns a copy with a title. */
-    public NewLab called(String name) {
+    public NewLab withTitle(String name) {
         return new NewLab(
                 kind, isSimulated, hosts, masters, replicas, sentinels, timeoutMillis, seed, name, port, password);
     }

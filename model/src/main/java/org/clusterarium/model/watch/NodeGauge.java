@@ -7,5 +7,5 @@ import org.clusterarium.model.topology.NodeId;
 @FunctionalInterface
 public interface NodeGauge {
     /** The latest metrics of each node that has reported any. While this is being called, the nodes are polled every few seconds. Never blocks; one thread at a time. */
-    Map<NodeId, NodeVitals> look();
+    Map<NodeId, NodeVitals> poll();
 }

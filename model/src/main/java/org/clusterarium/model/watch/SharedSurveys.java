@@ -15,10 +15,10 @@ public final class SharedSurveys {
     /**
      * One survey, running or over.
      *
-     * @param then the snapshot at its start
+     * @param startSnapshot the snapshot at its start
      * @param countsKeys whether it counts the keys of all slots
      */
-    public record Run(DeploymentSnapshot then, boolean countsKeys, CompletableFuture<ClusterSurvey> result) {}
+    public record Run(DeploymentSnapshot startSnapshot, boolean countsKeys, CompletableFuture<ClusterSurvey> result) {}
 
     /** Empty before the first survey has begun. */
     public Optional<Run> latest() {

@@ -19,7 +19,7 @@ public interface SimulationClock {
     void step();
 
     /** Runs at full speed until the next event other than a message, such as a suspicion, a vote or a promotion; then pauses. */
-    void toNextTurn();
+    void runToNextEvent();
 
     /** Runs at full speed until this virtual time; then pauses. Does nothing if that time has passed. */
     void runTo(long micros);

@@ -36,10 +36,10 @@ public interface Simulations {
      * Simulates the question with many seeds, on all processors.
      *
      * @param runs at least 1
-     * @param news gets all runs so far, several times per second and at the end, on any thread
+     * @param onProgress gets all runs so far, several times per second and at the end, on any thread
      * @return ends early when it is cancelled; fails if the cluster cannot be simulated, with a message for people
      */
-    CompletionStage<Forecast> forecast(WhatIfQuestion question, int runs, Consumer<Forecast> news);
+    CompletionStage<Forecast> forecast(WhatIfQuestion question, int runs, Consumer<Forecast> onProgress);
 
     /** Ends the forecast that is being made, if there is one. */
     void cancel();

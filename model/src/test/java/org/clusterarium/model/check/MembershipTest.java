@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Membership.Gap;
-import org.clusterarium.model.check.Membership.Lack;
+import org.clusterarium.model.check.Membership.GapKind;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -42,14 +42,14 @@ class MembershipTest {
         refusing.remove(Sample.M1);
         Membership membership = Membership.of(joining(NEWCOMER, refusing));
         assertThat(membership.members()).isEqualTo(OLD_IDS);
-        assertThat(membership.gaps()).containsExactly(new Gap(NEW, Lack.UNLISTED, List.copyOf(refusing)));
+        assertThat(membership.gaps()).containsExactly(new Gap(NEW, GapKind.UNLISTED, List.copyOf(refusing)));
     }
 
     @Test
     void aHandshakeIsNoMembership() {
         ClusterNode met = with(NEWCOMER, NodeFlag.HANDSHAKE);
         Membership membership = Membership.of(joining(met, Set.of()));
-        assertThat(membership.gaps(NEW)).containsExactly(new Gap(NEW, Lack.UNLISTED, OLD_IDS));
+        assertThat(membership.gaps(NEW)).containsExactly(new Gap(NEW, GapKind.UNLISTED, OLD_IDS));
     }
 
     @Test
@@ -60,7 +60,7 @@ class MembershipTest {
         views.removeIf(view -> view.observer().equals(Sample.M2));
         Membership membership = Membership.of(views);
         assertThat(membership.isMember(Sample.M2)).isFalse();
-        assertThat(membership.gaps(Sample.M2)).extracting(Gap::lack).containsExactly(Lack.NO_ADDRESS);
+        assertThat(membership.gaps(Sample.M2)).extracting(Gap::lack).containsExactly(GapKind.NO_ADDRESS);
     }
 
     @Test
@@ -74,7 +74,7 @@ class MembershipTest {
                                         .map(node -> node.id().equals(Sample.M3) ? unlinked(node) : node)
                                         .toList()))
                 : view);
-        assertThat(Membership.of(views).gaps()).containsExactly(new Gap(NEW, Lack.UNLINKED, List.of(Sample.M3)));
+        assertThat(Membership.of(views).gaps()).containsExactly(new Gap(NEW, GapKind.UNLINKED, List.of(Sample.M3)));
     }
 
     @Test
@@ -95,7 +95,7 @@ class MembershipTest {
                 new NodeView(Sample.M1, new ClusterTopology(Shape.CLUSTER, List.of(alone))),
                 new NodeView(NEW, new ClusterTopology(Shape.CLUSTER, List.of(NEWCOMER)))));
         assertThat(membership.members()).containsExactly(Sample.M1);
-        assertThat(membership.gaps(NEW)).containsExactly(new Gap(NEW, Lack.UNLISTED, List.of(Sample.M1)));
+        assertThat(membership.gaps(NEW)).containsExactly(new Gap(NEW, GapKind.UNLISTED, List.of(Sample.M1)));
     }
 
     @Test

@@ -162,7 +162,7 @@ class ReplicaSettingCheckTest {
     }
 
     private Map<String, String> settings(NodeReply... replies) {
-        return ReplicaLogin.settings(SecretParameters.masked(List.of(replies), ReplicaLogin.QUESTIONS, labels));
+        return ReplicaLogin.settings(SecretParameters.masked(List.of(replies), ReplicaLogin.COMMANDS, labels));
     }
 
     private static NodeReply texts(String... items) {

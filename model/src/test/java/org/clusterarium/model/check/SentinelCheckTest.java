@@ -13,13 +13,13 @@ import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
-import org.clusterarium.model.topology.FailoverOutlook.Hindrance;
+import org.clusterarium.model.topology.FailoverOutlook.Obstacle;
 import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.OrderTrial;
+import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.model.topology.ReplicaReport;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
@@ -177,7 +177,7 @@ class SentinelCheckTest {
             List<ReplicaReport> replicas = master.replicas().stream()
                     .map(replica -> new ReplicaReport(replica.instance(), followed, 0, 100, 9, 100, false))
                     .toList();
-            all.add(one.with(List.of(master.knowing(replicas, master.sentinels()))));
+            all.add(one.with(List.of(master.withPeers(replicas, master.sentinels()))));
         }
         return SentinelCheck.check(new SentinelReports(all), Optional.empty());
     }
@@ -187,9 +187,9 @@ class SentinelCheckTest {
         NodeId master = AddressId.of(Sentinels.server(1));
         List<NodeId> successors = List.of(AddressId.of(Sentinels.server(2)), AddressId.of(Sentinels.server(3)));
         assertThat(check(new Sentinels(3).master("s_down,o_down,master")))
-                .containsExactly(new SentinelFinding.MasterDown(NAME, master, Hindrance.NONE, successors, 5_000));
+                .containsExactly(new SentinelFinding.MasterDown(NAME, master, Obstacle.NONE, successors, 5_000));
         assertThat(check(new Sentinels(3).master("s_down,master").priority(0)))
-                .contains(new SentinelFinding.MasterDown(NAME, master, Hindrance.NO_FIT_REPLICA, List.of(), 5_000));
+                .contains(new SentinelFinding.MasterDown(NAME, master, Obstacle.NO_FIT_REPLICA, List.of(), 5_000));
         assertThat(SentinelCheck.check(
                         new Sentinels(3).master("s_down,master").reports(),
                         Optional.of(servers(Sentinels.server(1), NodeFlag.MASTER))))
@@ -236,8 +236,8 @@ class SentinelCheckTest {
     void serversThatWouldNotObeyAreNamed() {
         NodeId first = AddressId.of(Sentinels.server(1));
         NodeId second = AddressId.of(Sentinels.server(2));
-        OrderTrial renamed = new OrderTrial("", Set.of(), Set.of("SLAVEOF", "CONFIG"), false);
-        OrderTrial denied = new OrderTrial("watcher", Set.of("slaveof", "config|rewrite"), Set.of(), false);
+        PromotionCheck renamed = new PromotionCheck("", Set.of(), Set.of("SLAVEOF", "CONFIG"), false);
+        PromotionCheck denied = new PromotionCheck("watcher", Set.of("slaveof", "config|rewrite"), Set.of(), false);
         SentinelReports reports = new Sentinels(3).reports();
         assertThat(SentinelCheck.check(reports.with(Map.of(first, renamed, second, renamed)), Optional.empty()))
                 .singleElement()
@@ -323,9 +323,9 @@ class SentinelCheckTest {
         Optional<ClusterObservation> servers = Optional.of(ClusterObservation.of(
                 List.of(new NodeView(old, new ClusterTopology(Shape.REPLICATION, List.of(node))))));
         SentinelReports reports = new Sentinels(3).reports();
-        assertThat(HealthCheck.check(servers, reports.with(Map.of(old, OrderTrial.FINE))))
+        assertThat(HealthCheck.check(servers, reports.with(Map.of(old, PromotionCheck.FINE))))
                 .containsExactly(new SentinelFinding.MasterUnwatched(old));
-        OrderTrial connected = new OrderTrial("default", Set.of(), Set.of(), false);
+        PromotionCheck connected = new PromotionCheck("default", Set.of(), Set.of(), false);
         assertThat(SentinelCheck.check(reports.with(Map.of(old, connected)), servers))
                 .as("Sentinels know it by another address")
                 .isEmpty();

@@ -19,9 +19,9 @@ class AclGrantTest {
 
     @Test
     void rightsAreAskedForAsTheServerNamesThem() {
-        assertThat(AclRights.question("ann", "cluster|setslot").words()).isEqualTo("ACL DRYRUN");
+        assertThat(AclRights.dryRun("ann", "cluster|setslot").words()).isEqualTo("ACL DRYRUN");
         assertThat(AclRights.harmless("cluster|setslot").orElseThrow().words()).isEqualTo("CLUSTER SETSLOT");
         assertThat(AclRights.harmless("shutdown")).isEmpty();
-        assertThatThrownBy(() -> AclRights.question("ann", "brew|coffee")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> AclRights.dryRun("ann", "brew|coffee")).isInstanceOf(IllegalArgumentException.class);
     }
 }

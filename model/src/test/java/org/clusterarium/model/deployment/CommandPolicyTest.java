@@ -87,7 +87,7 @@ class CommandPolicyTest {
         assertThat(highest(ConnectionMode.OPERATE, line)).isEqualTo(10_000);
         assertThat(highest(ConnectionMode.LAB, line)).isEqualTo(100_000);
         for (String odd : List.of("99999999999999999999", "1e9", "-1")) {
-            assertThat(CommandPolicy.permitsLook(ConnectionMode.OBSERVE, command(line.formatted(odd))))
+            assertThat(CommandPolicy.permitsWithSelect(ConnectionMode.OBSERVE, command(line.formatted(odd))))
                     .as(odd)
                     .isFalse();
         }
@@ -133,11 +133,11 @@ class CommandPolicyTest {
 
     @Test
     void whoeverLooksMayChooseADatabaseAndNothingElse() {
-        assertThat(CommandPolicy.permitsLook(ConnectionMode.OBSERVE, command("SELECT 3")))
+        assertThat(CommandPolicy.permitsWithSelect(ConnectionMode.OBSERVE, command("SELECT 3")))
                 .isTrue();
         assertThat(CommandPolicy.permits(ConnectionMode.OPERATE, command("SELECT 3")))
                 .isFalse();
-        assertThat(CommandPolicy.permitsLook(ConnectionMode.OBSERVE, command("GET k")))
+        assertThat(CommandPolicy.permitsWithSelect(ConnectionMode.OBSERVE, command("GET k")))
                 .isFalse();
     }
 

@@ -16,11 +16,11 @@ class FaultTest {
                 .filteredOn(fault -> fault instanceof Fault.OfProcesses process
                         && (process.change() == Fault.Change.KILL || process.change() == Fault.Change.PAUSE))
                 .hasSizeGreaterThan(2)
-                .allMatch(fault -> fault.heals().isPresent());
+                .allMatch(fault -> fault.healedBy().isPresent());
         assertThat(EACH)
-                .filteredOn(fault -> fault.heals().isPresent())
-                .allMatch(fault -> fault.heals().orElseThrow().heals().isEmpty());
-        assertThat(Fault.Weather.QUIET.heals()).isEmpty();
+                .filteredOn(fault -> fault.healedBy().isPresent())
+                .allMatch(fault -> fault.healedBy().orElseThrow().healedBy().isEmpty());
+        assertThat(Fault.NetworkLatency.QUIET.healedBy()).isEmpty();
     }
 
     /** Recordings and scenarios that were saved have these names. New ones are welcome. */

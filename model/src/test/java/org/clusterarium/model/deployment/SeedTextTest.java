@@ -13,8 +13,13 @@ class SeedTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"redis://ann:hunter,two@h", "redis://ann:hunter two/2@h", "redis://ann:123;hunter@h:7000"})
     void aPasswordWithASeparatorIsRefusedWithoutQuotingIt(String text) {
-        assertThatThrownBy(() -> SeedText.parse(text)).hasMessageContaining("%2C").message().doesNotContain("hunter");
-        assertThat(SeedText.parse("redis://ann:a%2Cb@h:1, other:2 redis://ann:a%2Cb@h:3").seeds()).hasSize(3);
+        assertThatThrownBy(() -> SeedText.parse(text))
+                .hasMessageContaining("%2C")
+                .message()
+                .doesNotContain("hunter");
+        assertThat(SeedText.parse("redis://ann:a%2Cb@h:1, other:2 redis://ann:a%2Cb@h:3")
+                        .seeds())
+                .hasSize(3);
     }
 
     @Test

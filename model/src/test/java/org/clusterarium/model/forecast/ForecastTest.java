@@ -31,7 +31,7 @@ class ForecastTest {
     void aHistogramHasRoundStretchesAndEveryRun() {
         Histogram histogram = Histogram.of(new long[] {0, 900_000, 5_100_000, 5_150_000, 9_999_999}, 20);
 
-        assertThat(histogram.stretchMicros()).isEqualTo(500_000);
+        assertThat(histogram.barWidthMicros()).isEqualTo(500_000);
         assertThat(histogram.bars()).hasSize(20).startsWith(1, 1).endsWith(1);
         assertThat(histogram.bars()[10]).isEqualTo(2);
         assertThat(IntStream.of(histogram.bars()).sum()).isEqualTo(5);
@@ -67,7 +67,7 @@ class ForecastTest {
         Histogram histogram = forecast.histogram(10);
         int[] bars = histogram.bars();
 
-        assertThat(forecast.seedIn(histogram, 1_000_000 / (int) histogram.stretchMicros()))
+        assertThat(forecast.seedIn(histogram, 1_000_000 / (int) histogram.barWidthMicros()))
                 .isEqualTo(7);
         assertThat(forecast.seedIn(histogram, bars.length - 1)).isEqualTo(8);
         assertThat(forecast.seedIn(histogram, bars.length - 2)).isEqualTo(-1);

@@ -74,12 +74,12 @@ class ClientListTest {
                 "id=9 addr=[::1]:1 name=web");
         ClientList list = new ClientList(now.since(sample(""), 1));
 
-        assertThat(list.called("10.0.0.9"))
+        assertThat(list.matching("10.0.0.9"))
                 .extracting(ClientConnection::address)
                 .containsExactly("10.0.0.9:500");
-        assertThat(list.called("web")).hasSize(2);
-        assertThat(list.called("[::1]")).hasSize(1);
-        assertThat(list.called("")).isEmpty();
+        assertThat(list.matching("web")).hasSize(2);
+        assertThat(list.matching("[::1]")).hasSize(1);
+        assertThat(list.matching("")).isEmpty();
         assertThat(list.flood()).as("nothing happens").isEmpty();
     }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class HotKeysTest {
     private static final NodeAddress NODE = NodeAddress.of("10.0.0.2", 7001);
-    private static final KeyPlaces PLACES = KeyPlaces.parse(Captured.of("investigation-redis-7.0")
+    private static final KeyPositions PLACES = KeyPositions.parse(Captured.of("investigation-redis-7.0")
             .in("slow", "COMMAND INFO eval hgetall xread mset object|encoding ping"));
 
     /** As Redis 8.6.3 showed it. */
@@ -35,7 +35,7 @@ class HotKeysTest {
             int length = Math.min(pieces, bytes.length - from);
             byte[] piece = new byte[length];
             System.arraycopy(bytes, from, piece, 0, length);
-            if (!sample.take(piece, length)) {
+            if (!sample.feed(piece, length)) {
                 break;
             }
         }

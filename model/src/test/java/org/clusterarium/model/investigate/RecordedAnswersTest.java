@@ -24,13 +24,14 @@ class RecordedAnswersTest {
     @ValueSource(strings = {"redis-7.0", "redis-8.6", "valkey-9.1"})
     void argumentsOfSlowCommandsAreHiddenUntilTheyAreWanted(String server) {
         SlowLog log = new SlowLog(SlowCommand.parse(NODE, reply(server, "SLOWLOG GET")));
-        KeyPlaces keys = KeyPlaces.parse(reply(server, "COMMAND INFO eval hgetall xread mset object|encoding ping"));
+        KeyPositions keys =
+                KeyPositions.parse(reply(server, "COMMAND INFO eval hgetall xread mset object|encoding ping"));
         SlowCommand newest = log.entries().getFirst();
 
         assertThat(newest.text(Arguments.NONE, keys)).isEqualTo("EVAL •••");
         assertThat(newest.text(Arguments.KEYS, keys)).isEqualTo("EVAL ••• cart:3 •••");
         assertThat(newest.text(Arguments.VALUES, keys)).contains("sha1hex", "1 cart:3 me@example.org");
-        assertThat(log.culprit(KeyPlaces.NONE)).get().satisfies(culprit -> {
+        assertThat(log.culprit(KeyPositions.NONE)).get().satisfies(culprit -> {
             assertThat(culprit.worst().node()).isEqualTo(NODE);
             assertThat(culprit.percent()).isEqualTo(100);
             assertThat(culprit.worst().command()).isEqualTo("EVAL");
@@ -52,7 +53,8 @@ class RecordedAnswersTest {
     @ParameterizedTest
     @ValueSource(strings = {"redis-7.0", "redis-8.6", "valkey-9.1"})
     void serversTellWhichArgumentsAreKeys(String server) {
-        KeyPlaces keys = KeyPlaces.parse(reply(server, "COMMAND INFO eval hgetall xread mset object|encoding ping"));
+        KeyPositions keys =
+                KeyPositions.parse(reply(server, "COMMAND INFO eval hgetall xread mset object|encoding ping"));
 
         assertThat(keys.in("EVAL", List.of("eval", "return 1", "2", "a", "b", "c")))
                 .isEqualTo(Set.of(3, 4));
@@ -90,7 +92,7 @@ class RecordedAnswersTest {
     @ParameterizedTest
     @ValueSource(strings = {"redis-7.0", "redis-8.6", "valkey-9.1"})
     void aClientTellsItsNameAndItsBuffers(String server) {
-        assertThat(new ClientList(ClientConnection.parse(NODE, reply(server, "CLIENT LIST"))).called("web"))
+        assertThat(new ClientList(ClientConnection.parse(NODE, reply(server, "CLIENT LIST"))).matching("web"))
                 .singleElement()
                 .satisfies(client -> {
                     assertThat(client.host()).isEqualTo("127.0.0.1");
@@ -109,7 +111,7 @@ class RecordedAnswersTest {
             assertThat(SlowCommand.parse(NODE, odd)).isEmpty();
             assertThat(ClientConnection.parse(NODE, odd)).isEmpty();
             assertThat(LatencyComparison.Event.parse(NODE, odd)).isEmpty();
-            assertThat(KeyPlaces.parse(odd).in("GET", List.of("get", "a"))).isEmpty();
+            assertThat(KeyPositions.parse(odd).in("GET", List.of("get", "a"))).isEmpty();
         }
     }
 }

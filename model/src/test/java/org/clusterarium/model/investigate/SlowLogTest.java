@@ -14,7 +14,8 @@ class SlowLogTest {
     }
 
     private static List<Object> blamed(SlowCommand... entries) {
-        Culprit culprit = new SlowLog(List.of(entries)).culprit(KeyPlaces.NONE).orElseThrow();
+        Culprit culprit =
+                new SlowLog(List.of(entries)).culprit(KeyPositions.NONE).orElseThrow();
         return List.of(culprit.cause(), culprit.name(), culprit.percent());
     }
 
@@ -42,6 +43,6 @@ class SlowLogTest {
     @Test
     void aClientWithoutAnAddressIsNotBlamed() {
         assertThat(blamed(slow(1, 50, "KEYS", "?:0", ""))).containsExactly(Cause.NODE, "db:1", 100L);
-        assertThat(new SlowLog(List.of()).culprit(KeyPlaces.NONE)).isEmpty();
+        assertThat(new SlowLog(List.of()).culprit(KeyPositions.NONE)).isEmpty();
     }
 }

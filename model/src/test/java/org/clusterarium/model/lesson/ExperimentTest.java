@@ -43,7 +43,7 @@ class ExperimentTest {
                         new Experiment.Do(new Fault.KillHost("host02")),
                         new Experiment.Until(Condition.WRITES_GO_ON),
                         new Experiment.Do(new Fault.Partition(List.of("host01", "host03"))),
-                        new Experiment.Do(new Fault.Weather(80_000, 120_000, 0)),
+                        new Experiment.Do(new Fault.NetworkLatency(80_000, 120_000, 0)),
                         new Experiment.Wait(2_000_000),
                         new Experiment.Do(new Fault.HealPartition()),
                         new Experiment.Do(new Fault.HealAll()));
@@ -61,8 +61,8 @@ class ExperimentTest {
         timeline.append(new TraceEvent.Promoted(5_000_000, first, second, 1));
         timeline.append(new TraceEvent.FaultInjected(8_200_000, new Fault.BootHost("host01")));
         timeline.append(new TraceEvent.FaultInjected(8_300_000, new Fault.PauseNode(second)));
-        timeline.append(new TraceEvent.FaultInjected(9_000_000, new Fault.Weather(80_000, 120_000, 20_000)));
-        timeline.append(new TraceEvent.FaultInjected(20_000_000, Fault.Weather.QUIET));
+        timeline.append(new TraceEvent.FaultInjected(9_000_000, new Fault.NetworkLatency(80_000, 120_000, 20_000)));
+        timeline.append(new TraceEvent.FaultInjected(20_000_000, Fault.NetworkLatency.QUIET));
 
         String text = ExperimentText.of(timeline, now);
 
@@ -81,7 +81,7 @@ class ExperimentTest {
         assertThat(pause.fault(List.of(node(first, "host01", 7000), node(second, "host01", 7001))))
                 .isEqualTo(new Fault.PauseNode(second));
         assertThat(Experiment.read(text, 1).steps())
-                .contains(new Experiment.Do(new Fault.Weather(80_000, 120_000, 20_000)));
+                .contains(new Experiment.Do(new Fault.NetworkLatency(80_000, 120_000, 20_000)));
     }
 
     private static LabNode node(NodeId id, String host, int port) {

@@ -133,7 +133,7 @@ class ReplayTest {
 
     @Test
     void aCopiedKeyIgnoresTheCommandsThatItsValueIncludes() {
-        replay.distrust(A);
+        replay.markStale(A);
         replay.copied(A, List.of(NodeCommand.of("SET", A, 2)), OLD, 20);
         accept(OLD, 20, "INCR {x}a");
         assertThat(commit()).containsExactly("SET {x}a 2");
@@ -146,7 +146,7 @@ class ReplayTest {
 
     @Test
     void aValueFromAMasterThatThenFailedIsReadAgain() {
-        replay.distrust(A);
+        replay.markStale(A);
         replay.copied(A, List.of(NodeCommand.of("SET", A, 2)), OLD, 20);
         replay.interrupted(OLD);
         assertThat(replay.nextStale(9)).containsExactly(A);

@@ -27,7 +27,7 @@ class LostNodesConfTest {
     @Test
     void mastersJoinEachOtherWithTheirKeys() {
         List<NodeObservation> answers = List.of(alone(1, "5 70"), alone(2, "6000 6001"), alone(3, "16000"));
-        assertThat(MemberViews.ofOthers(answers)).isEmpty();
+        assertThat(MemberViews.foreignAnswers(answers)).isEmpty();
         ClusterTopology after = repaired(answers);
         assertThat(after.slotsOf(id(1)).contains(70)).isTrue();
         assertThat(after.slotsOf(id(2)).contains(6000)).isTrue();
@@ -39,9 +39,9 @@ class LostNodesConfTest {
 
     @Test
     void ofTwoCopiesOfAShardOnlyOneBecomesAMaster() {
-        assertThat(MemberViews.ofOthers(List.of(alone(1, "5 70"), alone(2, "6000"), alone(3, "6000"))))
+        assertThat(MemberViews.foreignAnswers(List.of(alone(1, "5 70"), alone(2, "6000"), alone(3, "6000"))))
                 .hasSize(1);
-        assertThat(MemberViews.ofOthers(List.of(alone(1, "0-16383"), alone(2, "0-16383"))))
+        assertThat(MemberViews.foreignAnswers(List.of(alone(1, "0-16383"), alone(2, "0-16383"))))
                 .as("two clusters")
                 .hasSize(1);
     }
@@ -59,7 +59,7 @@ class LostNodesConfTest {
     void aLivingReplicaComesFirst() {
         NodeObservation returned = alone(2, "9000");
         String replica = line(3, "slave " + id(8).value() + " 0 0 7 connected");
-        assertThat(MemberViews.ofOthers(List.of(returned, answer(1, SURVIVOR, GHOST, replica))))
+        assertThat(MemberViews.foreignAnswers(List.of(returned, answer(1, SURVIVOR, GHOST, replica))))
                 .containsExactly(returned);
     }
 

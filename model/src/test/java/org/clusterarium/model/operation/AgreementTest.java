@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
-import org.clusterarium.model.check.Membership.Lack;
+import org.clusterarium.model.check.Membership.GapKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
@@ -45,11 +45,11 @@ class AgreementTest {
         assertThat(why.facts().get(0)).isEqualTo(NEW);
         assertThat(agreement.isHopeless()).isFalse();
         assertThat(agreement.strangers()).singleElement().satisfies(gap -> {
-            assertThat(gap.lack()).isEqualTo(Lack.UNLISTED);
+            assertThat(gap.lack()).isEqualTo(GapKind.UNLISTED);
             assertThat(gap.with()).hasSameSizeAs(OLD);
         });
-        assertThat(Agreement.inTime(why, 12).text()).endsWith("up to 48 s more");
-        assertThat(Agreement.inTime(why, 61)).isEqualTo(why);
+        assertThat(Agreement.withTimeLeft(why, 12).text()).endsWith("up to 48 s more");
+        assertThat(Agreement.withTimeLeft(why, 61)).isEqualTo(why);
     }
 
     @Test

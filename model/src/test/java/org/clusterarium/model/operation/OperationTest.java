@@ -221,7 +221,7 @@ class OperationTest {
         assertThat(blocked.steps().get(0).reason())
                 .hasValueSatisfying(why -> assertThat(why.text()).contains("no replica has replaced it"));
         assertThat(blocked.left()).as("leaving it does harm").isNotEmpty();
-        assertThatThrownBy(blocked::wayBack).hasMessageContaining("There is no way back yet");
+        assertThatThrownBy(blocked::requireRollBack).hasMessageContaining("There is no way back yet");
     }
 
     /** Both ends failed over, and neither successor knows which slots were open. */

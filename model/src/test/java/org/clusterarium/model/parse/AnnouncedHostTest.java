@@ -56,8 +56,8 @@ class AnnouncedHostTest {
         for (String rest : List.of(" ", "\n", "B i\n\u0004\u0001", ":a @ ")) {
             String broken = SEEN_BY_VALKEY.replace(SECRET, SECRET + rest);
             assertThat(ClusterNodesParser.parse(broken)).isEqualTo(ClusterNodesParser.parse(SEEN_BY_VALKEY));
-            assertThat(AnnouncedHost.hiddenIn(broken)).doesNotContain(SECRET);
-            assertThat(AnnouncedHost.hiddenIn("ASK 3300 " + SECRET + rest + ":21341"))
+            assertThat(AnnouncedHost.maskSecrets(broken)).doesNotContain(SECRET);
+            assertThat(AnnouncedHost.maskSecrets("ASK 3300 " + SECRET + rest + ":21341"))
                     .isEqualTo("ASK 3300 ?:21341");
         }
         String container = "f".repeat(63);
@@ -73,11 +73,12 @@ class AnnouncedHostTest {
                 .as("a node that should be named by its host and has no name")
                 .isEqualTo(new NodeAddress("10.0.0.7", 21341, 0));
         assertThat(slots("", List.of(), asked)).isEqualTo(new NodeAddress("10.0.0.1", 21341, 0));
-        assertThat(AnnouncedHost.hiddenIn("MOVED 3300 " + SECRET + "US:21341")).isEqualTo("MOVED 3300 ?:21341");
-        assertThat(AnnouncedHost.hiddenIn(SEEN_BY_VALKEY))
+        assertThat(AnnouncedHost.maskSecrets("MOVED 3300 " + SECRET + "US:21341"))
+                .isEqualTo("MOVED 3300 ?:21341");
+        assertThat(AnnouncedHost.maskSecrets(SEEN_BY_VALKEY))
                 .doesNotContain(SECRET)
                 .contains(REDIS.value());
-        assertThat(AnnouncedHost.hiddenIn("MOVED 3300 10.0.0.7:21341")).isEqualTo("MOVED 3300 10.0.0.7:21341");
+        assertThat(AnnouncedHost.maskSecrets("MOVED 3300 10.0.0.7:21341")).isEqualTo("MOVED 3300 10.0.0.7:21341");
     }
 
     private static NodeAddress address(ClusterTopology topology) {

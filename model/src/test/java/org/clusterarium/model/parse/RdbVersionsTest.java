@@ -75,10 +75,10 @@ class RdbVersionsTest {
 
     @Test
     void keysGoFromOldToNewAndNeverBetweenTheNewestOfBothProducts() {
-        assertThat(of("R7", RdbVersions::takesKeysOf)).containsExactly("R7", "R8", "V8", "V9");
-        assertThat(of("R8", RdbVersions::takesKeysOf)).containsExactly("R8");
-        assertThat(of("V8", RdbVersions::takesKeysOf)).containsExactly("R8", "V8", "V9");
-        assertThat(of("V9", RdbVersions::takesKeysOf)).containsExactly("V9");
+        assertThat(of("R7", RdbVersions::acceptsKeysOf)).containsExactly("R7", "R8", "V8", "V9");
+        assertThat(of("R8", RdbVersions::acceptsKeysOf)).containsExactly("R8");
+        assertThat(of("V8", RdbVersions::acceptsKeysOf)).containsExactly("R8", "V8", "V9");
+        assertThat(of("V9", RdbVersions::acceptsKeysOf)).containsExactly("V9");
     }
 
     @Test
@@ -89,8 +89,8 @@ class RdbVersionsTest {
         assertThat(ReportedVersion.of(InfoReply.parse(OF_VALKEY + "10.0.0\r\n")).flatMap(RdbVersions::of))
                 .isEmpty();
         RdbVersions ours = of("redis_version:7.0.15\r\nclusterarium_version:0.1.0\r\n");
-        assertThat(ours.takesKeysOf(SERVERS.get("R8"))).isTrue();
-        assertThat(SERVERS.get("R7").takesKeysOf(ours)).isTrue();
+        assertThat(ours.acceptsKeysOf(SERVERS.get("R8"))).isTrue();
+        assertThat(SERVERS.get("R7").acceptsKeysOf(ours)).isTrue();
     }
 
     @Test

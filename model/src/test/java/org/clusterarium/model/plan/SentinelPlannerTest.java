@@ -134,7 +134,8 @@ class SentinelPlannerTest {
         ClusterPicture picture = picture(sentinels);
         Plan plan = MaintenancePlanner.plan(picture, List.of(host), true);
         return PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks().stream()
-                .flatMap(risk -> risk instanceof Risk.Meanwhile away ? away.findings().stream() : Stream.empty())
+                .flatMap(
+                        risk -> risk instanceof Risk.DuringMaintenance away ? away.findings().stream() : Stream.empty())
                 .toList();
     }
 

@@ -253,7 +253,7 @@ class PlanPreviewTest {
         ClusterPicture picture = ClusterPicture.of(Clusters.fresh(3, 0, 1));
         Plan oneHost = MaintenancePlanner.plan(picture, List.of("10.0.0.2"), true);
         assertThat(PlanPreview.of(oneHost, picture, MoveRates.DEFAULT).risks())
-                .containsExactly(new Risk.Meanwhile(
+                .containsExactly(new Risk.DuringMaintenance(
                         "10.0.0.2",
                         List.of(id(2), id(4)),
                         List.of(
@@ -311,7 +311,7 @@ class PlanPreviewTest {
         assertThat(PlanPreview.of(away, picture, MoveRates.DEFAULT).risks())
                 .contains(
                         new Risk.Placement(new PlacementFinding.MasterWithoutReplica(id(0))),
-                        new Risk.FullCopy(id(3), id(1), 0));
+                        new Risk.FullSync(id(3), id(1), 0));
     }
 
     private static ClusterPicture picture(ClusterTopology topology, SlotLoad load, Map<NodeId, ServerState> facts) {

@@ -178,7 +178,7 @@ final class Recordings {
             case 9 -> new TraceEvent.BecameReplica(time(), node(), node());
             case 10 -> new TraceEvent.Synchronised(time(), node(), node(), random.nextBoolean(), time());
             case 11 -> new TraceEvent.ClusterStateChanged(time(), node(), random.nextBoolean());
-            case 12 -> new TraceEvent.SentinelSaid(time(), node(), text(), text());
+            case 12 -> new TraceEvent.SentinelPublished(time(), node(), text(), text());
             case 13 -> new TraceEvent.Answering(time(), node(), random.nextBoolean());
             case 15 ->
                 new TraceEvent.KeyCommand(

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.Set;
-import org.clusterarium.model.topology.FailoverOutlook.Hindrance;
+import org.clusterarium.model.topology.FailoverOutlook.Obstacle;
 import org.junit.jupiter.api.Test;
 
 class FailoverOutlookTest {
@@ -18,11 +18,11 @@ class FailoverOutlookTest {
         FailoverOutlook oneLost = outlook(new Sentinels(3).dead(2));
         FailoverOutlook twoLost = outlook(new Sentinels(3).dead(2, 3));
 
-        assertThat(all.hindrance()).isEqualTo(Hindrance.NONE);
+        assertThat(all.hindrance()).isEqualTo(Obstacle.NONE);
         assertThat(all.spare()).isEqualTo(1);
-        assertThat(oneLost.hindrance()).isEqualTo(Hindrance.NONE);
+        assertThat(oneLost.hindrance()).isEqualTo(Obstacle.NONE);
         assertThat(oneLost.spare()).isZero();
-        assertThat(twoLost.hindrance()).isEqualTo(Hindrance.NO_QUORUM);
+        assertThat(twoLost.hindrance()).isEqualTo(Obstacle.NO_QUORUM);
     }
 
     /** Sentinels were replaced: the oldest lists four dead ones and is never elected, the next one just so. */
@@ -30,7 +30,7 @@ class FailoverOutlookTest {
     void eachSentinelElectsByItsOwnList() {
         FailoverOutlook onlyTheYoungest =
                 outlook(new Sentinels(3).knowingDead(1, 4).knowingDead(2, 3));
-        assertThat(onlyTheYoungest.hindrance()).isEqualTo(Hindrance.NONE);
+        assertThat(onlyTheYoungest.hindrance()).isEqualTo(Obstacle.NONE);
         assertThat(onlyTheYoungest.spare()).as("nobody is elected without it").isZero();
         assertThat(outlook(new Sentinels(3).knowingDead(1, 4)).spare())
                 .as("one of two is left")
@@ -48,23 +48,23 @@ class FailoverOutlookTest {
         SentinelReports reports = new Sentinels(3).reports();
         NodeId successor = AddressId.of(Sentinels.server(3));
         NodeId master = AddressId.of(Sentinels.server(1));
-        OrderTrial denied = new OrderTrial("watcher", Set.of("slaveof"), Set.of(), false);
-        OrderTrial renamed = new OrderTrial("", Set.of(), Set.of("CONFIG"), false);
-        OrderTrial empty = new OrderTrial("default", Set.of(), Set.of(), true);
+        PromotionCheck denied = new PromotionCheck("watcher", Set.of("slaveof"), Set.of(), false);
+        PromotionCheck renamed = new PromotionCheck("", Set.of(), Set.of("CONFIG"), false);
+        PromotionCheck empty = new PromotionCheck("default", Set.of(), Set.of(), true);
 
-        assertThat(with(reports, successor, denied)).isEqualTo(Hindrance.NO_RIGHTS);
+        assertThat(with(reports, successor, denied)).isEqualTo(Obstacle.NO_RIGHTS);
         assertThat(FailoverOutlook.of(reports.with(Map.of(successor, denied)), Sentinels.NAME)
                         .successors())
                 .containsExactly(Sentinels.server(3));
-        assertThat(with(reports, successor, renamed)).isEqualTo(Hindrance.RENAMED_COMMANDS);
-        assertThat(with(reports, successor, empty)).isEqualTo(Hindrance.NO_DATA);
-        assertThat(with(reports, master, denied)).as("it is dead then").isEqualTo(Hindrance.NONE);
+        assertThat(with(reports, successor, renamed)).isEqualTo(Obstacle.RENAMED_COMMANDS);
+        assertThat(with(reports, successor, empty)).isEqualTo(Obstacle.NO_DATA);
+        assertThat(with(reports, master, denied)).as("it is dead then").isEqualTo(Obstacle.NONE);
         assertThat(outlook(new Sentinels(3).linkDown(-1_000)).hindrance())
                 .as("never linked")
-                .isEqualTo(Hindrance.NO_DATA);
+                .isEqualTo(Obstacle.NO_DATA);
     }
 
-    private static Hindrance with(SentinelReports reports, NodeId server, OrderTrial trial) {
+    private static Obstacle with(SentinelReports reports, NodeId server, PromotionCheck trial) {
         return FailoverOutlook.of(reports.with(Map.of(server, trial)), Sentinels.NAME)
                 .hindrance();
     }
@@ -74,9 +74,9 @@ class FailoverOutlookTest {
         FailoverOutlook twoOfFive = outlook(new Sentinels(5).quorum(2).dead(1, 2, 3));
         FailoverOutlook highQuorum = outlook(new Sentinels(5).quorum(5).dead(1));
 
-        assertThat(twoOfFive.hindrance()).isEqualTo(Hindrance.NO_MAJORITY);
+        assertThat(twoOfFive.hindrance()).isEqualTo(Obstacle.NO_MAJORITY);
         assertThat(twoOfFive.needed()).isEqualTo(3);
-        assertThat(highQuorum.hindrance()).isEqualTo(Hindrance.NO_QUORUM);
+        assertThat(highQuorum.hindrance()).isEqualTo(Obstacle.NO_QUORUM);
     }
 
     @Test
@@ -88,7 +88,7 @@ class FailoverOutlookTest {
                 .as("nobody gets more data")
                 .containsExactly(Sentinels.server(3));
         FailoverOutlook never = outlook(new Sentinels(3).priority(0));
-        assertThat(never.hindrance()).isEqualTo(Hindrance.NO_FIT_REPLICA);
+        assertThat(never.hindrance()).isEqualTo(Obstacle.NO_FIT_REPLICA);
         assertThat(never.unfit())
                 .isEqualTo(
                         Map.of(Sentinels.server(2), ReplicaFitness.NEVER, Sentinels.server(3), ReplicaFitness.NEVER));
@@ -99,14 +99,14 @@ class FailoverOutlookTest {
     @Test
     void whatIsUnderWayOrStandsStillIsSaid() {
         assertThat(outlook(new Sentinels(3).failingOver("wait_start")).hindrance())
-                .isEqualTo(Hindrance.UNDER_WAY);
+                .isEqualTo(Obstacle.UNDER_WAY);
         assertThat(outlook(new Sentinels(3).failingOver("wait_start").replicas("s_down,slave"))
                         .hindrance())
                 .as("it will end without a new master")
-                .isEqualTo(Hindrance.NO_FIT_REPLICA);
-        assertThat(outlook(new Sentinels(3).inTilt(1, 2, 3)).hindrance()).isEqualTo(Hindrance.TILT);
-        assertThat(outlook(new Sentinels(3).inTilt(1)).hindrance()).isEqualTo(Hindrance.NONE);
-        assertThat(outlook(new Sentinels(3).dead(1, 2, 3)).hindrance()).isEqualTo(Hindrance.UNKNOWN);
+                .isEqualTo(Obstacle.NO_FIT_REPLICA);
+        assertThat(outlook(new Sentinels(3).inTilt(1, 2, 3)).hindrance()).isEqualTo(Obstacle.TILT);
+        assertThat(outlook(new Sentinels(3).inTilt(1)).hindrance()).isEqualTo(Obstacle.NONE);
+        assertThat(outlook(new Sentinels(3).dead(1, 2, 3)).hindrance()).isEqualTo(Obstacle.UNKNOWN);
     }
 
     @Test
@@ -114,11 +114,11 @@ class FailoverOutlookTest {
         SentinelReports all = new Sentinels(3).reports();
         SentinelReports without = all.after(address -> address.host().equals("10.0.0.2"));
         FailoverOutlook one = FailoverOutlook.of(without, Sentinels.NAME);
-        assertThat(one.hindrance()).isEqualTo(Hindrance.NONE);
+        assertThat(one.hindrance()).isEqualTo(Obstacle.NONE);
         assertThat(one.spare()).isZero();
         assertThat(one.unfit()).isEqualTo(Map.of(Sentinels.server(2), ReplicaFitness.DOWN));
         assertThat(without.answering()).hasSize(2);
         SentinelReports alone = without.after(address -> address.host().equals("10.0.0.3"));
-        assertThat(FailoverOutlook.of(alone, Sentinels.NAME).hindrance()).isEqualTo(Hindrance.NO_QUORUM);
+        assertThat(FailoverOutlook.of(alone, Sentinels.NAME).hindrance()).isEqualTo(Obstacle.NO_QUORUM);
     }
 }

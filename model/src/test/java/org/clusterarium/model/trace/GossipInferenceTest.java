@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.model.trace.GossipInference.Testimony;
+import org.clusterarium.model.trace.GossipInference.NodePoll;
 import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 import org.clusterarium.model.trace.TraceEvent.Evidence;
 import org.junit.jupiter.api.Test;
@@ -47,11 +47,11 @@ class GossipInferenceTest {
     }
 
     private List<BusTraffic> poll(long at, Map<BusMessageType, Long> sent, ClusterNode... peers) {
-        return inference.conclude(List.of(testimony(0, at, sent, peers)));
+        return inference.infer(List.of(testimony(0, at, sent, peers)));
     }
 
-    private static Testimony testimony(int observer, long at, Map<BusMessageType, Long> sent, ClusterNode... peers) {
-        return new Testimony(
+    private static NodePoll testimony(int observer, long at, Map<BusMessageType, Long> sent, ClusterNode... peers) {
+        return new NodePoll(
                 id(observer),
                 (START + at) * 1_000,
                 new ClusterTopology(Shape.CLUSTER, List.of(peers)),
@@ -85,11 +85,11 @@ class GossipInferenceTest {
 
     /** Node 0 has a connection to node 1 that was made at that time. */
     private List<BusTraffic> linked(long at, long made, ClusterNode... peers) {
-        Testimony told = testimony(0, at, Map.of(), peers);
+        NodePoll told = testimony(0, at, Map.of(), peers);
         List<BusLink> links = List.of(
                 new BusLink(id(1), true, START + made + SKEW, 0), new BusLink(id(1), false, START + at + SKEW, 0));
-        return inference.conclude(
-                List.of(new Testimony(told.observer(), told.askedMicros(), told.view(), told.sent(), links)));
+        return inference.infer(
+                List.of(new NodePoll(told.observer(), told.askedMicros(), told.view(), told.sent(), links)));
     }
 
     @Test
@@ -129,11 +129,11 @@ class GossipInferenceTest {
     @Test
     void anElectionIsConcludedFromTheCountersIfThereIsOneCandidate() {
         Map<BusMessageType, Long> nothing = Map.of();
-        List<Testimony> before = List.of(
+        List<NodePoll> before = List.of(
                 testimony(0, 100, nothing, peer(0, 0, 0), peer(1, 0, 99), peer(2, 0, 11)),
                 testimony(1, 100, nothing, peer(0, 0, 99), peer(1, 0, 0), peer(2, 0, 11)));
-        inference.conclude(before);
-        List<BusTraffic> seen = inference.conclude(List.of(
+        inference.infer(before);
+        List<BusTraffic> seen = inference.infer(List.of(
                 testimony(
                         0,
                         1_100,

@@ -7,7 +7,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.junit.jupiter.api.Test;
 
 class LastingFaultsTest {
-    private static final Fault.Weather SLOW = new Fault.Weather(20_000, 30_000, 0);
+    private static final Fault.NetworkLatency SLOW = new Fault.NetworkLatency(20_000, 30_000, 0);
 
     private final RecordedTimeline timeline = new RecordedTimeline();
 
@@ -51,10 +51,10 @@ class LastingFaultsTest {
 
     @Test
     void hostsAreCutOffAndConnectedOneByOne() {
-        assertThat(LastingFaults.NONE.turning("host02")).isEqualTo(new Fault.Partition(List.of("host02")));
+        assertThat(LastingFaults.NONE.toggleCutOff("host02")).isEqualTo(new Fault.Partition(List.of("host02")));
         LastingFaults one = new LastingFaults(List.of(SLOW, new Fault.Partition(List.of("host02"))));
         assertThat(one.weather()).isEqualTo(SLOW);
-        assertThat(one.turning("host01")).isEqualTo(new Fault.Partition(List.of("host01", "host02")));
-        assertThat(one.turning("host02")).isEqualTo(new Fault.HealPartition());
+        assertThat(one.toggleCutOff("host01")).isEqualTo(new Fault.Partition(List.of("host01", "host02")));
+        assertThat(one.toggleCutOff("host02")).isEqualTo(new Fault.HealPartition());
     }
 }

@@ -19,19 +19,19 @@ final class DamagedSlots implements Scene {
 
     private final SlotRange open;
     private final String page;
-    private final Consumer<VirtualLab> more;
+    private final Consumer<VirtualLab> extraDamage;
 
     /**
      * Creates the scene.
      *
      * @param open the slots that are left in migration; the middle one is selected
      * @param page the action that shows the page on the right
-     * @param more further damage to do to the lab
+     * @param extraDamage further damage to do to the lab
      */
-    DamagedSlots(SlotRange open, String page, Consumer<VirtualLab> more) {
+    DamagedSlots(SlotRange open, String page, Consumer<VirtualLab> extraDamage) {
         this.open = open;
         this.page = page;
-        this.more = more;
+        this.extraDamage = extraDamage;
     }
 
     @Override
@@ -47,7 +47,7 @@ final class DamagedSlots implements Scene {
                 .topology()
                 .nodes()
                 .forEach(node -> send(lab, node, "DELSLOTSRANGE", "" + HOLE.first(), "" + HOLE.last()));
-        more.accept(lab);
+        extraDamage.accept(lab);
         lab.runFor(3 * SECOND);
         return PicturedLab.of(lab);
     }

@@ -106,9 +106,9 @@ public final class FleetScene implements Scene {
         for (int second = 0; second <= seconds; second++) {
             DeploymentSnapshot now = lab.latest();
             Diagnosis made = judge.diagnose(now, servers, true, Map.of());
-            HealthVerdict standing = HealthJudge.stand(made, now, Optional.empty(), allowance);
-            tracker.note(now, standing.health());
-            status = Optional.of(log.note(name, now, made.observation(), standing, tracker.incidents()));
+            HealthVerdict verdict = HealthJudge.verdict(made, now, Optional.empty(), allowance);
+            tracker.note(now, verdict.health());
+            status = Optional.of(log.note(name, now, made.observation(), verdict, tracker.incidents()));
             if (second == 0) {
                 Stream.of(killed).forEach(host -> lab.inject(new Fault.KillHost(host)));
             }
@@ -169,7 +169,7 @@ public final class FleetScene implements Scene {
 
         @Override
         public Optional<Operations> operations() {
-            return Optional.of(new StandingOperations(played));
+            return Optional.of(new FrozenOperations(played));
         }
     }
 }

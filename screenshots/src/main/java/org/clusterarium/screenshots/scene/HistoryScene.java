@@ -73,7 +73,7 @@ public final class HistoryScene implements Scene {
 
     @Override
     public void act(WindowView view, Deployment shown) {
-        new Hands(view)
+        new UserActions(view)
                 .run("show.history")
                 .press("#history-span-HOUR")
                 .press("#history-closer")
@@ -108,7 +108,7 @@ public final class HistoryScene implements Scene {
             polls.put(now.timeMicros(), now);
             tracker.note(
                     now,
-                    HealthJudge.stand(judge.diagnose(now, lab, true, Map.of()), now, Optional.empty(), Allowance.NONE)
+                    HealthJudge.verdict(judge.diagnose(now, lab, true, Map.of()), now, Optional.empty(), Allowance.NONE)
                             .health());
         }
 

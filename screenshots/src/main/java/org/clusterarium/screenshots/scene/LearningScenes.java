@@ -22,7 +22,7 @@ import org.clusterarium.views.shell.WindowViewModel;
 
 /** The scenes for what-if forecasts, lessons, experiments and events. */
 public final class LearningScenes {
-    private static final String NOTHING_GOES_ON = "In a picture nothing goes on";
+    private static final String NOT_IN_PICTURES = "In a picture nothing goes on";
 
     /** Shows how long writes would stop. */
     public static final Scene FORECAST = Scenes.lab(
@@ -31,7 +31,7 @@ public final class LearningScenes {
             hands -> hands.run("show.whatif").press("#whatif-host02").press("#forecast-ask"));
 
     /** A question of a lesson with the answers of the class. */
-    public static final Scene LESSON = Scenes.lab(Moment.HEALTHY, LearningScenes::give);
+    public static final Scene LESSON = Scenes.lab(Moment.HEALTHY, LearningScenes::openLesson);
 
     /** Shows the steps done to a lab as a repeatable experiment. */
     public static final Scene EXPERIMENT = Scenes.lab(
@@ -45,19 +45,19 @@ public final class LearningScenes {
 
     /** Shows the question of a lesson as a class sees it. */
     public static final Scene PRESENTATION = Scenes.lab(Moment.HEALTHY, (window, lab) -> {
-        give(window, lab);
-        window.present();
+        openLesson(window, lab);
+        window.togglePresentation();
     });
 
     private LearningScenes() {}
 
-    private static void give(WindowViewModel window, VirtualLab lab) {
+    private static void openLesson(WindowViewModel window, VirtualLab lab) {
         Deployment shown = window.moment().deployment().get().orElse(lab);
         window.labs().set(Optional.of(new GivenLab(window, shown)));
         window.moment().deployment().set(Optional.empty());
         window.lesson()
                 .open(LessonCatalog.lesson("a-host-dies", window.language().get()));
-        window.lesson().turn(1);
+        window.lesson().turnPage(1);
         window.lesson().current().choices().forEach(choice -> window.lesson().vote(choice, choice.isRight() ? 9 : 4));
     }
 
@@ -75,7 +75,7 @@ public final class LearningScenes {
 
         @Override
         public void end(Deployment deployment) {
-            throw new UnsupportedOperationException(NOTHING_GOES_ON);
+            throw new UnsupportedOperationException(NOT_IN_PICTURES);
         }
     }
 
@@ -83,9 +83,9 @@ public final class LearningScenes {
     private record OfferedForecasts(Scenario lab) implements Simulations {
         @Override
         public CompletionStage<Forecast> forecast(WhatIfQuestion question, int runs, Consumer<Forecast> news) {
-            InjectedFault blow = new InjectedFault(question.lost(), List.of());
+            InjectedFault fault = new InjectedFault(question.lost(), List.of());
             Scenario asked = lab.with(lab.stage().changed(question.variant()));
-            try (Forecaster forecaster = new Forecaster(asked, blow, runs, unseen -> {})) {
+            try (Forecaster forecaster = new Forecaster(asked, fault, runs, unseen -> {})) {
                 return CompletableFuture.completedFuture(forecaster.await());
             }
         }
@@ -97,27 +97,27 @@ public final class LearningScenes {
 
         @Override
         public CompletionStage<Deployment> copy(Deployment shown) {
-            throw new UnsupportedOperationException(NOTHING_GOES_ON);
+            throw new UnsupportedOperationException(NOT_IN_PICTURES);
         }
 
         @Override
         public void fork(Deployment simulation, long atMicros) {
-            throw new UnsupportedOperationException(NOTHING_GOES_ON);
+            throw new UnsupportedOperationException(NOT_IN_PICTURES);
         }
 
         @Override
         public void watch(WhatIfQuestion question) {
-            throw new UnsupportedOperationException(NOTHING_GOES_ON);
+            throw new UnsupportedOperationException(NOT_IN_PICTURES);
         }
 
         @Override
         public void watch(WhatIfQuestion question, long seed) {
-            throw new UnsupportedOperationException(NOTHING_GOES_ON);
+            throw new UnsupportedOperationException(NOT_IN_PICTURES);
         }
 
         @Override
         public CompletionStage<String> describe(Deployment simulation) {
-            throw new UnsupportedOperationException(NOTHING_GOES_ON);
+            throw new UnsupportedOperationException(NOT_IN_PICTURES);
         }
 
         @Override
@@ -127,7 +127,7 @@ public final class LearningScenes {
 
         @Override
         public void open(String text) {
-            throw new UnsupportedOperationException(NOTHING_GOES_ON);
+            throw new UnsupportedOperationException(NOT_IN_PICTURES);
         }
     }
 }

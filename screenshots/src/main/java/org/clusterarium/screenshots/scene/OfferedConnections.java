@@ -54,9 +54,9 @@ final class OfferedConnections implements Connections {
     @Override
     public CompletionStage<ConnectReport> test(ConnectionSettings settings, Secrets secrets) {
         List<ClusterNode> nodes = cluster.topology().nodes();
-        List<NodeRoute> ways = new ArrayList<>();
+        List<NodeRoute> routes = new ArrayList<>();
         for (int node = 0; node < nodes.size(); node++) {
-            ways.add(new NodeRoute(
+            routes.add(new NodeRoute(
                     nodes.get(node).id(),
                     NodeAddress.of(CONTAINERS + (node + 2), FIRST_PORT),
                     Optional.of(new NodeAddress("localhost", FIRST_PORT + 1 + node, 0))));
@@ -73,7 +73,7 @@ final class OfferedConnections implements Connections {
         return CompletableFuture.completedFuture(new ConnectReport(
                 Shape.CLUSTER,
                 answers,
-                ways,
+                routes,
                 List.of(new Permission("cluster|links", Permission.Purpose.WATCH)),
                 false));
     }

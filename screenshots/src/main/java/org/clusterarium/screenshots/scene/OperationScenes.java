@@ -1,7 +1,7 @@
 package org.clusterarium.screenshots.scene;
 
-import org.clusterarium.model.deployment.NodeCommand;
 import java.util.Optional;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.lesson.FailoverScript.Moment;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.topology.ClusterNode;
@@ -39,7 +39,10 @@ public final class OperationScenes {
     public static final Scene DOCTOR = new DamagedSlots(
             new SlotRange(8_704, 8_704),
             "show.state",
-            lab -> lab.gateway().send(master(lab, 2).address(), NodeCommand.of("CONFIG", "SET", "cluster-require-full-coverage", "no")));
+            lab -> lab.gateway()
+                    .send(
+                            master(lab, 2).address(),
+                            NodeCommand.of("CONFIG", "SET", "cluster-require-full-coverage", "no")));
 
     private OperationScenes() {}
 

@@ -12,7 +12,7 @@ import org.clusterarium.simulator.virtual.VirtualLab;
 /** A virtual lab that stands for one on real sockets, which would look different in every picture. */
 public record PicturedLab(VirtualLab played) implements Deployment {
     static PicturedLab of(VirtualLab played) {
-        played.offer(new StandingOperations(played), Optional.empty());
+        played.offer(new FrozenOperations(played), Optional.empty());
         return new PicturedLab(played);
     }
 

@@ -61,11 +61,11 @@ public final class Scenes {
         return lab(moment, prepare, hands -> {});
     }
 
-    static Scene lab(Moment moment, BiConsumer<WindowViewModel, VirtualLab> prepare, Consumer<Hands> act) {
+    static Scene lab(Moment moment, BiConsumer<WindowViewModel, VirtualLab> prepare, Consumer<UserActions> act) {
         return lab((seed, language) -> PlayedLab.at(moment, seed, language), prepare, act);
     }
 
-    static Scene lab(Player player, BiConsumer<WindowViewModel, VirtualLab> prepare, Consumer<Hands> act) {
+    static Scene lab(Player player, BiConsumer<WindowViewModel, VirtualLab> prepare, Consumer<UserActions> act) {
         return new Scene() {
 
             @Override
@@ -80,7 +80,7 @@ public final class Scenes {
 
             @Override
             public void act(WindowView view, Deployment shown) {
-                act.accept(new Hands(view));
+                act.accept(new UserActions(view));
             }
         };
     }

@@ -62,7 +62,7 @@ public final class SentinelScenes {
     /** When a Sentinel first voted for another one. */
     private static long firstVote(VirtualLab lab) {
         return lab.timeline().events(0, Long.MAX_VALUE).stream()
-                .filter(event -> event instanceof TraceEvent.SentinelSaid said
+                .filter(event -> event instanceof TraceEvent.SentinelPublished said
                         && said.event().equals("+vote-for-leader")
                         && !said.text().startsWith(said.sentinel().value()))
                 .mapToLong(TraceEvent::timeMicros)
@@ -70,12 +70,12 @@ public final class SentinelScenes {
                 .orElseThrow();
     }
 
-    private static Scene scene(Consumer<VirtualLab> story, Consumer<Hands> act) {
+    private static Scene scene(Consumer<VirtualLab> story, Consumer<UserActions> act) {
         return scene(story, (window, lab) -> {}, act);
     }
 
     private static Scene scene(
-            Consumer<VirtualLab> story, BiConsumer<WindowViewModel, VirtualLab> prepare, Consumer<Hands> act) {
+            Consumer<VirtualLab> story, BiConsumer<WindowViewModel, VirtualLab> prepare, Consumer<UserActions> act) {
         return Scenes.lab(
                 (seed, language) -> {
                     VirtualLab lab =

@@ -40,7 +40,7 @@ final class EventQueue {
 
     void add(long timeMicros, Runnable action) {
         if (timeMicros < horizonMicros) {
-            rise(timeMicros, added++, action);
+            siftUp(timeMicros, added++, action);
         } else {
             later.computeIfAbsent(Math.floorDiv(timeMicros, SPAN_MICROS), span -> new ArrayList<>())
                     .add(new Later(timeMicros, added++, action));
@@ -52,12 +52,12 @@ final class EventQueue {
         if (size == 0 && !later.isEmpty()) {
             Map.Entry<Long, List<Later>> next = later.pollFirstEntry();
             horizonMicros = (next.getKey() + 1) * SPAN_MICROS;
-            next.getValue().forEach(event -> rise(event.timeMicros(), event.sequence(), event.action()));
+            next.getValue().forEach(event -> siftUp(event.timeMicros(), event.sequence(), event.action()));
         }
     }
 
     /** Inserts an event into the heap by sifting it up. */
-    private void rise(long timeMicros, long sequence, Runnable action) {
+    private void siftUp(long timeMicros, long sequence, Runnable action) {
         if (size == times.length) {
             times = Arrays.copyOf(times, 2 * size);
             sequences = Arrays.copyOf(sequences, 2 * size);
@@ -81,7 +81,7 @@ final class EventQueue {
             Runnable last = actions[size];
             actions[size] = null;
             if (size > 0) {
-                sink(times[size], sequences[size], last);
+                siftDown(times[size], sequences[size], last);
             }
             refill();
         }
@@ -89,7 +89,7 @@ final class EventQueue {
     }
 
     /** Puts an event at the root of the heap and sifts it down. */
-    private void sink(long timeMicros, long sequence, @Nullable Runnable action) {
+    private void siftDown(long timeMicros, long sequence, @Nullable Runnable action) {
         int place = 0;
         for (int child = firstChild(0);
                 child >= 0 && isBefore(child, timeMicros, sequence);

@@ -17,7 +17,7 @@ abstract class LinkEnd implements Endpoint {
     final NodeProcess process;
     final long number;
     /** The position of this link among all links that the process has opened or accepted. */
-    final int earlier;
+    final int sequence;
 
     @Nullable
     SimulatedConnection connection;
@@ -25,7 +25,7 @@ abstract class LinkEnd implements Endpoint {
     LinkEnd(NodeProcess process, long number) {
         this.process = process;
         this.number = number;
-        this.earlier = process.countLink();
+        this.sequence = process.countLink();
     }
 
     /** A bus link we opened (positive numbers) or accepted. */

@@ -32,13 +32,13 @@ final class NodeProcess {
     private final SimulatedNode node;
     private final NodeCore core;
     private final LinkTable<LinkEnd> links = new LinkTable<>();
-    private int linksSoFar;
+    private int linkCount;
     /** What waits while the process is paused or busy. */
     private final Deque<Input> waiting = new ArrayDeque<>();
 
     private long nextInboundLink = -1;
     /** Observers' links have their own numbers, so that watching does not change the run. */
-    private long nextOnlooker = Long.MIN_VALUE;
+    private long nextObserverLink = Long.MIN_VALUE;
 
     private long busyUntilMicros;
     /** The effects that remain to be carried out when the process is no longer busy. */
@@ -95,7 +95,8 @@ final class NodeProcess {
     }
 
     private LinkEnd acceptClient(SimulatedConnection connection) {
-        LinkEnd.Client link = new LinkEnd.Client(this, connection.onlyLooks() ? nextOnlooker++ : nextInboundLink--);
+        LinkEnd.Client link =
+                new LinkEnd.Client(this, connection.isObserver() ? nextObserverLink++ : nextInboundLink--);
         add(link, connection);
         handle(new Input.ClientOpened(
                 link.number, connection.openerIp() + ":0", node.address().hostAndPort()));
@@ -116,7 +117,7 @@ final class NodeProcess {
     }
 
     int countLink() {
-        return linksSoFar++;
+        return linkCount++;
     }
 
     void forget(long link) {
@@ -356,7 +357,7 @@ final class NodeProcess {
         simulation.wire().stopListening(busAddress());
         // close links in creation order, so that hash order cannot affect the run
         List<LinkEnd> open = links.values().stream()
-                .sorted(Comparator.comparingInt(link -> link.earlier))
+                .sorted(Comparator.comparingInt(link -> link.sequence))
                 .toList();
         links.clear();
         for (LinkEnd link : open) {

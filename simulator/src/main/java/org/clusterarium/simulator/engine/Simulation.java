@@ -208,12 +208,12 @@ public final class Simulation {
     /**
      * Opens an observer's connection from the node's own host, so that no partition cuts it. Its read-only commands do not change the run.
      *
-     * @param chance a random source that only this observer uses
+     * @param observerRandom a random source that only this observer uses
      */
-    public SimulatedClient look(SimulatedNode node, NodeRandom chance) {
+    public SimulatedClient connectObserver(SimulatedNode node, NodeRandom observerRandom) {
         SimulatedClient client = new SimulatedClient();
         String host = node.address().host();
-        client.attach(wire.look(client, host, host, node.address().port(), chance));
+        client.attach(wire.connectObserver(client, host, host, node.address().port(), observerRandom));
         return loggedIn(client);
     }
 

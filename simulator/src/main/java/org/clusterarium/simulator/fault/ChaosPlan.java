@@ -73,7 +73,7 @@ public record ChaosPlan(List<Step> steps) {
         }
         steps.add(new Step(at, faults));
         steps.add(new Step(
-                end, faults.stream().flatMap(fault -> fault.heals().stream()).toList()));
+                end, faults.stream().flatMap(fault -> fault.healedBy().stream()).toList()));
     }
 
     private static NodeId node(NodeRandom random, Targets targets) {
@@ -91,7 +91,7 @@ public record ChaosPlan(List<Step> steps) {
 
     private static Fault weather(NodeRandom random) {
         long min = between(random, 1, 20 * MILLISECOND);
-        return new Fault.Weather(min, min + between(random, 1, 80 * MILLISECOND), random.nextInt(20_000));
+        return new Fault.NetworkLatency(min, min + between(random, 1, 80 * MILLISECOND), random.nextInt(20_000));
     }
 
     private static long between(NodeRandom random, long min, long max) {

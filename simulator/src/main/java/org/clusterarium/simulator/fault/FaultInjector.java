@@ -12,7 +12,7 @@ import org.clusterarium.simulator.engine.SimulatedHost;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 import org.clusterarium.simulator.network.Latency;
-import org.clusterarium.simulator.network.Separation;
+import org.clusterarium.simulator.network.NetworkPartition;
 import org.clusterarium.simulator.network.SimulatedNetwork;
 
 /** Carries out every kind of fault in a simulation. Faults may overlap, so one that no longer applies, such as killing a dead node, is skipped. */
@@ -89,13 +89,13 @@ public final class FaultInjector {
         SimulatedNetwork network = simulation.network();
         switch (lasting) {
             case Fault.Cut cut ->
-                network.separate(Separation.of(
+                network.separate(NetworkPartition.of(
                         cut,
                         cut.hosts().stream()
                                 .map(name -> simulation.host(name).address())
                                 .collect(Collectors.toSet())));
-            case Fault.HealPartition heal -> network.separate(Separation.NONE);
-            case Fault.Weather weather -> network.latency(new Latency(weather));
+            case Fault.HealPartition heal -> network.separate(NetworkPartition.NONE);
+            case Fault.NetworkLatency weather -> network.latency(new Latency(weather));
             case Fault.OfLine line ->
                 network.lines().change(simulation.host(line.host()).address(), line);
             case Fault.OfDisk disk -> simulation.host(disk.host()).disk(HostDisk.after(disk));
@@ -104,8 +104,8 @@ public final class FaultInjector {
     }
 
     /** Heals all lasting faults: partitions, slow links, bad disks and wrong clocks. */
-    public void healSurroundings(Fault.Weather network) {
-        simulation.network().separate(Separation.NONE);
+    public void healLastingFaults(Fault.NetworkLatency network) {
+        simulation.network().separate(NetworkPartition.NONE);
         simulation.network().latency(new Latency(network));
         simulation.network().lines().clear();
         simulation.hosts().forEach(host -> {
@@ -116,7 +116,7 @@ public final class FaultInjector {
 
     /** Heals all faults: restores the network, disks and clocks, and starts or resumes all processes. */
     public void healAll() {
-        healSurroundings(Fault.Weather.QUIET);
+        healLastingFaults(Fault.NetworkLatency.QUIET);
         simulation.nodes().stream()
                 .filter(node -> Fault.Change.HEAL.appliesTo(node.state()))
                 .forEach(node -> carryOut(Fault.Change.HEAL, node));

@@ -23,9 +23,9 @@ public final class Forecaster implements AutoCloseable {
 
     private final Scenario scenario;
     private final Function<Scenario, ForecastRun> trial;
-    private final int wanted;
+    private final int runCount;
     private final int writesPerSecond;
-    private final Consumer<Forecast> news;
+    private final Consumer<Forecast> onProgress;
     private final List<ForecastRun> runs = new ArrayList<>();
     private final AtomicLong nextSeed = new AtomicLong(1);
     private final ExecutorService threads;
@@ -36,11 +36,11 @@ public final class Forecaster implements AutoCloseable {
      * Starts the runs at once.
      *
      * @param scenario what happens before the fault in every run; its seed is not used
-     * @param wanted number of runs; their seeds count from 1
-     * @param news receives the forecast so far after each run, on another thread
+     * @param runCount number of runs; their seeds count from 1
+     * @param onProgress receives the forecast so far after each run, on another thread
      */
-    public Forecaster(Scenario scenario, InjectedFault blow, int wanted, Consumer<Forecast> news) {
-        this(scenario, seeded -> Trial.play(seeded, blow), wanted, news);
+    public Forecaster(Scenario scenario, InjectedFault fault, int runCount, Consumer<Forecast> onProgress) {
+        this(scenario, seeded -> Trial.play(seeded, fault), runCount, onProgress);
     }
 
     /**
@@ -48,13 +48,14 @@ public final class Forecaster implements AutoCloseable {
      *
      * @param trial plays one run
      */
-    public Forecaster(Scenario scenario, Function<Scenario, ForecastRun> trial, int wanted, Consumer<Forecast> news) {
-        this.scenario = quick(scenario);
+    public Forecaster(
+            Scenario scenario, Function<Scenario, ForecastRun> trial, int runCount, Consumer<Forecast> onProgress) {
+        this.scenario = withCappedWrites(scenario);
         this.trial = trial;
-        this.wanted = wanted;
-        this.news = news;
+        this.runCount = runCount;
+        this.onProgress = onProgress;
         writesPerSecond = scenario.writesPerSecond();
-        int count = Math.min(wanted, Runtime.getRuntime().availableProcessors());
+        int count = Math.min(runCount, Runtime.getRuntime().availableProcessors());
         threads = Executors.newFixedThreadPool(count, task -> {
             Thread thread = new Thread(task, "forecast");
             thread.setDaemon(true);
@@ -66,27 +67,27 @@ public final class Forecaster implements AutoCloseable {
         }
     }
 
-    private static Scenario quick(Scenario scenario) {
+    private static Scenario withCappedWrites(Scenario scenario) {
         int enough = Math.min(
                 MAX_WRITES, WRITES_PER_MASTER * Math.max(1, scenario.stage().masters()));
         return scenario.withWrites(Math.min(enough, scenario.writesPerSecond()));
     }
 
     private void work() {
-        for (long seed = nextSeed.getAndIncrement(); seed <= wanted && !closed; seed = nextSeed.getAndIncrement()) {
+        for (long seed = nextSeed.getAndIncrement(); seed <= runCount && !closed; seed = nextSeed.getAndIncrement()) {
             ForecastRun run = trial.apply(scenario.withSeed(seed));
-            news.accept(add(run));
+            onProgress.accept(add(run));
         }
     }
 
     private synchronized Forecast add(ForecastRun run) {
         runs.add(run);
-        return soFar();
+        return currentForecast();
     }
 
-    private synchronized Forecast soFar() {
+    private synchronized Forecast currentForecast() {
         return new Forecast(
-                wanted,
+                runCount,
                 writesPerSecond,
                 (double) writesPerSecond / scenario.writesPerSecond(),
                 runs.stream()
@@ -110,17 +111,17 @@ public final class Forecaster implements AutoCloseable {
             }
             throw failure;
         }
-        return soFar();
+        return currentForecast();
     }
 
     /** The scenario of one of the runs, with the fault in it, so that users can watch it. */
-    public static Scenario scenarioOf(Scenario scenario, InjectedFault blow, long seed) {
-        return Trial.withBlow(scenarioOf(scenario, seed), blow);
+    public static Scenario scenarioOf(Scenario scenario, InjectedFault fault, long seed) {
+        return Trial.withFault(scenarioOf(scenario, seed), fault);
     }
 
     /** The scenario with which one of the runs begins. */
     public static Scenario scenarioOf(Scenario scenario, long seed) {
-        return quick(scenario).withSeed(seed);
+        return withCappedWrites(scenario).withSeed(seed);
     }
 
     /** Ends it after the runs that are under way. */

@@ -33,7 +33,7 @@ public record InjectedFault(List<String> killed, List<String> cutOff) {
      *
      * @throws IllegalArgumentException if a host or node does not exist
      */
-    List<Fault> in(VirtualRun run) {
+    List<Fault> toFaults(VirtualRun run) {
         Simulation simulation = run.simulation();
         List<Fault> faults = new ArrayList<>();
         for (String name : killed) {

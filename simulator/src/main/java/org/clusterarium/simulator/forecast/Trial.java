@@ -24,71 +24,71 @@ final class Trial implements SimulationObserver {
     private static final long SECOND = 1_000_000;
     private static final long POLL_MICROS = 100_000;
     /** Writes must succeed for this long before an outage counts as over. */
-    private static final long CALM = SECOND / 2;
+    private static final long STABLE_MICROS = SECOND / 2;
     /** Writes that the dead masters acknowledged within this time before the fault may not have reached a replica. */
-    private static final long UNSAFE = 2 * SECOND;
+    private static final long UNREPLICATED_MICROS = 2 * SECOND;
 
     private final VirtualRun run;
     private final Scenario scenario;
-    private final InjectedFault blow;
-    private long blowMicros = Long.MAX_VALUE;
+    private final InjectedFault injectedFault;
+    private long faultMicros = Long.MAX_VALUE;
     private OptionalLong agreedMicros = OptionalLong.empty();
     private OptionalLong promotedMicros = OptionalLong.empty();
 
-    private Trial(Scenario scenario, InjectedFault blow) {
+    private Trial(Scenario scenario, InjectedFault injectedFault) {
         this.scenario = scenario;
-        this.blow = blow;
+        this.injectedFault = injectedFault;
         run = VirtualRun.of(scenario);
         run.simulation().observe(this);
     }
 
-    static ForecastRun play(Scenario scenario, InjectedFault blow) {
-        return new Trial(scenario, blow).play();
+    static ForecastRun play(Scenario scenario, InjectedFault injectedFault) {
+        return new Trial(scenario, injectedFault).play();
     }
 
     /** The scenario with the fault in it, so that users can watch the same run. */
-    static Scenario withBlow(Scenario scenario, InjectedFault blow) {
-        Trial trial = new Trial(scenario, blow);
-        trial.strike();
+    static Scenario withFault(Scenario scenario, InjectedFault injectedFault) {
+        Trial trial = new Trial(scenario, injectedFault);
+        trial.formAndInject();
         return trial.run.scenario();
     }
 
     /** Forms the cluster and injects the fault. Returns the slots of each master before the fault. */
-    private Map<NodeAddress, SlotSet> strike() {
+    private Map<NodeAddress, SlotSet> formAndInject() {
         run.form();
-        Map<NodeAddress, SlotSet> shards = run.writtenAt();
+        Map<NodeAddress, SlotSet> shards = run.slotsByNode();
         // randomize the phase of the nodes' timers at the fault
         run.runFor(Long.remainderUnsigned(new NodeRandom(scenario.seed()).nextLong(), SECOND));
-        blowMicros = run.simulation().nowMicros();
-        for (Fault fault : blow.in(run)) {
+        faultMicros = run.simulation().nowMicros();
+        for (Fault fault : injectedFault.toFaults(run)) {
             run.happen(new Happening.Injected(fault));
         }
         return shards;
     }
 
     private ForecastRun play() {
-        Map<NodeAddress, SlotSet> before = strike();
+        Map<NodeAddress, SlotSet> before = formAndInject();
         long timeout = scenario.stage().timeoutMillis() * 1_000;
-        long suspicion = blowMicros + timeout + 2 * SECOND;
-        long end = blowMicros + scenario.stage().recoveryMillis() * 1_000;
+        long suspicion = faultMicros + timeout + 2 * SECOND;
+        long end = faultMicros + scenario.stage().recoveryMillis() * 1_000;
         long calmSince = Long.MAX_VALUE;
         while (run.simulation().nowMicros() < end) {
             run.runFor(POLL_MICROS);
             long now = run.simulation().nowMicros();
-            calmSince = run.isOut() ? Long.MAX_VALUE : Math.min(calmSince, now);
-            if (calmSince != Long.MAX_VALUE && now >= Math.max(suspicion, calmSince + CALM)) {
+            calmSince = run.hasOutage() ? Long.MAX_VALUE : Math.min(calmSince, now);
+            if (calmSince != Long.MAX_VALUE && now >= Math.max(suspicion, calmSince + STABLE_MICROS)) {
                 break;
             }
         }
-        boolean isRecovered = !run.isOut();
+        boolean isRecovered = !run.hasOutage();
         long endMicros = run.simulation().nowMicros();
         OptionalLong lost = isRecovered ? lostWrites() : OptionalLong.empty();
-        List<Outage> outages = Downtime.of(run.report(), before, blowMicros, endMicros);
+        List<Outage> outages = Downtime.of(run.report(), before, faultMicros, endMicros);
         return new ForecastRun(scenario.seed(), outages, agreedMicros, promotedMicros, lost, isRecovered);
     }
 
     private OptionalLong lostWrites() {
-        CompletableFuture<ProbeReport> found = run.verifySince(blowMicros - UNSAFE);
+        CompletableFuture<ProbeReport> found = run.verifySince(faultMicros - UNREPLICATED_MICROS);
         run.runFor(SECOND + POLL_MICROS);
         return found.isDone() && !found.isCompletedExceptionally()
                 ? found.join().lost()
@@ -97,7 +97,7 @@ final class Trial implements SimulationObserver {
 
     @Override
     public void effect(long nowMicros, SimulatedNode node, Effect effect) {
-        if (nowMicros < blowMicros) {
+        if (nowMicros < faultMicros) {
             return;
         }
         switch (effect) {
@@ -112,11 +112,11 @@ final class Trial implements SimulationObserver {
 
     private void agreed(long nowMicros) {
         if (agreedMicros.isEmpty()) {
-            agreedMicros = OptionalLong.of(nowMicros - blowMicros);
+            agreedMicros = OptionalLong.of(nowMicros - faultMicros);
         }
     }
 
     private void promoted(long nowMicros) {
-        promotedMicros = OptionalLong.of(nowMicros - blowMicros);
+        promotedMicros = OptionalLong.of(nowMicros - faultMicros);
     }
 }

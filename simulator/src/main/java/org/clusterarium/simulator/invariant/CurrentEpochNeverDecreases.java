@@ -24,10 +24,10 @@ public final class CurrentEpochNeverDecreases implements Invariant {
         private Long latest = 0L;
 
         private int incarnation;
-        private long sworn;
-        private long swornBefore;
+        private long electionEpoch;
+        private long electionEpochBeforeRestart;
 
-        void tell(long link, long epoch) {
+        void recordSent(long link, long epoch) {
             if (latest != epoch) {
                 latest = epoch;
             }
@@ -35,7 +35,7 @@ public final class CurrentEpochNeverDecreases implements Invariant {
         }
     }
 
-    private final ByNode<Announced> told = new ByNode<>();
+    private final ByNode<Announced> announced = new ByNode<>();
 
     @Override
     public void input(long nowMicros, SimulatedNode node, Input input) {
@@ -49,16 +49,16 @@ public final class CurrentEpochNeverDecreases implements Invariant {
         if (effect instanceof Effect.SendBus send && send.message() instanceof BusMessage.Identified message) {
             Announced last = of(node);
             long epoch = message.header().currentEpoch();
-            Long toldThere = last.byLink.get(send.link());
-            long floor = toldThere == null ? last.swornBefore : toldThere;
+            Long sentOnLink = last.byLink.get(send.link());
+            long floor = sentOnLink == null ? last.electionEpochBeforeRestart : sentOnLink;
             if (epoch < floor) {
                 throw violated("node " + node + " told epoch " + floor + " and now tells " + epoch);
             }
-            if (toldThere == null || toldThere != epoch) {
-                last.tell(send.link(), epoch);
+            if (sentOnLink == null || sentOnLink != epoch) {
+                last.recordSent(send.link(), epoch);
             }
             if (message instanceof FailoverAuthAck || message instanceof FailoverAuthRequest) {
-                last.sworn = Math.max(last.sworn, epoch);
+                last.electionEpoch = Math.max(last.electionEpoch, epoch);
             }
         } else if (effect instanceof Effect.CloseBusLink close) {
             of(node).byLink.remove(close.link());
@@ -66,11 +66,11 @@ public final class CurrentEpochNeverDecreases implements Invariant {
     }
 
     private Announced of(SimulatedNode node) {
-        Announced last = told.get(node, Announced::new);
+        Announced last = announced.get(node, Announced::new);
         if (last.incarnation != node.incarnation()) {
             last.incarnation = node.incarnation();
             last.byLink.clear();
-            last.swornBefore = last.sworn;
+            last.electionEpochBeforeRestart = last.electionEpoch;
         }
         return last;
     }

@@ -37,7 +37,7 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
     private final long validMillis;
     private final NodeNumbers numbers = new NodeNumbers();
     /** By receiver. */
-    private final ByNode<HeardReports> heard = new ByNode<>();
+    private final ByNode<ReceivedReports> receivedReports = new ByNode<>();
     /** The failures that each node has found itself since its last start. */
     private final ByNode<Set<NodeId>> found = new ByNode<>();
 
@@ -58,17 +58,17 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
         if (input instanceof Input.BusReceived received
                 && received.message() instanceof BusMessage.Heartbeat heartbeat
                 && heartbeat.header().has(BusFlags.MASTER)) {
-            HeardReports reports = heard.get(node, HeardReports::new);
+            ReceivedReports reports = receivedReports.get(node, ReceivedReports::new);
             int reporter = numbers.reporter(numbers.of(heartbeat.header().sender()));
             Gossip gossip = heartbeat.gossip();
             // a sender that never reported a failure has none to retract
             int read = gossip.anyHas(FAILING) || reports.isReporter(reporter) ? gossip.size() : 0;
             for (int i = 0; i < read; i++) {
-                GossipSubject said = gossip.subject(i);
-                if (said.has(FAILING)) {
-                    reports.add(numbers.of(said.id()), reporter, millis(nowMicros));
+                GossipSubject entry = gossip.subject(i);
+                if (entry.has(FAILING)) {
+                    reports.add(numbers.of(entry.id()), reporter, millis(nowMicros));
                 } else {
-                    reports.remove(numbers.of(said.id()), reporter);
+                    reports.remove(numbers.of(entry.id()), reporter);
                 }
             }
         }
@@ -77,7 +77,7 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
     @Override
     public void processChanged(long nowMicros, SimulatedNode node) {
         if (node.state() == ProcessState.KILLED) {
-            heard.put(node, null);
+            receivedReports.put(node, null);
             found.put(node, null);
         }
     }
@@ -116,7 +116,7 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
     }
 
     private int countReports(long nowMicros, SimulatedNode node, NodeId subject) {
-        HeardReports reports = heard.get(node);
+        ReceivedReports reports = receivedReports.get(node);
         return reports == null ? 0 : reports.count(numbers.of(subject), millis(nowMicros) - validMillis);
     }
 
@@ -124,7 +124,7 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
      * The failure reports that one node has received, with the time of each. Nodes are numbered, because every gossip entry needs a look-up. The core has a similar
      * table; reusing it would hide its bugs.
      */
-    private static final class HeardReports {
+    private static final class ReceivedReports {
         private static final int NONE = Integer.MIN_VALUE;
 
         /** By subject, then by reporter. */

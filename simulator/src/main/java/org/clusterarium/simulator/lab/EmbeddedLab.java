@@ -51,7 +51,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     private final List<LabProcess> sentinels = new CopyOnWriteArrayList<>();
     private final List<NodeAddress> removed = new CopyOnWriteArrayList<>();
     private final LabNetwork network;
-    private final LabProcess.Surroundings surroundings;
+    private final LabProcess.LabContext surroundings;
     private final ExecutorService faults = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("lab-faults").factory());
     private final Thread hook = new Thread(this::release, "lab-shutdown");
@@ -67,7 +67,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         hosts = new CopyOnWriteArrayList<>(
                 addresses.hosts().stream().map(LabHost::new).toList());
         network = new LabNetwork(hosts);
-        surroundings = new LabProcess.Surroundings(timeline, bus, network, EmbeddedLab::currentMicros);
+        surroundings = new LabProcess.LabContext(timeline, bus, network, EmbeddedLab::currentMicros);
         for (Candidate node : addresses.nodes()) {
             processes.add(process(host(node.host()), node.address(), false));
         }
@@ -130,7 +130,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     private void startAll() throws LabStartException, InterruptedException {
         try (ExecutorService starters = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Void>> starts = new ArrayList<>();
-            for (LabProcess process : everybody()) {
+            for (LabProcess process : allProcesses()) {
                 starts.add(starters.submit((Callable<Void>) () -> {
                     process.start();
                     return null;
@@ -148,7 +148,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     /** Hosts in the order of their numbers. */
     public List<Host> hosts() {
         List<String> used =
-                everybody().stream().map(process -> process.host().name()).toList();
+                allProcesses().stream().map(process -> process.host().name()).toList();
         List<Host> all = hosts.stream().map(LabHost::describe).toList();
         int first = addresses.hosts().size();
         // an added host is there as long as it has a node
@@ -173,7 +173,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         return sentinels.stream().map(LabProcess::describe).toList();
     }
 
-    private List<LabProcess> everybody() {
+    private List<LabProcess> allProcesses() {
         return Stream.concat(processes.stream(), sentinels.stream()).toList();
     }
 
@@ -226,7 +226,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
 
     @Override
     public CompletionStage<Void> inject(Fault fault) {
-        return inTurn(() -> {
+        return onFaultThread(() -> {
             carryOut(fault);
             return null;
         });
@@ -234,17 +234,17 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
 
     @Override
     public CompletionStage<NodeAddress> startNode(String host) {
-        return inTurn(() -> startFurther(host, false));
+        return onFaultThread(() -> startAdditional(host, false));
     }
 
     @Override
     public CompletionStage<NodeAddress> startSentinel(String host) {
-        return inTurn(() -> startFurther(host, true));
+        return onFaultThread(() -> startAdditional(host, true));
     }
 
     @Override
     public CompletionStage<Void> removeNode(NodeAddress node) {
-        return inTurn(() -> {
+        return onFaultThread(() -> {
             LabProcess process =
                     process(one -> one.address().hostAndPort().equals(node.hostAndPort()), node.hostAndPort());
             removed.add(process.address());
@@ -256,7 +256,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     }
 
     @Override
-    public void closeBorder() {
+    public void isolate() {
         network.closeBorder();
     }
 
@@ -265,19 +265,19 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         if (network.leadsTo(server.host(), server.port())) {
             return Reach.OPEN;
         }
-        boolean isOurs = everybody().stream()
+        boolean isOurs = allProcesses().stream()
                 .anyMatch(process -> process.address().hostAndPort().equals(server.hostAndPort()));
         return isOurs ? Reach.DOWN : Reach.OUTSIDE;
     }
 
-    private NodeAddress startFurther(String name, boolean isSentinel) throws IOException, NodeStartException {
+    private NodeAddress startAdditional(String name, boolean isSentinel) throws IOException, NodeStartException {
         if (name.equals(Lab.nextHost(hosts.stream().map(LabHost::describe).toList()))) {
             String next = LabAddresses.next(hosts.stream().map(LabHost::address).toList());
             hosts.add(new LabHost(
                     new Host(name, addresses.isShared() ? hosts.getFirst().address() : next)));
         }
         LabHost host = host(name);
-        NodeAddress address = further(host.address(), isSentinel);
+        NodeAddress address = nextFreeAddress(host.address(), isSentinel);
         LabProcess process = process(host, address, isSentinel);
         process.start();
         try {
@@ -291,7 +291,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     }
 
     /** The first free address after the last port of the host's servers, or of its Sentinels. */
-    private NodeAddress further(String ip, boolean isSentinel) {
+    private NodeAddress nextFreeAddress(String ip, boolean isSentinel) {
         int last = (isSentinel ? sentinels : processes)
                 .stream()
                         .map(LabProcess::address)
@@ -299,15 +299,15 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
                         .mapToInt(NodeAddress::port)
                         .max()
                         .orElse(addresses.nodes().getFirst().address().port()
-                                + (isSentinel ? LabOptions.TO_SENTINEL : 0)
+                                + (isSentinel ? LabOptions.SENTINEL_PORT_OFFSET : 0)
                                 - 1);
-        return LabPorts.behind(
+        return LabPorts.nextFreeAfter(
                 new NodeAddress(ip, last, 0),
                 !isSentinel,
                 port -> hosts.stream().anyMatch(host -> host.address().equals(ip) && host.owns(port)));
     }
 
-    private <T> CompletionStage<T> inTurn(Callable<T> work) {
+    private <T> CompletionStage<T> onFaultThread(Callable<T> work) {
         CompletableFuture<T> done = new CompletableFuture<>();
         try {
             faults.execute(() -> {
@@ -346,7 +346,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     }
 
     private void carryOut(Fault.OfProcesses ofProcesses) throws NodeStartException {
-        ProcessFaults<NodeStartException, LabProcess> carrier = new ProcessFaults<>(hosts(), everybody());
+        ProcessFaults<NodeStartException, LabProcess> carrier = new ProcessFaults<>(hosts(), allProcesses());
         List<LabProcess> targets = carrier.targets(ofProcesses);
         timeline.append(new TraceEvent.FaultInjected(currentMicros(), ofProcesses));
         if (ofProcesses instanceof Fault.HealAll) {
@@ -368,12 +368,12 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
             return;
         }
         for (LabProcess process : own) {
-            process.moveTo(further(host.address(), sentinels.contains(process)));
+            process.moveTo(nextFreeAddress(host.address(), sentinels.contains(process)));
         }
     }
 
     private LabProcess process(Predicate<LabProcess> wanted, String name) {
-        return everybody().stream()
+        return allProcesses().stream()
                 .filter(wanted)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("No node of this lab: " + name));
@@ -404,7 +404,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         released = true;
         faults.shutdown();
         @Nullable IOException failure = null;
-        for (LabProcess process : everybody()) {
+        for (LabProcess process : allProcesses()) {
             process.end();
         }
         try {

@@ -133,7 +133,7 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
         List<Candidate> sentinels = new ArrayList<>();
         for (int i = 0; i < options.sentinels(); i++) {
             Host host = hosts.get(i % hosts.size());
-            int port = basePort + LabOptions.TO_SENTINEL + (ownAddresses ? i / hosts.size() : i);
+            int port = basePort + LabOptions.SENTINEL_PORT_OFFSET + (ownAddresses ? i / hosts.size() : i);
             sentinels.add(new Candidate(new NodeAddress(host.address(), port, 0), host.name()));
         }
         return sentinels;

@@ -31,7 +31,7 @@ public interface LabCore {
             ConfigStore config = RedisCores.configuration(address, options.nodeTimeoutMillis(), options.server());
             config.set(Directives.BIND_SOURCE_ADDR, address.host());
             config.set(Directives.DIR, folder.toString());
-            options.protect(config);
+            options.applyPassword(config);
             return new EmbeddedNode.Start(config, null, tap, EmbeddedNode.newSeed());
         };
     }

@@ -19,7 +19,7 @@ public final class LabFormation {
     private static final long LIMIT_SECONDS = 30;
     private static final long POLL_MILLIS = 5;
     /** After this time the MEETs are repeated. On a busy machine one side may abandon a handshake that the other has finished. */
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(4);
+    private static final long MEET_RETRY_NANOS = TimeUnit.SECONDS.toNanos(4);
 
     private final ClusterLayout layout;
     private final LabTransport transport;
@@ -46,7 +46,7 @@ public final class LabFormation {
             formation.introduce(layout::meets);
             formation.awaitAcquainted();
             formation.replicate();
-            formation.introduce(layout::greetings);
+            formation.introduce(layout::secondMeets);
             formation.awaitOk();
         } finally {
             for (OperatorConnection connection : formation.connections) {
@@ -127,7 +127,7 @@ public final class LabFormation {
             throw new LabStartException("The cluster was not formed within " + LIMIT_SECONDS + " s: node "
                     + layout.members().get(member).hostAndPort() + " last answered to " + what + ": " + last);
         }
-        if (System.nanoTime() - introducedNanos > TIMEOUT_NANOS) {
+        if (System.nanoTime() - introducedNanos > MEET_RETRY_NANOS) {
             introduce(layout::meets);
             introducedNanos = System.nanoTime();
         }

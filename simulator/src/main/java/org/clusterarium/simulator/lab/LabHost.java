@@ -84,7 +84,7 @@ final class LabHost {
         }
 
         @Override
-        public void needRoom() throws IOException {
+        public void requireFreeSpace() throws IOException {
             if (now.isFull()) {
                 throw new IOException("No space left on device");
             }

@@ -12,7 +12,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.simulator.network.HostLines;
 import org.clusterarium.simulator.network.Latency;
-import org.clusterarium.simulator.network.Separation;
+import org.clusterarium.simulator.network.NetworkPartition;
 
 /**
  * The network between the hosts of a lab on real sockets. Hosts may share an IP address: the network knows the ports of their nodes, and each connection that a node
@@ -29,9 +29,9 @@ final class LabNetwork {
 
     private volatile boolean hasSlowLines;
     /** The current partition. It refers to hosts by name, because their addresses can change. */
-    private volatile Separation separation = Separation.NONE;
+    private volatile NetworkPartition separation = NetworkPartition.NONE;
 
-    private volatile Fault.Weather weather = Fault.Weather.QUIET;
+    private volatile Fault.NetworkLatency weather = Fault.NetworkLatency.QUIET;
     private volatile boolean isBorderClosed;
 
     private record Connection(InetSocketAddress client, InetSocketAddress server) {}
@@ -54,10 +54,10 @@ final class LabNetwork {
         switch (fault) {
             case Fault.Cut cut -> {
                 cut.hosts().forEach(this::require);
-                separation = Separation.of(cut, Set.copyOf(cut.hosts()));
+                separation = NetworkPartition.of(cut, Set.copyOf(cut.hosts()));
             }
-            case Fault.HealPartition heal -> separation = Separation.NONE;
-            case Fault.Weather other -> weather = other;
+            case Fault.HealPartition heal -> separation = NetworkPartition.NONE;
+            case Fault.NetworkLatency other -> weather = other;
             case Fault.OfLine line -> {
                 require(line.host());
                 change(line);
@@ -78,8 +78,8 @@ final class LabNetwork {
 
     /** Removes all partitions and delays. */
     synchronized void heal() {
-        separation = Separation.NONE;
-        weather = Fault.Weather.QUIET;
+        separation = NetworkPartition.NONE;
+        weather = Fault.NetworkLatency.QUIET;
         lines.clear();
         hasSlowLines = false;
     }
@@ -132,14 +132,14 @@ final class LabNetwork {
             }
 
             @Override
-            public boolean leadsTo(String ip, int port) {
+            public boolean allowsConnectionTo(String ip, int port) {
                 return LabNetwork.this.leadsTo(ip, port);
             }
         };
     }
 
-    private synchronized long draw(String from, String to, int bytes, Fault.Weather now) {
-        long between = now.equals(Fault.Weather.QUIET) ? 0 : new Latency(now).draw(random);
+    private synchronized long draw(String from, String to, int bytes, Fault.NetworkLatency now) {
+        long between = now.equals(Fault.NetworkLatency.QUIET) ? 0 : new Latency(now).draw(random);
         return between + lines.delayMicros(from, to, bytes, System.nanoTime() / NANOS_PER_MICRO, random);
     }
 
@@ -160,8 +160,8 @@ final class LabNetwork {
 
         @Override
         public long delayMicros(int bytes) {
-            Fault.Weather now = weather;
-            boolean isQuick = now.equals(Fault.Weather.QUIET) && !hasSlowLines;
+            Fault.NetworkLatency now = weather;
+            boolean isQuick = now.equals(Fault.NetworkLatency.QUIET) && !hasSlowLines;
             return isQuick || from.equals(to) ? 0 : draw(from, to, bytes, now);
         }
     }

@@ -40,7 +40,7 @@ public record LabOptions(
             new LabOptions(3, 1, 2, 6_379, 5_000, ServerVersion.REDIS_7_0.label(), 3);
 
     /** The offset from a server's port to that of the Sentinel on its host, as from 6379 to 26379. */
-    static final int TO_SENTINEL = 20_000;
+    static final int SENTINEL_PORT_OFFSET = 20_000;
 
     /** Bus ports are 10000 higher and must exist, for every node of a host. */
     private static final int HIGHEST_BASE_PORT = 55_435;
@@ -70,9 +70,9 @@ public record LabOptions(
     /** @throws IllegalArgumentException naming the option that is out of its range */
     public LabOptions {
         require(hosts >= 1 && hosts <= 100, "hosts must be 1 to 100, not " + hosts);
-        int least = sentinels > 0 ? 1 : 3;
+        int minMasters = sentinels > 0 ? 1 : 3;
         require(sentinels >= 0 && sentinels <= 50, "Sentinels must be 1 to 50, not " + sentinels);
-        require(masters >= least && masters <= 100, "masters must be " + least + " to 100, not " + masters);
+        require(masters >= minMasters && masters <= 100, "masters must be " + minMasters + " to 100, not " + masters);
         require(replicas >= 0 && replicas <= 5, "replicas must be 0 to 5, not " + replicas);
         require(masters * (replicas + 1) <= NewLab.MAX_NODES, "a lab has at most " + NewLab.MAX_NODES + " nodes");
         require(
@@ -94,14 +94,14 @@ public record LabOptions(
      */
     public static LabOptions of(NewLab wanted) {
         boolean isWatched = wanted.kind() == NewLab.Kind.SENTINELS;
-        LabOptions usual = isWatched ? SENTINELS : DEFAULT;
+        LabOptions defaults = isWatched ? SENTINELS : DEFAULT;
         return new LabOptions(
                 wanted.hosts(),
                 wanted.masters(),
                 wanted.replicas(),
-                wanted.port() > 0 ? wanted.port() : usual.basePort(),
+                wanted.port() > 0 ? wanted.port() : defaults.basePort(),
                 wanted.timeoutMillis(),
-                usual.answerAs(),
+                defaults.answerAs(),
                 isWatched ? Math.max(1, wanted.sentinels()) : 0,
                 wanted.kind() != NewLab.Kind.SERVERS,
                 wanted.password());
@@ -114,7 +114,7 @@ public record LabOptions(
     }
 
     private static int highestBasePort(int sentinels) {
-        return sentinels > 0 ? HIGHEST_BASE_PORT - TO_SENTINEL / 2 : HIGHEST_BASE_PORT;
+        return sentinels > 0 ? HIGHEST_BASE_PORT - SENTINEL_PORT_OFFSET / 2 : HIGHEST_BASE_PORT;
     }
 
     /** Names by which the Sentinels know the masters; none in a cluster. */
@@ -128,13 +128,13 @@ public record LabOptions(
     }
 
     /** Returns a copy whose servers are empty, and do not know each other. */
-    public LabOptions apart() {
+    public LabOptions unformed() {
         return new LabOptions(
                 hosts, masters, replicas, basePort, nodeTimeoutMillis, answerAs, sentinels, false, password);
     }
 
     /** Gives a node of this lab its password, if it has one. */
-    public void protect(ConfigStore config) {
+    public void applyPassword(ConfigStore config) {
         password.ifPresent(text -> {
             config.set(Directives.REQUIREPASS, text);
             config.set(Directives.MASTERAUTH, text);

@@ -41,7 +41,7 @@ final class LabPorts {
      * @param isReserved ports of nodes that may be down now
      * @throws IllegalStateException if the next 200 ports are in use
      */
-    static NodeAddress behind(NodeAddress last, boolean hasBus, IntPredicate isReserved) {
+    static NodeAddress nextFreeAfter(NodeAddress last, boolean hasBus, IntPredicate isReserved) {
         return IntStream.rangeClosed(last.port() + 1, last.port() + MAX_ATTEMPTS)
                 .mapToObj(port -> hasBus ? NodeAddress.of(last.host(), port) : new NodeAddress(last.host(), port, 0))
                 .filter(next -> of(next).allMatch(port -> !isReserved.test(port) && isFree(next.host(), port)))

@@ -23,12 +23,12 @@ import org.jspecify.annotations.Nullable;
 /** A node of a lab and its process, which can be ended and started again from its files. */
 final class LabProcess implements FaultTarget<NodeStartException> {
     /** What the nodes of a lab share. */
-    record Surroundings(RecordedTimeline timeline, BusRecorder bus, LabNetwork network, LongSupplier nowMicros) {}
+    record LabContext(RecordedTimeline timeline, BusRecorder bus, LabNetwork network, LongSupplier nowMicros) {}
 
     private final LabHost host;
     private final Path folder;
     private final LabCore core;
-    private final Surroundings lab;
+    private final LabContext lab;
 
     /** Only its ports count: the IP address is the host's. */
     private volatile NodeAddress ports;
@@ -45,7 +45,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
      * @param address at its host
      * @param folder with its files
      */
-    LabProcess(LabHost host, NodeAddress address, Path folder, LabCore core, Surroundings lab) {
+    LabProcess(LabHost host, NodeAddress address, Path folder, LabCore core, LabContext lab) {
         this.host = host;
         this.ports = address;
         this.identifiedAt = address;

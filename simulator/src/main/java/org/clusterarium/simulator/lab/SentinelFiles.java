@@ -66,17 +66,17 @@ public final class SentinelFiles {
     /**
      * The configuration file of a server; one that has no part in the lab yet is a master without replicas.
      *
-     * @param place further lines, such as where its files are
+     * @param extraLines further lines, such as where its files are
      */
-    public String server(NodeAddress address, String place) {
+    public String server(NodeAddress address, String extraLines) {
         NodeAddress master = masterOf.get(address.hostAndPort());
-        return common(address, place) + "appendonly yes\nsave \"\"\nrepl-diskless-sync-delay 0\n"
+        return common(address, extraLines) + "appendonly yes\nsave \"\"\nrepl-diskless-sync-delay 0\n"
                 + (master == null ? "" : "replicaof " + master.host() + " " + master.port() + "\n");
     }
 
     /** The configuration file of a Sentinel. The arguments are those of {@link #server}. */
-    public String sentinel(NodeAddress address, String place) {
-        StringBuilder text = new StringBuilder(common(address, place));
+    public String sentinel(NodeAddress address, String extraLines) {
+        StringBuilder text = new StringBuilder(common(address, extraLines));
         MonitorSettings settings =
                 new MonitorSettings(quorum(), options.nodeTimeoutMillis(), FAILOVER_TIMEOUT_MILLIS, 1);
         masters.forEach((name, master) -> text.append(monitor(name, master, settings)));
@@ -100,9 +100,9 @@ public final class SentinelFiles {
     }
 
     /** The lines with which every server and Sentinel configuration begins. */
-    public static String common(NodeAddress address, String place) {
+    public static String common(NodeAddress address, String extraLines) {
         return "bind " + address.host() + "\nbind-source-addr " + address.host() + "\nprotected-mode no\nport "
-                + address.port() + "\n" + place;
+                + address.port() + "\n" + extraLines;
     }
 
     /**

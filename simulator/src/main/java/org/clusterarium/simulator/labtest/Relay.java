@@ -99,7 +99,7 @@ final class Relay implements AutoCloseable {
         /** Records only the application's traffic. */
         private final Wiretap tap;
         /** The state of the target when the connection came. */
-        private final State found;
+        private final State initialState;
 
         private final AtomicBoolean hasEnded = new AtomicBoolean();
 
@@ -107,7 +107,7 @@ final class Relay implements AutoCloseable {
             this.caller = caller;
             this.target = target;
             this.source = source;
-            found = target.state();
+            initialState = target.state();
             tap = taps.apply(target);
             links.add(this);
         }
@@ -115,10 +115,10 @@ final class Relay implements AutoCloseable {
         void run(int port) {
             try {
                 caller.setTcpNoDelay(true);
-                if (found == State.DEAD) {
+                if (initialState == State.DEAD) {
                     refuse();
                     return;
-                } else if (found != State.WITHOUT_POWER) {
+                } else if (initialState != State.WITHOUT_POWER) {
                     callee.setTcpNoDelay(true);
                     callee.connect(new InetSocketAddress(target.hidden().host(), port));
                     Thread.startVirtualThread(this::carryReplies);
@@ -186,7 +186,7 @@ final class Relay implements AutoCloseable {
 
         boolean isHeld() {
             Server from = source.server();
-            return found == State.WITHOUT_POWER
+            return initialState == State.WITHOUT_POWER
                     || target.state() == State.WITHOUT_POWER
                     || (from != null
                             && (from.state() == State.WITHOUT_POWER

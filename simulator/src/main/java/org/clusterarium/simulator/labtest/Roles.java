@@ -43,18 +43,18 @@ record Roles(Testbed bed, String masterName) {
         return views.size() == 1 ? views.getFirst() : Map.of();
     }
 
-    private Map<String, SlotSet> view(Server adviser) {
+    private Map<String, SlotSet> view(Server discoveryServer) {
         Map<String, SlotSet> masters = new TreeMap<>();
         if (!isCluster()) {
             List<NodeReply> address =
-                    sentinel(adviser, "GET-MASTER-ADDR-BY-NAME").items();
+                    sentinel(discoveryServer, "GET-MASTER-ADDR-BY-NAME").items();
             if (address.size() == 2) {
                 String name = address.get(0).text().orElse("") + ":"
                         + address.get(1).text().orElse("");
                 masters.put(name, SlotSet.of(new SlotRange(0, HashSlot.COUNT - 1)));
             }
-        } else if (adviser.ask("CLUSTER", "INFO").exact().contains("cluster_state:ok")) {
-            nodes(adviser).stream()
+        } else if (discoveryServer.ask("CLUSTER", "INFO").exact().contains("cluster_state:ok")) {
+            nodes(discoveryServer).stream()
                     .filter(node -> !node.slots().isEmpty())
                     .forEach(node -> masters.put(node.name(), node.slots()));
         }
@@ -86,7 +86,7 @@ record Roles(Testbed bed, String masterName) {
         Map<String, InfoReply> infos = new TreeMap<>();
         bed.servers().forEach(server -> infos.put(server.name(), bed.replication(server)));
         Map<String, SlotSet> masters = masters(List.of());
-        List<String> flaws =
+        List<String> problems =
                 new ArrayList<>(masters.isEmpty() ? List.of("they do not agree on the masters") : List.of());
         infos.forEach((name, info) -> {
             InfoReply master = infos.get(masterOf(info));
@@ -97,27 +97,27 @@ record Roles(Testbed bed, String masterName) {
                             && info.text("master_link_status").orElse("").equals("up")
                             && info.text("master_replid").equals(master.text("master_replid"));
             if (!isInPlace) {
-                flaws.add(name + " is neither a master nor in sync with one");
+                problems.add(name + " is neither a master nor in sync with one");
             }
         });
-        return flaws.stream()
+        return problems.stream()
                 .findFirst()
                 .or(() -> discoveryServers().stream()
-                        .filter(adviser -> !seesAll(adviser, masters.size()))
+                        .filter(discoveryServer -> !seesAll(discoveryServer, masters.size()))
                         .findFirst()
-                        .map(adviser -> adviser.name() + " does not reach all others"));
+                        .map(discoveryServer -> discoveryServer.name() + " does not reach all others"));
     }
 
-    private boolean seesAll(Server adviser, int masters) {
+    private boolean seesAll(Server discoveryServer, int masters) {
         if (isCluster()) {
-            List<ClusterNode> nodes = nodes(adviser);
+            List<ClusterNode> nodes = nodes(discoveryServer);
             return nodes.stream().allMatch(ClusterNode::isReached)
                     && nodes.stream().filter(ClusterNode::isMaster).count() == masters;
         }
         long healthy = Stream.of(
-                        List.of(sentinel(adviser, "MASTER")),
-                        sentinel(adviser, "REPLICAS").items(),
-                        sentinel(adviser, "SENTINELS").items())
+                        List.of(sentinel(discoveryServer, "MASTER")),
+                        sentinel(discoveryServer, "REPLICAS").items(),
+                        sentinel(discoveryServer, "SENTINELS").items())
                 .flatMap(List::stream)
                 .map(NodeReply::fields)
                 // Sentinels of Valkey 9 keep master_down long after a failover

@@ -28,7 +28,7 @@ final class Server {
     private final Path folder;
     private final ServerProcess.Launcher launcher;
     /** The control connection. It has its own lock, because a request to a suspended server blocks. */
-    private final Line line = new Line();
+    private final ControlConnection control = new ControlConnection();
 
     private volatile State state = State.DEAD;
     private volatile @Nullable ServerProcess process;
@@ -84,7 +84,7 @@ final class Server {
     }
 
     /** Returns a test for whether the current process is still running at a later time. */
-    BooleanSupplier sameLife() {
+    BooleanSupplier sameProcessCheck() {
         ServerProcess now = process;
         return () -> now != null && now.equals(process);
     }
@@ -135,9 +135,9 @@ final class Server {
     }
 
     private NodeReply ask(NodeCommand command) {
-        NodeReply reply = line.ask(command);
+        NodeReply reply = control.ask(command);
         // restarts and Sentinels close connections
-        return reply.answered() ? reply : line.ask(command);
+        return reply.answered() ? reply : control.ask(command);
     }
 
     /**
@@ -158,7 +158,7 @@ final class Server {
         return reply;
     }
 
-    private final class Line {
+    private final class ControlConnection {
         private @Nullable OperatorConnection open;
 
         synchronized NodeReply ask(NodeCommand command) {

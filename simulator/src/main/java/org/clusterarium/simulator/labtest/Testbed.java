@@ -101,7 +101,7 @@ final class Testbed implements AutoCloseable {
         relay.dropHeld(server);
         if (!logbook.await(START, () -> server.ask("PING").answered())) {
             throw new LabTestException("The server " + server.name()
-                    + " does not answer. The test needs Redis 7.0 or newer, or Valkey." + lastWords(server));
+                    + " does not answer. The test needs Redis 7.0 or newer, or Valkey." + logTail(server));
         }
         if (sentinels.contains(server)) {
             // by default, Sentinels need up to 20 s to make a replica of an old master
@@ -109,7 +109,7 @@ final class Testbed implements AutoCloseable {
         }
     }
 
-    private static String lastWords(Server server) {
+    private static String logTail(Server server) {
         try {
             List<String> lines = Files.readAllLines(server.folder().resolve(ServerFiles.LOG));
             return " It printed:\n" + String.join("\n", lines.subList(Math.max(0, lines.size() - 5), lines.size()));

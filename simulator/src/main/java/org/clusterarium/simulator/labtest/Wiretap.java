@@ -25,7 +25,7 @@ final class Wiretap {
      */
     Wiretap(Server server, CommandTable table, Logbook logbook, Supplier<Optional<Position>> position) {
         this.server = server.name();
-        this.isAlive = server.sameLife();
+        this.isAlive = server.sameProcessCheck();
         this.conversation = new Conversation(server.name(), table);
         this.logbook = logbook;
         this.position = position;

@@ -7,8 +7,8 @@ import org.clusterarium.model.deployment.Fault;
  * The delay of messages: uniform between the bounds of the network conditions. A lost packet adds TCP's retransmission time, and delays the later ones on its
  * connection.
  */
-public record Latency(Fault.Weather weather) {
-    public static final Latency LAN = new Latency(Fault.Weather.QUIET);
+public record Latency(Fault.NetworkLatency weather) {
+    public static final Latency LAN = new Latency(Fault.NetworkLatency.QUIET);
 
     /** The first retransmission timeout of Linux' TCP. */
     private static final long RETRANSMIT_MICROS = 200_000;

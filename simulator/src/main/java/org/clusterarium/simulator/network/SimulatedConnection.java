@@ -56,8 +56,8 @@ public final class SimulatedConnection {
     }
 
     private final SimulatedNetwork network;
-    private final NodeRandom chance;
-    private final boolean onlyLooks;
+    private final NodeRandom random;
+    private final boolean isObserver;
     private final boolean isOfClient;
     private final int port;
     private final Half opener;
@@ -69,17 +69,17 @@ public final class SimulatedConnection {
     /**
      * Creates a connection.
      *
-     * @param chance the random source for its delays
-     * @param onlyLooks whether it belongs to an observer, and so must not affect the run
+     * @param random the random source for its delays
+     * @param isObserver whether it belongs to an observer, and so must not affect the run
      */
-    SimulatedConnection(SimulatedNetwork network, Addresses ways, NodeRandom chance, boolean onlyLooks) {
+    SimulatedConnection(SimulatedNetwork network, Addresses addresses, NodeRandom random, boolean isObserver) {
         this.network = network;
-        this.chance = chance;
-        this.onlyLooks = onlyLooks;
-        this.isOfClient = ways.openerIp().equals(SimulatedNetwork.CLIENTS);
-        this.port = ways.port();
-        this.opener = new Half(ways.openerIp());
-        this.acceptor = new Half(ways.targetIp());
+        this.random = random;
+        this.isObserver = isObserver;
+        this.isOfClient = addresses.openerIp().equals(SimulatedNetwork.CLIENTS);
+        this.port = addresses.port();
+        this.opener = new Half(addresses.openerIp());
+        this.acceptor = new Half(addresses.targetIp());
     }
 
     /**
@@ -90,8 +90,8 @@ public final class SimulatedConnection {
     record Addresses(String openerIp, String targetIp, int port) {}
 
     /** Whether it belongs to an observer: it does not affect the run, not even its random numbers. */
-    public boolean onlyLooks() {
-        return onlyLooks;
+    public boolean isObserver() {
+        return isObserver;
     }
 
     /** Whether a client opened it, not a server. */
@@ -99,8 +99,8 @@ public final class SimulatedConnection {
         return isOfClient;
     }
 
-    NodeRandom chance() {
-        return chance;
+    NodeRandom random() {
+        return random;
     }
 
     /** IP of the side that opened the connection. */

@@ -26,14 +26,14 @@ public final class SimulatedNetwork {
     private final Map<String, Listener> listeners = new HashMap<>();
     private final HostLines lines = new HostLines();
     /** The current partition; it refers to hosts by address. */
-    private Separation separation = Separation.NONE;
+    private NetworkPartition separation = NetworkPartition.NONE;
 
     private final Set<String> hostsDown = new LinkedHashSet<>();
     /** Connections with frames held back, in the order in which the first was held. */
     private final Set<SimulatedConnection> withheld = new LinkedHashSet<>();
 
     /** The latency between clients and servers. Faults of the network between hosts do not change it. */
-    private final Latency nearby;
+    private final Latency clientLatency;
 
     private Latency latency;
     private long messages;
@@ -41,7 +41,7 @@ public final class SimulatedNetwork {
     public SimulatedNetwork(Scheduler scheduler, NodeRandom random, Latency latency) {
         this.scheduler = scheduler;
         this.random = random;
-        this.nearby = latency;
+        this.clientLatency = latency;
         this.latency = latency;
     }
 
@@ -85,21 +85,23 @@ public final class SimulatedNetwork {
     /**
      * Opens an observer's connection. It has its own random numbers, so that it does not change any other traffic.
      *
-     * @param chance the random source for its delays
+     * @param delayRandom the random source for its delays
      */
-    public SimulatedConnection look(Endpoint opener, String openerIp, String targetIp, int port, NodeRandom chance) {
-        return connect(opener, new Addresses(openerIp, targetIp, port), chance, true);
+    public SimulatedConnection connectObserver(
+            Endpoint opener, String openerIp, String targetIp, int port, NodeRandom delayRandom) {
+        return connect(opener, new Addresses(openerIp, targetIp, port), delayRandom, true);
     }
 
-    private SimulatedConnection connect(Endpoint opener, Addresses ways, NodeRandom chance, boolean onlyLooks) {
-        SimulatedConnection connection = new SimulatedConnection(this, ways, chance, onlyLooks);
+    private SimulatedConnection connect(
+            Endpoint opener, Addresses addresses, NodeRandom delayRandom, boolean isObserver) {
+        SimulatedConnection connection = new SimulatedConnection(this, addresses, delayRandom, isObserver);
         connection.half(Side.OPENER).end = opener;
         transmit(connection.frame(Side.OPENER, Frame.Kind.OPEN));
         return connection;
     }
 
     /** Replaces the current partition, which names hosts by address. Held frames that can pass again are delivered in order. */
-    public void separate(Separation between) {
+    public void separate(NetworkPartition between) {
         separation = between;
         for (SimulatedConnection connection : new ArrayList<>(withheld)) {
             release(connection, Side.OPENER);
@@ -122,7 +124,7 @@ public final class SimulatedNetwork {
             Set<String> group = new LinkedHashSet<>(separation.group());
             group.remove(former);
             group.add(now);
-            separation = new Separation(group, separation.isOneWay());
+            separation = new NetworkPartition(group, separation.isOneWay());
         }
     }
 
@@ -150,10 +152,10 @@ public final class SimulatedNetwork {
     private void schedule(Frame frame) {
         SimulatedConnection connection = frame.connection();
         Half half = connection.half(frame.from());
-        long delay = (connection.isOfClient() ? nearby : latency).draw(connection.chance());
+        long delay = (connection.isOfClient() ? clientLatency : latency).draw(connection.random());
         if (!lines.isEmpty()) {
             String to = connection.half(frame.from().other()).ip;
-            delay += lines.delayMicros(half.ip, to, frame.bytes(), scheduler.nowMicros(), connection.chance());
+            delay += lines.delayMicros(half.ip, to, frame.bytes(), scheduler.nowMicros(), connection.random());
         }
         long arrival = Math.max(half.lastArrivalMicros, scheduler.nowMicros() + delay);
         half.lastArrivalMicros = arrival;

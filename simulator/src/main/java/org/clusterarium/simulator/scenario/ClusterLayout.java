@@ -72,7 +72,7 @@ public record ClusterLayout(List<NodeAddress> members, List<PlannedShard> shards
      * A second round of MEETs, for when all nodes know each other. A handshake carries only identities, so slots and roles would follow up to a second later. A MEET
      * to a known node acts as a heartbeat. Large clusters rely on gossip instead.
      */
-    public List<String[]> greetings(int member) {
+    public List<String[]> secondMeets(int member) {
         List<String[]> commands = new ArrayList<>();
         for (int other = 0; other < members.size() && members.size() <= MEET_ALL_LIMIT; other++) {
             if (other != member) {

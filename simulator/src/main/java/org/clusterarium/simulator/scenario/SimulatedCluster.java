@@ -56,7 +56,7 @@ public final class SimulatedCluster {
      */
     public boolean form(long limitMicros) {
         simulation.nodes().forEach(simulation::boot);
-        OperatorQuestions questions = new OperatorQuestions(simulation);
+        OperatorPolls questions = new OperatorPolls(simulation);
         List<NodeConversation> operators = simulation.nodes().stream()
                 .map(node -> new NodeConversation(simulation, node))
                 .toList();
@@ -83,27 +83,27 @@ public final class SimulatedCluster {
         return formed;
     }
 
-    /** As {@link OperatorQuestions#awaitHealthy}, of all nodes. */
+    /** As {@link OperatorPolls#awaitHealthy}, of all nodes. */
     public boolean awaitHealthy(long limitMicros) {
-        return OperatorQuestions.awaitHealthy(
+        return OperatorPolls.awaitHealthy(
                 simulation, simulation.nodes(), layout.members().size(), limitMicros);
     }
 
     /** The nodes that do not report a healthy cluster, for error messages. Asking them takes one virtual second. */
-    public List<SimulatedNode> complaining() {
-        List<SimulatedNode> content = new ArrayList<>();
+    public List<SimulatedNode> unhealthyNodes() {
+        List<SimulatedNode> healthy = new ArrayList<>();
         List<NodeConversation> operators = simulation.nodes().stream()
                 .map(node -> new NodeConversation(simulation, node))
                 .toList();
         operators.forEach(operator -> operator.until(
-                reply -> OperatorQuestions.isHealthy(reply, layout.members().size()),
-                reply -> content.add(operator.node()),
+                reply -> OperatorPolls.isHealthy(reply, layout.members().size()),
+                reply -> healthy.add(operator.node()),
                 "CLUSTER",
                 "INFO"));
         simulation.runFor(SECOND);
         operators.forEach(NodeConversation::close);
         return simulation.nodes().stream()
-                .filter(node -> !content.contains(node))
+                .filter(node -> !healthy.contains(node))
                 .toList();
     }
 }

@@ -133,7 +133,7 @@ public final class SimulationRun {
     private Optional<String> phases(Supplier<ChaosPlan> plan) {
         report("forming a cluster of " + options.nodes() + " nodes on " + options.hosts() + " hosts");
         if (!cluster.form(FORM_LIMIT)) {
-            return Optional.of("the cluster was not formed; unhappy: " + cluster.complaining());
+            return Optional.of("the cluster was not formed; unhappy: " + cluster.unhealthyNodes());
         }
         report("cluster formed; faults for " + options.durationSeconds() + " s");
         long timeoutMicros = options.nodeTimeoutMillis() * 1_000;
@@ -144,7 +144,7 @@ public final class SimulationRun {
         report("healing, " + failovers.failovers().size() + " promotions so far");
         injector.healAll();
         if (!cluster.awaitHealthy(RECOVER_LIMIT + 10 * timeoutMicros)) {
-            return Optional.of("the cluster did not recover; unhappy: " + cluster.complaining());
+            return Optional.of("the cluster did not recover; unhappy: " + cluster.unhealthyNodes());
         }
         simulation.runFor(4 * timeoutMicros + 2 * SECOND);
         invariants.forEach(Invariant::converged);

@@ -14,12 +14,12 @@ public final class SentinelCores implements CoreFactory {
     private final Files files;
 
     /** A node's kind and its initial configuration file. */
-    public record First(ServerKind kind, String file) {}
+    public record InitialConfig(ServerKind kind, String file) {}
 
     /** Provides the initial configuration of every node, including nodes added later. */
     @FunctionalInterface
     public interface Files {
-        First of(String ip, int port);
+        InitialConfig of(String ip, int port);
     }
 
     public SentinelCores(Files files) {
@@ -28,7 +28,7 @@ public final class SentinelCores implements CoreFactory {
 
     @Override
     public NodeCore boot(BootRequest request) {
-        First first = files.of(request.ip(), request.port());
+        InitialConfig first = files.of(request.ip(), request.port());
         ServerKind kind = first.kind();
         ConfigStore config = kind == ServerKind.SENTINEL ? ConfigStore.forSentinel() : new ConfigStore();
         String saved = request.disk().configFile();

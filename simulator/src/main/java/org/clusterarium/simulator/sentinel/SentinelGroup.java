@@ -56,7 +56,7 @@ final class SentinelGroup {
 
     /** A factory that starts each node with this group's configuration files. */
     static CoreFactory cores(SentinelGroupOptions options) {
-        return new SentinelCores((ip, port) -> new SentinelCores.First(
+        return new SentinelCores((ip, port) -> new SentinelCores.InitialConfig(
                 port == SENTINEL_PORT ? ServerKind.SENTINEL : ServerKind.REDIS, initialFile(options, ip, port)));
     }
 

@@ -12,7 +12,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 
 /** Listens to one connection of the application, and pairs its commands with their replies. Not safe for several threads. */
 public final class Conversation {
-    private static final Set<String> NOTHING = Set.of("$-1", "*-1", "_");
+    private static final Set<String> NULL_REPLIES = Set.of("$-1", "*-1", "_");
 
     private final String server;
     private final CommandTable table;
@@ -73,7 +73,7 @@ public final class Conversation {
                 continue;
             }
             String error = head.startsWith("-") ? head.substring(1) : "";
-            boolean isCarriedOut = error.isEmpty() && !NOTHING.contains(head);
+            boolean isCarriedOut = error.isEmpty() && !NULL_REPLIES.contains(head);
             List<Call> calls = new ArrayList<>(List.of(sent.call()));
             if (sent.call().name().equals("EXEC") && isCarriedOut) {
                 calls.addAll(transaction);

@@ -54,9 +54,9 @@ public final class Explanation {
             // what it did while the fault lasted is the cause; the repair only hides it
             boolean spansRepair = behind.from() + PROMPT_MILLIS < times.repaired() && times.repaired() < behind.to();
             Span cause = spansRepair ? new Span(behind.from(), times.repaired()) : behind;
-            why.add("The application " + conduct(cause) + ".");
+            why.add("The application " + behaviour(cause) + ".");
             if (!play.successor().isEmpty()) {
-                why.add(questions(cause));
+                why.add(topologyRequests(cause));
             }
             why.add(ending(verdict, behind));
         } else {
@@ -81,7 +81,7 @@ public final class Explanation {
                 : "The master " + play.server() + " accepted writes again after " + took + ".";
     }
 
-    private String conduct(Span span) {
+    private String behaviour(Span span) {
         String period = " for " + seconds(span.millis());
         List<Answer> answers = within(Answer.class, span).toList();
         if (answers.stream()
@@ -138,7 +138,7 @@ public final class Explanation {
                 : ", and gave up " + counted(closed, "connection");
     }
 
-    private String questions(Span span) {
+    private String topologyRequests(Span span) {
         // the answer that ends the delay is no part of its cause
         List<String> asked = within(Answer.class, new Span(span.from(), span.to() - PROMPT_MILLIS / 2))
                 .filter(one ->
@@ -148,8 +148,8 @@ public final class Explanation {
         if (asked.isEmpty()) {
             return "In that time it never asked another node for the new master.";
         }
-        String whom = asked.stream().distinct().count() == 1 ? "only " + asked.getFirst() : "several nodes";
-        return "In that time it asked " + whom + " for the topology (" + counted(asked.size(), "time") + ").";
+        String targets = asked.stream().distinct().count() == 1 ? "only " + asked.getFirst() : "several nodes";
+        return "In that time it asked " + targets + " for the topology (" + counted(asked.size(), "time") + ").";
     }
 
     private String ending(Verdict verdict, Span behind) {

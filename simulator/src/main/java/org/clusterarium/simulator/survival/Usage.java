@@ -15,9 +15,9 @@ import org.clusterarium.simulator.survival.Sighting.Answer;
  * @param flows the busiest first; empty if the application did too little
  */
 public record Usage(List<Flow> flows) {
-    private static final int FEWEST_COMMANDS = 3;
+    private static final int MIN_COMMANDS = 3;
     /** Flows that are this many times slower than the busiest one are ignored: their pauses would look like outages. */
-    private static final int RAREST = 10;
+    private static final int MAX_INTERVAL_FACTOR = 10;
 
     /**
      * The reads or the writes of one shard.
@@ -46,7 +46,7 @@ public record Usage(List<Flow> flows) {
         masters.forEach((master, slots) -> {
             for (Call.Kind kind : List.of(Call.Kind.WRITE, Call.Kind.READ)) {
                 long count = new Flow(master, slots, kind, 0).in(calm).count();
-                if (count >= FEWEST_COMMANDS) {
+                if (count >= MIN_COMMANDS) {
                     flows.add(new Flow(master, slots, kind, Math.max(1, millis / count)));
                 }
             }
@@ -54,7 +54,7 @@ public record Usage(List<Flow> flows) {
         flows.sort(Comparator.comparingLong(Flow::intervalMillis));
         return new Usage(flows.stream()
                 .filter(flow -> flow.intervalMillis()
-                        <= Math.max(200, RAREST * flows.getFirst().intervalMillis()))
+                        <= Math.max(200, MAX_INTERVAL_FACTOR * flows.getFirst().intervalMillis()))
                 .toList());
     }
 

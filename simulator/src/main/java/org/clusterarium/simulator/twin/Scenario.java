@@ -15,15 +15,16 @@ import org.clusterarium.simulator.lab.SentinelFiles;
  * @param writesPerSecond of the client that measures outages, 1 … 100,000
  * @param moments in the order of time
  */
-public record Scenario(Stage stage, long seed, Fault.Weather network, int writesPerSecond, List<Moment> moments) {
+public record Scenario(
+        Stage stage, long seed, Fault.NetworkLatency network, int writesPerSecond, List<Moment> moments) {
     /** Every slot is written about every sixteen seconds, every shard of three every 3 ms. */
     public static final int DEFAULT_WRITES = 1_000;
 
     private static final int MAX_WRITES = 100_000;
     /** A failover may take this many node timeouts: detection and election, then both once more. */
-    private static final int LONGEST_TIMEOUTS = 4;
+    private static final int RECOVERY_TIMEOUTS = 4;
 
-    private static final long REST_MILLIS = 20_000;
+    private static final long MARGIN_MILLIS = 20_000;
 
     /** The deployment with which a simulation begins. */
     public sealed interface Stage {
@@ -35,7 +36,7 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
 
         /** How long a failover may take; what is still down by then needs help. */
         default long recoveryMillis() {
-            return LONGEST_TIMEOUTS * timeoutMillis() + REST_MILLIS;
+            return RECOVERY_TIMEOUTS * timeoutMillis() + MARGIN_MILLIS;
         }
 
         /**
@@ -48,7 +49,7 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
 
     /** A new cluster or Sentinel deployment, formed from options as a lab on real sockets is. */
     @WireName("Lab")
-    public record Sized(LabOptions options) implements Stage {
+    public record NewDeployment(LabOptions options) implements Stage {
         @Override
         public long timeoutMillis() {
             return options.nodeTimeoutMillis();
@@ -78,7 +79,7 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
 
     /** A copy of a cluster. */
     @WireName("Cluster")
-    public record Copied(Twin twin) implements Stage {
+    public record ClusterCopy(Twin twin) implements Stage {
         @Override
         public long timeoutMillis() {
             return twin.nodeTimeoutMillis();
@@ -93,13 +94,13 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
 
         @Override
         public Stage changed(Variant variant) {
-            return new Copied(twin.changed(variant));
+            return new ClusterCopy(twin.changed(variant));
         }
     }
 
     /** A copy of masters with replicas outside a cluster, and of their Sentinels. */
     @WireName("Replication")
-    public record Replicated(ReplicationTwin twin) implements Stage {
+    public record ReplicationCopy(ReplicationTwin twin) implements Stage {
         @Override
         public long timeoutMillis() {
             return twin.downAfterMillis();
@@ -117,13 +118,13 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
 
         @Override
         public Stage changed(Variant variant) {
-            return new Replicated(twin.changed(variant));
+            return new ReplicationCopy(twin.changed(variant));
         }
     }
 
     /** If no Sentinel gets enough votes they wait for twice the {@code failover-timeout} before they try again. */
     private static long afterTwoAttempts(long downAfterMillis, long failoverTimeoutMillis) {
-        return downAfterMillis + 2 * failoverTimeoutMillis + REST_MILLIS;
+        return downAfterMillis + 2 * failoverTimeoutMillis + MARGIN_MILLIS;
     }
 
     /**
@@ -152,17 +153,17 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
 
     /** A scenario on a new lab, without external events. */
     public static Scenario of(LabOptions options, long seed) {
-        return of(new Sized(options), seed);
+        return of(new NewDeployment(options), seed);
     }
 
     /** A scenario on a copy of a real deployment, in which nothing happens from outside. */
     public static Scenario of(Twin twin, long seed) {
-        return of(new Copied(twin), seed);
+        return of(new ClusterCopy(twin), seed);
     }
 
     /** A scenario on any stage, in which nothing happens from outside. */
     public static Scenario of(Stage stage, long seed) {
-        return new Scenario(stage, seed, Fault.Weather.QUIET, DEFAULT_WRITES, List.of());
+        return new Scenario(stage, seed, Fault.NetworkLatency.QUIET, DEFAULT_WRITES, List.of());
     }
 
     public Scenario withSeed(long other) {
@@ -173,7 +174,7 @@ public record Scenario(Stage stage, long seed, Fault.Weather network, int writes
         return new Scenario(other, seed, network, writesPerSecond, moments);
     }
 
-    public Scenario withNetwork(Fault.Weather weather) {
+    public Scenario withNetwork(Fault.NetworkLatency weather) {
         return new Scenario(stage, seed, weather, writesPerSecond, moments);
     }
 

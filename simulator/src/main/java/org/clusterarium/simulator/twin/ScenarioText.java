@@ -40,8 +40,8 @@ public final class ScenarioText {
     public static Scenario read(String text) {
         try {
             Scenario scenario = FILE.read(new StringReader(text.strip().replace(';', '\n') + "\n"));
-            if (scenario.stage() instanceof Scenario.Copied copied) {
-                copied.twin().ofUsualSize();
+            if (scenario.stage() instanceof Scenario.ClusterCopy copied) {
+                copied.twin().checkSize();
             }
             return scenario;
         } catch (IllegalArgumentException e) {

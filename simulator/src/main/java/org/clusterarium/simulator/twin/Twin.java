@@ -90,7 +90,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
      *
      * @throws IllegalArgumentException if it is too large
      */
-    Twin ofUsualSize() {
+    Twin checkSize() {
         require(members.size() <= MAX_MEMBERS, "at most " + MAX_MEMBERS + " nodes can be simulated");
         return this;
     }
@@ -129,7 +129,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                 }
             }
         }
-        return new Twin(hosts, members, version(shown), settings).ofUsualSize();
+        return new Twin(hosts, members, version(shown), settings).checkSize();
     }
 
     private static Member member(
@@ -162,8 +162,8 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
 
     /** {@code cluster-node-timeout} in milliseconds. */
     public long nodeTimeoutMillis() {
-        String told = settings.getOrDefault(NODE_TIMEOUT, "");
-        return told.matches("[0-9]{1,9}") ? Long.parseLong(told) : DEFAULT_TIMEOUT_MILLIS;
+        String configured = settings.getOrDefault(NODE_TIMEOUT, "");
+        return configured.matches("[0-9]{1,9}") ? Long.parseLong(configured) : DEFAULT_TIMEOUT_MILLIS;
     }
 
     /** Returns a copy with another value of a setting. */

@@ -25,7 +25,7 @@ public final class ChallengeJudge {
      */
     public static Verdict judge(Challenge challenge, Scenario scenario, Origin attempt, long sinceMicros) {
         Timeline played = attempt.from().timeline();
-        Optional<Verdict> objection = challenge.objection(
+        Optional<Verdict> objection = challenge.ruleViolation(
                 Challenge.moves(played, sinceMicros),
                 played.snapshotAt(attempt.atMicros()).hosts());
         if (objection.isPresent()) {

@@ -4,7 +4,7 @@ package org.clusterarium.simulator.virtual;
 @FunctionalInterface
 public interface LabClock {
     /** Runs work at once. Time advances only in {@link VirtualLab#runFor}, and all calls must come from one thread. */
-    LabClock STANDING = Runnable::run;
+    LabClock MANUAL = Runnable::run;
 
     /** Runs work between two events, on the simulation's thread: at once if it is called there, later otherwise. Never blocks. */
     void betweenEvents(Runnable work);

@@ -38,9 +38,9 @@ interface ServerGroups {
      * A condition on a node's INFO that must hold before the simulation begins.
      *
      * @param section of INFO
-     * @param isSo tests the reply
+     * @param isMet tests the reply
      */
-    record Condition(NodeAddress of, String section, Predicate<String> isSo) {}
+    record Condition(NodeAddress of, String section, Predicate<String> isMet) {}
 
     List<Condition> conditions();
 }

@@ -24,7 +24,7 @@ final class VirtualCreate {
 
     private final VirtualLab lab;
     private final List<LabNode> members = new ArrayList<>();
-    private final List<Order> orders = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
     private final CompletableFuture<String> printed = new CompletableFuture<>();
     private final ClusterLayout layout;
 
@@ -33,7 +33,7 @@ final class VirtualCreate {
      *
      * @param tries more than 1 for commands that succeed only after gossip has spread
      */
-    private record Order(NodeAddress node, String[] words, Predicate<NodeReply> isDone, int tries) {}
+    private record Step(NodeAddress node, String[] words, Predicate<NodeReply> isDone, int tries) {}
 
     /**
      * Parses the arguments and plans the cluster.
@@ -66,7 +66,7 @@ final class VirtualCreate {
      *
      * @param words the arguments of this program
      */
-    static boolean isAsked(List<String> words) {
+    static boolean isCreateCommand(List<String> words) {
         return words.size() > 1 && words.subList(0, 2).equals(List.of("cluster", "create"));
     }
 
@@ -81,7 +81,7 @@ final class VirtualCreate {
     CompletionStage<String> run() {
         String[] info = {"CLUSTER", "INFO"};
         for (int i = 0; i < members.size(); i++) {
-            orders.add(new Order(address(i), info, says("cluster_known_nodes:1\r"), 1));
+            steps.add(new Step(address(i), info, replyContains("cluster_known_nodes:1\r"), 1));
         }
         for (int i = 0; i < members.size(); i++) {
             order(i, layout.claims(i), 1);
@@ -94,7 +94,7 @@ final class VirtualCreate {
                 "CLUSTER", "REPLICATE", member(master.hostAndPort()).id().value()
             });
             order(i, replicate.stream().toList(), MAX_TRIES);
-            orders.add(new Order(address(i), info, says("cluster_state:ok"), MAX_TRIES));
+            steps.add(new Step(address(i), info, replyContains("cluster_state:ok"), MAX_TRIES));
         }
         send(0, 1);
         return printed;
@@ -105,19 +105,19 @@ final class VirtualCreate {
     }
 
     private void order(int member, List<String[]> commands, int tries) {
-        commands.forEach(words -> orders.add(new Order(address(member), words, says("OK"), tries)));
+        commands.forEach(words -> steps.add(new Step(address(member), words, replyContains("OK"), tries)));
     }
 
-    private static Predicate<NodeReply> says(String text) {
+    private static Predicate<NodeReply> replyContains(String text) {
         return reply -> reply.text().orElse("").contains(text);
     }
 
     private void send(int next, int tried) {
-        if (next == orders.size()) {
+        if (next == steps.size()) {
             printed.complete(summary());
             return;
         }
-        Order order = orders.get(next);
+        Step order = steps.get(next);
         List<String> words = List.of(order.words());
         NodeCommand command =
                 NodeCommand.of(words.getFirst(), words.subList(1, words.size()).toArray(String[]::new));

@@ -29,8 +29,8 @@ public final class VirtualExperiment {
         WriteCheck writes = new WriteCheck(lab::verifyWrites);
         for (long end = lab.nowMicros() + limitMicros; begun.isRunning() && lab.nowMicros() < end; begun.advance()) {
             long seenMicros = lab.latest().timeMicros();
-            lab.runTowards(watched -> watched.latest().timeMicros() > seenMicros, limitMicros);
-            writes.consider(lab.latest(), lab.timeline());
+            lab.tryRunUntil(watched -> watched.latest().timeMicros() > seenMicros, limitMicros);
+            writes.startIfDue(lab.latest(), lab.timeline());
         }
         return begun;
     }

@@ -47,9 +47,10 @@ final class VirtualGateway implements ClusterGateway {
     }
 
     /** A gateway for read-only commands, which do not change the run. It connects from each node's own host, so it also reaches cut-off nodes. */
-    static VirtualGateway onlooker(Simulation simulation, LabClock clock, long seed) {
-        NodeRandom chance = new NodeRandom(seed);
-        return new VirtualGateway(simulation, clock, node -> simulation.look(node, chance), (node, command) -> {});
+    static VirtualGateway observer(Simulation simulation, LabClock clock, long seed) {
+        NodeRandom random = new NodeRandom(seed);
+        return new VirtualGateway(
+                simulation, clock, node -> simulation.connectObserver(node, random), (node, command) -> {});
     }
 
     @Override

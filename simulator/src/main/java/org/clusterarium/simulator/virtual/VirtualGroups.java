@@ -97,16 +97,16 @@ final class VirtualGroups implements VirtualSetup {
         return new SentinelCores((ip, port) -> {
             NodeAddress address = new NodeAddress(ip, port, 0);
             return isSentinel(address)
-                    ? new SentinelCores.First(ServerKind.SENTINEL, sentinelFile(address))
-                    : new SentinelCores.First(ServerKind.REDIS, groups.server(address));
+                    ? new SentinelCores.InitialConfig(ServerKind.SENTINEL, sentinelFile(address))
+                    : new SentinelCores.InitialConfig(ServerKind.REDIS, groups.server(address));
         });
     }
 
     /** Sets {@code down-after-milliseconds} with one SENTINEL SET per master; other settings use CONFIG SET. */
     @Override
-    public List<List<String>> orders(NodeAddress address, Happening.Configured setting) {
+    public List<List<String>> settingCommands(NodeAddress address, Happening.Configured setting) {
         if (!setting.name().equals(ReplicationTwin.DOWN_AFTER)) {
-            return VirtualSetup.super.orders(address, setting);
+            return VirtualSetup.super.settingCommands(address, setting);
         }
         return isSentinel(address)
                 ? masterNames().stream()
@@ -131,7 +131,7 @@ final class VirtualGroups implements VirtualSetup {
             operators
                     .get(i)
                     .until(
-                            reply -> condition.isSo().test(reply.exact()),
+                            reply -> condition.isMet().test(reply.exact()),
                             reply -> waitingFor--,
                             "INFO",
                             condition.section());

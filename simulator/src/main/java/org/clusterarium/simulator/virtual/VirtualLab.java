@@ -1,11 +1,10 @@
 package org.clusterarium.simulator.virtual;
 
-import org.clusterarium.simulator.twin.ReplicationTwin;
-import java.util.Set;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -32,6 +31,7 @@ import org.clusterarium.model.watch.SlotGauge;
 import org.clusterarium.simulator.engine.Simulation;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Happening;
+import org.clusterarium.simulator.twin.ReplicationTwin;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.twin.Twin;
 
@@ -40,7 +40,7 @@ import org.clusterarium.simulator.twin.Twin;
  * {@link #runUntil} let its time go by, on one thread; equal scenarios and calls give equal timelines.
  */
 public final class VirtualLab implements Deployment, Lab {
-    private static final long ONLOOKERS_SEED = 0x6c6f6f6b;
+    private static final long OBSERVER_SEED = 0x6c6f6f6b;
 
     private final Options options;
     private final LabClock clock;
@@ -48,7 +48,7 @@ public final class VirtualLab implements Deployment, Lab {
     private final Simulation simulation;
     private final RecordedTimeline timeline;
     private final VirtualWatch watch;
-    private final VirtualGateway onlooker;
+    private final VirtualGateway observerGateway;
     private final KeyFollower follower;
     private boolean isAhead;
     private volatile Supplier<String> name;
@@ -88,14 +88,14 @@ public final class VirtualLab implements Deployment, Lab {
         timeline = options.origin()
                 .map(origin -> RecordedTimeline.copyOf(origin.from().timeline(), origin.atMicros()))
                 .orElseGet(RecordedTimeline::new);
-        onlooker = VirtualGateway.onlooker(simulation, clock, ONLOOKERS_SEED + 1);
-        follower = new KeyFollower(timeline, simulation::nowMicros, run.operator(), onlooker);
-        watch = new VirtualWatch(run, VirtualGateway.onlooker(simulation, clock, ONLOOKERS_SEED), timeline, follower);
+        observerGateway = VirtualGateway.observer(simulation, clock, OBSERVER_SEED + 1);
+        follower = new KeyFollower(timeline, simulation::nowMicros, run.operator(), observerGateway);
+        watch = new VirtualWatch(run, VirtualGateway.observer(simulation, clock, OBSERVER_SEED), timeline, follower);
     }
 
     /** Forms a lab with a manual clock. */
     public static VirtualLab form(Options options) {
-        return form(options, LabClock.STANDING);
+        return form(options, LabClock.MANUAL);
     }
 
     /**
@@ -127,7 +127,7 @@ public final class VirtualLab implements Deployment, Lab {
     public static VirtualLab ahead(Options options, LabClock clock, VirtualRun run) {
         VirtualLab lab = new VirtualLab(options, clock, run);
         lab.nowMicros = options.origin().orElseThrow().atMicros();
-        lab.watch.recall(lab.nowMicros);
+        lab.watch.restoreAt(lab.nowMicros);
         lab.isAhead = true;
         return lab;
     }
@@ -143,7 +143,7 @@ public final class VirtualLab implements Deployment, Lab {
     }
 
     /** Sets a name that can change, for example with the language of the window. */
-    public void callIt(Supplier<String> changing) {
+    public void setName(Supplier<String> changing) {
         name = changing;
     }
 
@@ -226,7 +226,7 @@ public final class VirtualLab implements Deployment, Lab {
      *
      * @return false if it did not hold within the virtual time
      */
-    public boolean runTowards(Predicate<VirtualLab> wanted, long limitMicros) {
+    public boolean tryRunUntil(Predicate<VirtualLab> wanted, long limitMicros) {
         boolean happened = run.runUntil(() -> wanted.test(this), limitMicros);
         nowMicros = simulation.nowMicros();
         return happened;
@@ -238,7 +238,7 @@ public final class VirtualLab implements Deployment, Lab {
      * @throws IllegalStateException if it did not within the virtual time
      */
     public void runUntil(Predicate<VirtualLab> wanted, long limitMicros) {
-        if (!runTowards(wanted, limitMicros)) {
+        if (!tryRunUntil(wanted, limitMicros)) {
             throw new IllegalStateException("What was waited for did not happen with seed "
                     + options.scenario().seed());
         }
@@ -271,8 +271,8 @@ public final class VirtualLab implements Deployment, Lab {
     }
 
     /** The gateway for read-only commands, which do not change the run. */
-    public ClusterGateway onlooker() {
-        return onlooker;
+    public ClusterGateway observerGateway() {
+        return observerGateway;
     }
 
     /**
@@ -283,7 +283,7 @@ public final class VirtualLab implements Deployment, Lab {
     public CompletionStage<ProbeReport> verifyWrites() {
         CompletableFuture<ProbeReport> done = new CompletableFuture<>();
         // slots that were never written have nothing to lose
-        clock.betweenEvents(() -> run.probe().verify(onlooker, 1).whenComplete((report, failure) -> {
+        clock.betweenEvents(() -> run.probe().verify(observerGateway, 1).whenComplete((report, failure) -> {
             if (failure == null) {
                 done.complete(report);
             } else {
@@ -294,18 +294,18 @@ public final class VirtualLab implements Deployment, Lab {
     }
 
     /** The slots that are written at each node now; between two events only. */
-    public Map<NodeAddress, SlotSet> writtenAt() {
-        return run.writtenAt();
+    public Map<NodeAddress, SlotSet> slotsByNode() {
+        return run.slotsByNode();
     }
 
     /** Whether some slots take no writes now; between two events only. */
-    public boolean isOut() {
-        return run.isOut();
+    public boolean hasOutage() {
+        return run.hasOutage();
     }
 
     /** Pauses or resumes the probe's writes. */
-    public void restProbe(boolean rests) {
-        clock.betweenEvents(() -> run.probe().rest(rests));
+    public void setProbePaused(boolean isPaused) {
+        clock.betweenEvents(() -> run.probe().setPaused(isPaused));
     }
 
     /** Whether such an event is in the timeline. */
@@ -373,7 +373,7 @@ public final class VirtualLab implements Deployment, Lab {
         clock.betweenEvents(() -> {
             try {
                 run.happen(new Happening.Started(host));
-                tellOf(run.processes().getLast().address(), started);
+                completeWhenListed(run.processes().getLast().address(), started);
             } catch (IllegalArgumentException unknown) {
                 started.completeExceptionally(unknown);
             }
@@ -401,12 +401,12 @@ public final class VirtualLab implements Deployment, Lab {
     }
 
     /** Completes the start of a new node once it is listed in {@link #nodes()}, so that no observer learns of it earlier. */
-    private void tellOf(NodeAddress added, CompletableFuture<NodeAddress> started) {
+    private void completeWhenListed(NodeAddress added, CompletableFuture<NodeAddress> started) {
         if (nodes().stream().anyMatch(node -> node.address().equals(added))) {
             started.complete(added);
         } else {
             watch.ask();
-            simulation.after(2 * VirtualWatch.POLL_TAKES, () -> tellOf(added, started));
+            simulation.after(2 * VirtualWatch.POLL_DURATION_MICROS, () -> completeWhenListed(added, started));
         }
     }
 }

@@ -33,7 +33,7 @@ final class VirtualProbe {
     private static final long REFRESH_MICROS = 100_000;
     private static final long TIMEOUT_MICROS = ProbeOptions.DEFAULT.commandTimeoutMillis() * 1_000;
     /** All replies of a verification arrive within this time. */
-    private static final long VERIFY_TAKES = 1_000_000;
+    private static final long VERIFY_MICROS = 1_000_000;
     /** How many nodes of a large cluster are asked at a time, in turns. */
     private static final int ASKED_AT_ONCE = 12;
 
@@ -52,7 +52,7 @@ final class VirtualProbe {
     /** Whether the slot map needs a refresh, because a write was redirected or refused. */
     private boolean isOutdated;
 
-    private boolean rests;
+    private boolean isPaused;
 
     /** A write that is not answered yet. */
     private static final class Write {
@@ -86,14 +86,14 @@ final class VirtualProbe {
     }
 
     /** Whether some slots take no writes now. */
-    boolean isOut() {
-        return ledger.isOut();
+    boolean hasOutage() {
+        return ledger.hasOutage();
     }
 
     /** Writes from now on, once per interval. */
     void start(long interval) {
         everyMicros = interval;
-        learn();
+        refreshOwners();
         beat();
     }
 
@@ -101,10 +101,10 @@ final class VirtualProbe {
         simulation.after(everyMicros, this::beat);
         long now = simulation.nowMicros();
         giveUpBefore(now - TIMEOUT_MICROS);
-        if (now - refreshedMicros >= REFRESH_MICROS && (owners[0] == null || isOutdated || ledger.isOut())) {
-            learn();
+        if (now - refreshedMicros >= REFRESH_MICROS && (owners[0] == null || isOutdated || ledger.hasOutage())) {
+            refreshOwners();
         }
-        if (!rests) {
+        if (!isPaused) {
             int slot = ProbeKeys.slotOf(++number);
             NodeAddress owner = owners[slot];
             if (owner != null) {
@@ -116,11 +116,11 @@ final class VirtualProbe {
     }
 
     /** Pauses or resumes writing. */
-    void rest(boolean wanted) {
-        rests = wanted;
+    void setPaused(boolean wanted) {
+        isPaused = wanted;
     }
 
-    private void learn() {
+    private void refreshOwners() {
         refreshedMicros = simulation.nowMicros();
         isOutdated = false;
         List<NodeAddress> all =
@@ -152,14 +152,14 @@ final class VirtualProbe {
 
     private void learnSlots(NodeReply reply) {
         if (reply instanceof NodeReply.Array runs) {
-            List<Served> told = runs.items().stream()
+            List<Served> reported = runs.items().stream()
                     .flatMap(run -> served(run).stream())
                     .sorted(Comparator.comparingInt(Served::first))
                     .toList();
             // most answers are the same as the one before
-            if (!told.equals(learned)) {
-                learned = told;
-                told.forEach(run -> Arrays.fill(owners, run.first(), run.last() + 1, run.master()));
+            if (!reported.equals(learned)) {
+                learned = reported;
+                reported.forEach(run -> Arrays.fill(owners, run.first(), run.last() + 1, run.master()));
             }
         }
     }
@@ -212,7 +212,7 @@ final class VirtualProbe {
             write.isSettled = true;
             acknowledgedMicros[write.slot] = now;
             ledger.acknowledged(write.slot, write.number, number(reply), write.owner.hostAndPort(), now);
-            ledger.takesWrites(write.owner.hostAndPort(), other -> write.owner.equals(owners[other]), now);
+            ledger.endOutagesAt(write.owner.hostAndPort(), other -> write.owner.equals(owners[other]), now);
         } else if (redirects < MAX_REDIRECTS && reply instanceof NodeReply.Error failure && isRedirection(failure)) {
             write.owner = target(failure.message());
             if (failure.code().equals("MOVED")) {
@@ -277,7 +277,7 @@ final class VirtualProbe {
             }
         }
         CompletableFuture<ProbeReport> done = new CompletableFuture<>();
-        simulation.after(VERIFY_TAKES, () -> {
+        simulation.after(VERIFY_MICROS, () -> {
             if (unread.isEmpty()) {
                 ledger.checkFinished();
                 done.complete(ledger.report());
@@ -304,11 +304,11 @@ final class VirtualProbe {
     }
 
     private SlotSet routedTo(NodeAddress node) {
-        return writtenAt().getOrDefault(node, SlotSet.EMPTY);
+        return slotsByNode().getOrDefault(node, SlotSet.EMPTY);
     }
 
     /** The slots that are written at each node now. */
-    Map<NodeAddress, SlotSet> writtenAt() {
+    Map<NodeAddress, SlotSet> slotsByNode() {
         Map<NodeAddress, BitSet> slots = new LinkedHashMap<>();
         for (int slot = 0; slot < HashSlot.COUNT; slot++) {
             NodeAddress owner = owners[slot];

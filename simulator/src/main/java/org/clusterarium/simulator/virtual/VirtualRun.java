@@ -54,10 +54,10 @@ public final class VirtualRun {
     private final VirtualGateway operator;
     private final VirtualProbe probe;
     private final List<SimulatedProcess> processes = new ArrayList<>();
-    private final List<Scenario.Moment> behind = new ArrayList<>();
+    private final List<Scenario.Moment> pastMoments = new ArrayList<>();
     private final List<SimulatedNode> removed = new ArrayList<>();
-    private final Deque<Scenario.Moment> ahead;
-    private LabClock clock = LabClock.STANDING;
+    private final Deque<Scenario.Moment> futureMoments;
+    private LabClock clock = LabClock.MANUAL;
     private Consumer<Fault> onFault = fault -> {};
     private Runnable onChange = () -> {};
     private CommandListener onRepeated = (node, command, reply) -> {};
@@ -70,7 +70,7 @@ public final class VirtualRun {
 
     private VirtualRun(Scenario scenario) {
         this.scenario = scenario;
-        ahead = new ArrayDeque<>(scenario.moments());
+        futureMoments = new ArrayDeque<>(scenario.moments());
         setup = VirtualSetup.of(scenario.stage());
         simulation = new Simulation(scenario.seed(), new Latency(scenario.network()), setup.cores());
         for (Host host : setup.hosts()) {
@@ -85,7 +85,7 @@ public final class VirtualRun {
         injector = new FaultInjector(simulation, node -> {});
         operator = VirtualGateway.outside(simulation, work -> clock.betweenEvents(work), this::noteCommand);
         probe = new VirtualProbe(
-                simulation, setup, VirtualGateway.outside(simulation, LabClock.STANDING, (node, command) -> {}));
+                simulation, setup, VirtualGateway.outside(simulation, LabClock.MANUAL, (node, command) -> {}));
     }
 
     /** Creates a run with a manual clock: all calls must come from one thread. */
@@ -119,14 +119,14 @@ public final class VirtualRun {
      */
     public boolean continueAs(Scenario other) {
         List<Scenario.Moment> moments = other.moments();
-        int past = behind.size();
+        int past = pastMoments.size();
         boolean isSamePast = other.with(List.of()).equals(scenario.with(List.of()))
                 && moments.size() >= past
-                && moments.subList(0, past).equals(behind)
+                && moments.subList(0, past).equals(pastMoments)
                 && (moments.size() == past || moments.get(past).atMicros() >= elapsedMicros());
         if (isSamePast) {
-            ahead.clear();
-            ahead.addAll(moments.subList(past, moments.size()));
+            futureMoments.clear();
+            futureMoments.addAll(moments.subList(past, moments.size()));
         }
         return isSamePast;
     }
@@ -164,7 +164,7 @@ public final class VirtualRun {
 
     /** Whether it simulates real servers. */
     boolean isCopy() {
-        return !(scenario.stage() instanceof Scenario.Sized);
+        return !(scenario.stage() instanceof Scenario.NewDeployment);
     }
 
     VirtualProbe probe() {
@@ -172,8 +172,8 @@ public final class VirtualRun {
     }
 
     /** Whether some slots take no writes now. */
-    public boolean isOut() {
-        return probe.isOut();
+    public boolean hasOutage() {
+        return probe.hasOutage();
     }
 
     /** What became of the writes so far. */
@@ -182,8 +182,8 @@ public final class VirtualRun {
     }
 
     /** The slots that are written at each node now. */
-    public Map<NodeAddress, SlotSet> writtenAt() {
-        return probe.writtenAt();
+    public Map<NodeAddress, SlotSet> slotsByNode() {
+        return probe.slotsByNode();
     }
 
     /**
@@ -192,7 +192,7 @@ public final class VirtualRun {
      * @return completes a virtual second later; fails if some slot could not be read
      */
     public CompletableFuture<ProbeReport> verifySince(long micros) {
-        return probe.verify(VirtualGateway.onlooker(simulation, LabClock.STANDING, scenario.seed()), micros);
+        return probe.verify(VirtualGateway.observer(simulation, LabClock.MANUAL, scenario.seed()), micros);
     }
 
     /** The id by which the process at an address ({@code host:port}) is known; empty if there is none. */
@@ -250,8 +250,8 @@ public final class VirtualRun {
 
     /** The scenario that reproduces this run: all past external events, and all that are still scheduled. */
     public Scenario scenario() {
-        List<Scenario.Moment> all = new ArrayList<>(behind);
-        all.addAll(ahead);
+        List<Scenario.Moment> all = new ArrayList<>(pastMoments);
+        all.addAll(futureMoments);
         return scenario.with(all);
     }
 
@@ -266,12 +266,13 @@ public final class VirtualRun {
      */
     public boolean runUntil(BooleanSupplier condition, long limitMicros) {
         long end = simulation.nowMicros() + limitMicros;
-        while (!ahead.isEmpty() && VirtualClock.START_MICROS + ahead.peek().atMicros() <= end) {
-            long at = VirtualClock.START_MICROS + ahead.peek().atMicros();
+        while (!futureMoments.isEmpty()
+                && VirtualClock.START_MICROS + futureMoments.peek().atMicros() <= end) {
+            long at = VirtualClock.START_MICROS + futureMoments.peek().atMicros();
             if (simulation.runUntil(condition, Math.max(0, at - simulation.nowMicros()))) {
                 return true;
             }
-            repeat(ahead.remove());
+            repeat(futureMoments.remove());
         }
         return simulation.runUntil(condition, end - simulation.nowMicros());
     }
@@ -287,7 +288,7 @@ public final class VirtualRun {
         } finally {
             isRepeating = false;
         }
-        behind.add(moment);
+        pastMoments.add(moment);
     }
 
     /**
@@ -302,7 +303,7 @@ public final class VirtualRun {
     }
 
     private void note(Happening happening) {
-        behind.add(new Scenario.Moment(elapsedMicros(), happening));
+        pastMoments.add(new Scenario.Moment(elapsedMicros(), happening));
     }
 
     private void carryOut(Happening happening) {
@@ -310,7 +311,7 @@ public final class VirtualRun {
             case Happening.Injected injected -> inject(injected.fault());
             case Happening.Configured setting ->
                 running()
-                        .forEach(node -> setup.orders(node.address(), setting)
+                        .forEach(node -> setup.settingCommands(node.address(), setting)
                                 .forEach(order ->
                                         simulation.connect(node).send(reply -> {}, order.toArray(String[]::new))));
             case Happening.Started started -> start(started.host(), false);
@@ -356,7 +357,7 @@ public final class VirtualRun {
             case Fault.Lasting lasting -> injector.inject(lasting);
             case Fault.OfProcesses ofProcesses -> {
                 if (fault instanceof Fault.HealAll) {
-                    injector.healSurroundings(scenario.network());
+                    injector.healLastingFaults(scenario.network());
                 } else if (fault instanceof Fault.MoveHost move) {
                     simulation.move(simulation.host(move.host()), LabAddresses.next(addresses()));
                 }

@@ -60,7 +60,7 @@ interface VirtualSetup {
     }
 
     /** The commands by which a process gets a setting. */
-    default List<List<String>> orders(NodeAddress address, Happening.Configured setting) {
+    default List<List<String>> settingCommands(NodeAddress address, Happening.Configured setting) {
         return List.of(List.of("CONFIG", "SET", setting.name(), setting.value()));
     }
 
@@ -79,11 +79,11 @@ interface VirtualSetup {
 
     static VirtualSetup of(Scenario.Stage stage) {
         return switch (stage) {
-            case Scenario.Copied copied -> new VirtualTwin(copied.twin());
-            case Scenario.Replicated copied -> new VirtualGroups(new CopiedServers(copied.twin()));
-            case Scenario.Sized sized
+            case Scenario.ClusterCopy copied -> new VirtualTwin(copied.twin());
+            case Scenario.ReplicationCopy copied -> new VirtualGroups(new CopiedServers(copied.twin()));
+            case Scenario.NewDeployment sized
             when sized.options().sentinels() > 0 -> new VirtualGroups(new LabServers(sized.options()));
-            case Scenario.Sized sized -> new VirtualCluster(sized.options());
+            case Scenario.NewDeployment sized -> new VirtualCluster(sized.options());
         };
     }
 
@@ -102,7 +102,7 @@ interface VirtualSetup {
             return new RedisCores(
                     options.nodeTimeoutMillis(),
                     Objects.requireNonNull(ServerVersion.of(options.answerAs())),
-                    options::protect);
+                    options::applyPassword);
         }
 
         @Override

@@ -26,7 +26,7 @@ public final class VirtualTerminal implements Terminal {
     public static boolean needsSockets(String line) {
         try {
             TypedLine typed = TypedLine.of(line);
-            return typed.isAboutCluster() && !VirtualCreate.isAsked(typed.words());
+            return typed.isAboutCluster() && !VirtualCreate.isCreateCommand(typed.words());
         } catch (IllegalArgumentException wrong) {
             return false;
         }

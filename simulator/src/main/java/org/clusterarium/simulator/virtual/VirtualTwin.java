@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.simulator.engine.CoreFactory;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
-import org.clusterarium.simulator.scenario.OperatorQuestions;
+import org.clusterarium.simulator.scenario.OperatorPolls;
 import org.clusterarium.simulator.scenario.RedisCores;
 import org.clusterarium.simulator.twin.Twin;
 
@@ -81,7 +81,7 @@ final class VirtualTwin implements VirtualSetup {
                 .toList();
         living.forEach(simulation::boot);
         if (twin.isWhole()) {
-            return OperatorQuestions.awaitHealthy(simulation, living, members.size(), limitMicros);
+            return OperatorPolls.awaitHealthy(simulation, living, members.size(), limitMicros);
         }
         simulation.runFor(CONNECTED_MICROS);
         return true;

@@ -41,7 +41,7 @@ import org.clusterarium.simulator.workload.Disturbances;
 /** Polls the nodes of a simulated run, as the observer of a real lab does, and appends snapshots and events to a timeline. */
 final class VirtualWatch {
     /** Microseconds from a poll to its snapshot. All replies have arrived by then: the network takes less than a millisecond. */
-    static final long POLL_TAKES = 20_000;
+    static final long POLL_DURATION_MICROS = 20_000;
 
     private static final long POLL_EVERY = 200_000;
     /** Larger labs are polled less often: a poll would cost as much as simulating the time between two polls. */
@@ -64,7 +64,7 @@ final class VirtualWatch {
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
     private volatile List<LabNode> nodes = List.of();
 
-    VirtualWatch(VirtualRun run, VirtualGateway onlooker, RecordedTimeline timeline, KeyFollower follower) {
+    VirtualWatch(VirtualRun run, VirtualGateway observerGateway, RecordedTimeline timeline, KeyFollower follower) {
         this.run = run;
         this.follower = follower;
         this.timeline = timeline;
@@ -72,10 +72,10 @@ final class VirtualWatch {
         tap = new BusTap(simulation, timeline, run.setup()::identify);
         simulation.observe(tap);
         replication = new ReplicationAssembler(run.setup().dead());
-        reader = new NodeReader(onlooker, simulation::nowMicros, new Context());
+        reader = new NodeReader(observerGateway, simulation::nowMicros, new Context());
         sentinels = new VirtualSentinels(
                 this::sentinelNodes,
-                new SentinelReader(onlooker, simulation::nowMicros),
+                new SentinelReader(observerGateway, simulation::nowMicros),
                 run.setup()::identify,
                 timeline);
     }
@@ -87,12 +87,12 @@ final class VirtualWatch {
         run.setOnFault(fault -> timeline.append(new TraceEvent.FaultInjected(simulation.nowMicros(), fault)));
         run.setOnChange(this::ask);
         run.setOnRepeated(follower::note);
-        recall(simulation.nowMicros());
+        restoreAt(simulation.nowMicros());
         poll();
     }
 
     /** Restores the latest snapshot from the timeline as of the given time. */
-    void recall(long micros) {
+    void restoreAt(long micros) {
         latest = timeline.snapshotAt(micros);
         views = new OwnViews(latest.views());
         nodes = describeAll(false);
@@ -100,7 +100,7 @@ final class VirtualWatch {
 
     /** Delay before a new lab is shown. Large labs are shown after the first poll, because simulating a second of them is slow. */
     long readyMicros() {
-        return simulation.nodes().size() > MANY_NODES ? POLL_TAKES : POLL_MANY_EVERY;
+        return simulation.nodes().size() > MANY_NODES ? POLL_DURATION_MICROS : POLL_MANY_EVERY;
     }
 
     /** The newest snapshot. */
@@ -136,7 +136,7 @@ final class VirtualWatch {
                 ask(node.address());
             }
         }
-        simulation.after(POLL_TAKES, this::publish);
+        simulation.after(POLL_DURATION_MICROS, this::publish);
     }
 
     private void ask(NodeAddress address) {
@@ -147,13 +147,13 @@ final class VirtualWatch {
 
     private void publish() {
         long now = simulation.nowMicros();
-        SentinelReports told = sentinels.reports();
+        SentinelReports sentinelReports = sentinels.reports();
         List<NodeAddress> removed =
                 run.removed().stream().map(SimulatedNode::address).toList();
         List<NodeObservation> answers =
-                NodeObservation.inGroups(replication.look(members.of(observations()), removed), told);
+                NodeObservation.inGroups(replication.assemble(members.of(observations()), removed), sentinelReports);
         DeploymentSnapshot next = SentinelViews.withSentinels(
-                SnapshotAssembler.assemble(latest, answers, surroundings(), now, views), told);
+                SnapshotAssembler.assemble(latest, answers, surroundings(), now, views), sentinelReports);
         ChangeDetector.inLab(latest, next).forEach(timeline::append);
         int covered = next.health().coveredSlots().size();
         if (covered != latest.health().coveredSlots().size()) {
@@ -162,7 +162,7 @@ final class VirtualWatch {
         timeline.append(next);
         nodes = describeAll(false);
         latest = next;
-        follower.look();
+        follower.poll();
     }
 
     private List<LabNode> describeAll(boolean areSentinels) {
@@ -190,7 +190,7 @@ final class VirtualWatch {
     }
 
     private Surroundings surroundings() {
-        if (disturbances.areNew(timeline)) {
+        if (disturbances.hasNew(timeline)) {
             run.probe().forgetCheck();
         }
         return Surroundings.ofLab(
@@ -261,7 +261,7 @@ final class VirtualWatch {
             List<SentinelReport> reports = new ArrayList<>();
             for (SimulatedNode node : nodes.get()) {
                 Optional.ofNullable(latest.get(node))
-                        .map(report -> node.state() == ProcessState.RUNNING ? report : report.fallenSilent())
+                        .map(report -> node.state() == ProcessState.RUNNING ? report : report.asUnreachable())
                         .ifPresent(reports::add);
             }
             return new SentinelReports(reports);
@@ -274,8 +274,8 @@ final class VirtualWatch {
                 if (event.matches() && nodes.get().contains(node)) {
                     String text = Optional.ofNullable(event.group(2)).orElse("");
                     identity.apply(node)
-                            .ifPresent(id ->
-                                    timeline.append(new TraceEvent.SentinelSaid(nowMicros, id, event.group(1), text)));
+                            .ifPresent(id -> timeline.append(
+                                    new TraceEvent.SentinelPublished(nowMicros, id, event.group(1), text)));
                 }
             }
         }

@@ -9,7 +9,7 @@ public final class Disturbances {
     private long seenMicros;
 
     /** Whether a fault or failover occurred since the last call. An earlier count of lost writes is then out of date. */
-    public boolean areNew(Timeline timeline) {
+    public boolean hasNew(Timeline timeline) {
         OptionalLong last = last(timeline, seenMicros + 1);
         seenMicros = last.orElse(seenMicros);
         return last.isPresent();

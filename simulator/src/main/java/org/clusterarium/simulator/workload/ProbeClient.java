@@ -25,7 +25,7 @@ final class ProbeClient implements AutoCloseable {
     private final SlotLookup lookup;
 
     /** One command to the node that serves a slot. */
-    interface Question extends Function<RedisAsyncCommands<String, String>, CompletionStage<String>> {}
+    interface SlotCommand extends Function<RedisAsyncCommands<String, String>, CompletionStage<String>> {}
 
     /** Receives the reply to a command, or its failure. */
     interface Listener {
@@ -64,39 +64,44 @@ final class ProbeClient implements AutoCloseable {
     }
 
     /** Starts refreshing the slot routes. */
-    void learn() {
-        lookup.ask(routes, connections);
+    void refreshRoutes() {
+        lookup.refresh(routes, connections);
     }
 
     /** Sends a command to the slot's owner. Fails at once if the owner is unknown or not connected. */
-    void ask(int slot, Question question, Listener listener) {
+    void send(int slot, SlotCommand command, Listener listener) {
         String node = owner(slot);
         if (node == null) {
             listener.answered("", null, new IllegalStateException("Nobody is known to serve slot " + slot));
         } else {
-            listen(connections.send(node, question), node, slot, question, listener, 0);
+            listen(connections.send(node, command), node, slot, command, listener, 0);
         }
     }
 
     private void listen(
-            CompletionStage<String> sent, String node, int slot, Question question, Listener listener, int redirects) {
+            CompletionStage<String> sent,
+            String node,
+            int slot,
+            SlotCommand command,
+            Listener listener,
+            int redirects) {
         sent.whenComplete((value, failure) -> {
             Matcher redirection = REDIRECTION.matcher(messageOf(failure));
             if (redirects == MAX_REDIRECTS || !redirection.matches()) {
                 if (failure != null) {
-                    routes.doubt();
+                    routes.markOutdated();
                 }
                 listener.answered(node, value, failure);
                 return;
             }
             String next = redirection.group(2);
-            boolean isForGood = redirection.group(1).equals("MOVED");
-            if (isForGood) {
+            boolean isMoved = redirection.group(1).equals("MOVED");
+            if (isMoved) {
                 routes.moved(slot, next);
             }
             CompletionStage<String> sentOn =
-                    isForGood ? connections.send(next, question) : connections.sendAsking(next, question);
-            listen(sentOn, next, slot, question, listener, redirects + 1);
+                    isMoved ? connections.send(next, command) : connections.sendAsking(next, command);
+            listen(sentOn, next, slot, command, listener, redirects + 1);
         });
     }
 

@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * instead of delaying other requests.
  */
 final class ProbeConnections implements AutoCloseable {
-    private static final Duration RECONNECT = Duration.ofMillis(100);
+    private static final Duration RECONNECT_DELAY = Duration.ofMillis(100);
     /** Short, so that the probe reconnects quickly to a host that comes back. */
-    private static final Duration CONNECT = Duration.ofMillis(300);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(300);
 
     private final ClientResources resources;
     private final RedisClient client;
@@ -58,7 +58,7 @@ final class ProbeConnections implements AutoCloseable {
         this.resources = DefaultClientResources.builder()
                 .ioThreadPoolSize(2)
                 .computationThreadPoolSize(2)
-                .reconnectDelay(Delay.constant(RECONNECT))
+                .reconnectDelay(Delay.constant(RECONNECT_DELAY))
                 .socketAddressResolver(new RouteResolver(options.mayWriteTo()))
                 .build();
         this.client = RedisClient.create(resources);
@@ -66,7 +66,8 @@ final class ProbeConnections implements AutoCloseable {
                 .protocolVersion(ProtocolVersion.RESP2)
                 .pingBeforeActivateConnection(false)
                 .disconnectedBehavior(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS)
-                .socketOptions(SocketOptions.builder().connectTimeout(CONNECT).build())
+                .socketOptions(
+                        SocketOptions.builder().connectTimeout(CONNECT_TIMEOUT).build())
                 .timeoutOptions(TimeoutOptions.enabled(timeout))
                 .build());
     }
@@ -88,7 +89,7 @@ final class ProbeConnections implements AutoCloseable {
     }
 
     /** Asks a Sentinel for a master's address. The callback is not called while there is no connection, or if the request fails. */
-    void askSentinel(String sentinel, String master, Consumer<SocketAddress> told) {
+    void askSentinel(String sentinel, String master, Consumer<SocketAddress> callback) {
         if (closed) {
             return;
         }
@@ -98,24 +99,24 @@ final class ProbeConnections implements AutoCloseable {
                         ? client.connectSentinelAsync(StringCodec.UTF8, uri(node))
                         : known);
         if (connection.isDone() && !connection.isCompletedExceptionally()) {
-            connection.join().async().getMasterAddrByName(master).thenAccept(told);
+            connection.join().async().getMasterAddrByName(master).thenAccept(callback);
         }
     }
 
     /** Sends a command. Waits for the first connection to the node, but fails at once while an established connection is lost. */
-    CompletionStage<String> send(String node, ProbeClient.Question question) {
+    CompletionStage<String> send(String node, ProbeClient.SlotCommand command) {
         RedisAsyncCommands<String, String> commands = to(node);
         if (commands != null) {
-            return question.apply(commands);
+            return command.apply(commands);
         }
         CompletableFuture<StatefulRedisConnection<String, String>> first = connections.get(node);
         return first == null || first.isDone()
                 ? CompletableFuture.failedFuture(new IllegalStateException("Not connected to " + node))
-                : first.thenCompose(connection -> question.apply(connection.async()));
+                : first.thenCompose(connection -> command.apply(connection.async()));
     }
 
     /** Sends ASKING and then the command, for a slot that the node is importing. */
-    CompletionStage<String> sendAsking(String node, ProbeClient.Question question) {
+    CompletionStage<String> sendAsking(String node, ProbeClient.SlotCommand command) {
         if (closed) {
             return CompletableFuture.failedFuture(new IllegalStateException("No more questions"));
         }
@@ -124,7 +125,7 @@ final class ProbeConnections implements AutoCloseable {
                 .thenCompose(connection -> {
                     synchronized (connection) {
                         connection.async().asking();
-                        return question.apply(connection.async());
+                        return command.apply(connection.async());
                     }
                 });
     }

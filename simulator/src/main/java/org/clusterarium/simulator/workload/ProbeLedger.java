@@ -50,7 +50,7 @@ public final class ProbeLedger {
     private final @Nullable OpenOutage[] open = new @Nullable OpenOutage[HashSlot.COUNT];
     private final long[] endedMicros = new long[HashSlot.COUNT];
     /** The node that most recently accepted writes, per slot. */
-    private final @Nullable String[] takers = new @Nullable String[HashSlot.COUNT];
+    private final @Nullable String[] lastAcceptors = new @Nullable String[HashSlot.COUNT];
 
     private final List<OpenOutage> outages = new ArrayList<>();
     private final Map<String, Long> lastAckMicros = new HashMap<>();
@@ -71,7 +71,7 @@ public final class ProbeLedger {
         lost += forgetAbove(slot, replaced);
         remember(slot, number);
         lastAckMicros.merge(node, timeMicros, Math::max);
-        takers[slot] = node;
+        lastAcceptors[slot] = node;
         OpenOutage ended = open[slot];
         if (ended != null) {
             end(ended, node, timeMicros);
@@ -84,7 +84,7 @@ public final class ProbeLedger {
      *
      * @param isWrittenThere whether a slot is routed to this node
      */
-    public synchronized void takesWrites(String node, IntPredicate isWrittenThere, long timeMicros) {
+    public synchronized void endOutagesAt(String node, IntPredicate isWrittenThere, long timeMicros) {
         for (OpenOutage outage : outages) {
             if (outage.toMicros.isEmpty() && outage.slots.stream().allMatch(isWrittenThere)) {
                 end(outage, node, timeMicros);
@@ -97,7 +97,7 @@ public final class ProbeLedger {
         outage.slots.stream().forEach(freed -> {
             open[freed] = null;
             endedMicros[freed] = timeMicros;
-            takers[freed] = node;
+            lastAcceptors[freed] = node;
         });
     }
 
@@ -123,8 +123,8 @@ public final class ProbeLedger {
         // a late write to the dead master must not count the outage again that its successor has ended
         long from = Math.max(endedMicros[slot], lastAckMicros.getOrDefault(node, timeMicros));
         // a master that is back in its role was not out while another one took the writes
-        String taker = takers[slot];
-        from = Math.max(from, taker == null ? 0 : lastAckMicros.getOrDefault(taker, 0L));
+        String lastAcceptor = lastAcceptors[slot];
+        from = Math.max(from, lastAcceptor == null ? 0 : lastAckMicros.getOrDefault(lastAcceptor, 0L));
         OpenOutage outage = new OpenOutage(node, SlotSet.ofBits(affected), from);
         outage.slots.stream().forEach(out -> open[out] = outage);
         outages.add(outage);
@@ -136,8 +136,8 @@ public final class ProbeLedger {
     }
 
     /** Counts nodes that accepted the last write as available until now. Ignored during an outage. */
-    synchronized void tookWritesUntil(long timeMicros) {
-        if (!isOut()) {
+    synchronized void assumeAvailableUntil(long timeMicros) {
+        if (!hasOutage()) {
             lastAckMicros.replaceAll((node, last) -> Math.max(last, timeMicros));
         }
     }
@@ -211,7 +211,7 @@ public final class ProbeLedger {
     }
 
     /** Whether some slots refuse writes at present. */
-    public synchronized boolean isOut() {
+    public synchronized boolean hasOutage() {
         return outages.stream().anyMatch(outage -> outage.toMicros.isEmpty());
     }
 

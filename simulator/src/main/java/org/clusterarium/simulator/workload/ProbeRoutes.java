@@ -45,7 +45,7 @@ final class ProbeRoutes {
     }
 
     /** Marks the routes as stale after a failed command. */
-    synchronized void doubt() {
+    synchronized void markOutdated() {
         isOutdated = true;
     }
 

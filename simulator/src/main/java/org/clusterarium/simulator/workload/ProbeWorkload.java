@@ -28,13 +28,13 @@ public final class ProbeWorkload implements AutoCloseable {
     /** While there is no outage, writes are sent in batches at this interval, so that the CPU wakes up less often. */
     private static final long CALM_BEAT_MICROS = 25_000;
 
-    private static final long RESTING_BEAT_MICROS = 250_000;
+    private static final long IDLE_BEAT_MICROS = 250_000;
 
     private static final int MIN_BEATS_PER_SECOND = 20;
-    private static final int MIN_RESTING_BEATS_PER_SECOND = 2;
+    private static final int MIN_IDLE_BEATS_PER_SECOND = 2;
     private static final long REFRESH_MICROS = 100_000;
     /** A timeout noticed this much too late is blamed on a pause of this process: the reply may have arrived in time. */
-    private static final long STOOD_STILL_MICROS = 100_000;
+    private static final long LOCAL_PAUSE_MICROS = 100_000;
 
     private static final int MAX_IN_FLIGHT = 4_096;
     private static final int MAX_CHECKS_IN_FLIGHT = 256;
@@ -56,7 +56,7 @@ public final class ProbeWorkload implements AutoCloseable {
     /** A write was skipped because its slot had no known owner. A node of a new cluster may list only some masters. */
     private boolean hasMissedSlots;
 
-    private volatile boolean resting;
+    private volatile boolean idle;
     private Future<?> next = CompletableFuture.completedFuture(null);
 
     private ProbeWorkload(List<NodeAddress> seeds, SlotLookup lookup, ProbeOptions options, LongSupplier nowMicros) {
@@ -110,12 +110,12 @@ public final class ProbeWorkload implements AutoCloseable {
      * Turns idle mode on or off: the same write rate in larger batches, so the CPU wakes up less often. Turn it off before a fault or right after it, so that
      * outages are measured as usual. Any thread.
      */
-    public void rest(boolean isResting) {
-        boolean wasResting = resting;
-        resting = isResting;
-        if (wasResting && !isResting) {
+    public void setIdle(boolean isIdle) {
+        boolean wasIdle = idle;
+        idle = isIdle;
+        if (wasIdle && !isIdle) {
             if (inFlight.get() == 0) {
-                ledger.tookWritesUntil(nowMicros.getAsLong());
+                ledger.assumeAvailableUntil(nowMicros.getAsLong());
             }
             beat.execute(() -> {
                 next.cancel(false);
@@ -172,8 +172,8 @@ public final class ProbeWorkload implements AutoCloseable {
             refreshRoutes();
             long due = (System.nanoTime() - startedNanos) / 1_000 * options.writesPerSecond() / 1_000_000;
             long behind = due - sent;
-            int leastBeats = resting ? MIN_RESTING_BEATS_PER_SECOND : MIN_BEATS_PER_SECOND;
-            long batch = Math.min(behind, Math.max(1, options.writesPerSecond() / leastBeats));
+            int minBeats = idle ? MIN_IDLE_BEATS_PER_SECOND : MIN_BEATS_PER_SECOND;
+            long batch = Math.min(behind, Math.max(1, options.writesPerSecond() / minBeats));
             sent = due - batch;
             for (int i = 0; i < batch; i++) {
                 sent++;
@@ -190,8 +190,8 @@ public final class ProbeWorkload implements AutoCloseable {
     }
 
     private long pauseMicros() {
-        long calm = resting ? RESTING_BEAT_MICROS : CALM_BEAT_MICROS;
-        return ledger.isOut() ? BEAT_MICROS : calm;
+        long calm = idle ? IDLE_BEAT_MICROS : CALM_BEAT_MICROS;
+        return ledger.hasOutage() ? BEAT_MICROS : calm;
     }
 
     private void write(int slot, long number) {
@@ -206,24 +206,24 @@ public final class ProbeWorkload implements AutoCloseable {
             return;
         }
         inFlight.incrementAndGet();
-        client.ask(
+        client.send(
                 slot,
                 commands -> commands.setGet(ProbeKeys.key(slot), Long.toString(number)),
                 (node, replaced, failure) -> {
                     inFlight.decrementAndGet();
                     if (failure == null) {
                         ledger.acknowledged(slot, number, number(replaced), node, nowMicros.getAsLong());
-                        ledger.takesWrites(node, other -> node.equals(client.owner(other)), nowMicros.getAsLong());
+                        ledger.endOutagesAt(node, other -> node.equals(client.owner(other)), nowMicros.getAsLong());
                         firstWrite.complete(null);
-                    } else if (!stoodStill(failure, nowMicros.getAsLong() - sentMicros)) {
+                    } else if (!isLocalPause(failure, nowMicros.getAsLong() - sentMicros)) {
                         refuse(slot, node, sentMicros);
                     }
                 });
     }
 
-    private boolean stoodStill(Throwable failure, long takenMicros) {
+    private boolean isLocalPause(Throwable failure, long takenMicros) {
         return failure instanceof RedisCommandTimeoutException
-                && takenMicros > options.commandTimeoutMillis() * 1_000 + STOOD_STILL_MICROS;
+                && takenMicros > options.commandTimeoutMillis() * 1_000 + LOCAL_PAUSE_MICROS;
     }
 
     private void refuse(int slot, String node, long sentMicros) {
@@ -238,7 +238,7 @@ public final class ProbeWorkload implements AutoCloseable {
         }
         refreshedMicros = now;
         hasMissedSlots = false;
-        client.learn();
+        client.refreshRoutes();
     }
 
     private boolean readAll() throws InterruptedException {
@@ -251,7 +251,7 @@ public final class ProbeWorkload implements AutoCloseable {
             }
             permits.acquire();
             int asked = slot;
-            client.ask(slot, commands -> commands.get(ProbeKeys.key(asked)), (node, value, failure) -> {
+            client.send(slot, commands -> commands.get(ProbeKeys.key(asked)), (node, value, failure) -> {
                 if (failure == null) {
                     ledger.foundAfter(asked, newest, number(value));
                 } else {

@@ -10,7 +10,7 @@ import org.clusterarium.model.topology.SlotRange;
 @FunctionalInterface
 interface SlotLookup {
     /** Asks the known nodes; answers go to the routes. Never blocks. */
-    void ask(ProbeRoutes routes, ProbeConnections connections);
+    void refresh(ProbeRoutes routes, ProbeConnections connections);
 
     /** A lookup that sends CLUSTER SLOTS to every known node. */
     static SlotLookup inCluster() {

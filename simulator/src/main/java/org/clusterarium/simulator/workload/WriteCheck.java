@@ -23,7 +23,7 @@ public final class WriteCheck {
     }
 
     /** Looks at the newest snapshot; starts a check if it is time. Always called by the same thread; never blocks. */
-    public void consider(DeploymentSnapshot snapshot, Timeline timeline) {
+    public void startIfDue(DeploymentSnapshot snapshot, Timeline timeline) {
         long now = snapshot.timeMicros();
         settledSinceMicros = Completeness.isSettled(snapshot) ? Math.min(settledSinceMicros, now) : Long.MAX_VALUE;
         OptionalLong fault = Disturbances.last(timeline, checkedMicros);

@@ -20,7 +20,8 @@ class ReplicationForecastTest {
     private static final DeploymentSnapshot SHOWN = VirtualLab.form(
                     new VirtualLab.Options("one", new LabOptions(3, 1, 2, 6_379, 2_000, "redis-7.0", 3), 1))
             .latest();
-    private static final Scenario TWIN = Scenario.of(new Scenario.Replicated(ReplicationTwin.of(SHOWN, Map.of())), 1);
+    private static final Scenario TWIN =
+            Scenario.of(new Scenario.ReplicationCopy(ReplicationTwin.of(SHOWN, Map.of())), 1);
     private static final InjectedFault MASTER = new InjectedFault(List.of("host01"), List.of());
 
     @Test

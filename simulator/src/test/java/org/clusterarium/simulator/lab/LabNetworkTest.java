@@ -93,7 +93,7 @@ class LabNetworkTest {
     void aSlowNetworkMakesReplicasConfirmLate() throws Exception {
         try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 1, 0, 2_000))) {
             String key = key(lab);
-            inject(lab, new Fault.Weather(40_000, 50_000, 0));
+            inject(lab, new Fault.NetworkLatency(40_000, 50_000, 0));
             NodeAddress master = nodes(lab, true).stream()
                     .filter(node -> call(node, "GET", key).equals("before"))
                     .findFirst()

@@ -36,7 +36,7 @@ class LabProcessTest {
                 address,
                 folder,
                 (tap, own) -> sentinel(file, tap),
-                new LabProcess.Surroundings(timeline, new BusRecorder(timeline), new LabNetwork(List.of()), () -> 1));
+                new LabProcess.LabContext(timeline, new BusRecorder(timeline), new LabNetwork(List.of()), () -> 1));
         process.start();
         try {
             String id = ask(address, "SENTINEL", "MYID");

@@ -17,7 +17,7 @@ class SimulatedNetworkTest {
 
     private final Time time = new Time();
     private final SimulatedNetwork network =
-            new SimulatedNetwork(time, new NodeRandom(1), new Latency(new Fault.Weather(10, 500, 0)));
+            new SimulatedNetwork(time, new NodeRandom(1), new Latency(new Fault.NetworkLatency(10, 500, 0)));
     private final End opener = new End();
     private final End acceptor = new End();
 
@@ -53,12 +53,12 @@ class SimulatedNetworkTest {
     @Test
     void aPartitionHoldsTrafficBackUntilItIsHealed() {
         SimulatedConnection connection = connected();
-        network.separate(new Separation(Set.of(THERE), false));
+        network.separate(new NetworkPartition(Set.of(THERE), false));
         connection.send(opener, 1);
         connection.send(opener, 2);
         time.run();
         assertThat(acceptor.events).isEmpty();
-        network.separate(Separation.NONE);
+        network.separate(NetworkPartition.NONE);
         time.run();
         assertThat(acceptor.events).containsExactly("1 received", "2 received");
     }
@@ -66,7 +66,7 @@ class SimulatedNetworkTest {
     @Test
     void hostsOnTheSameSideOfAPartitionStillTalk() {
         SimulatedConnection connection = connected();
-        network.separate(new Separation(Set.of(HERE, THERE), false));
+        network.separate(new NetworkPartition(Set.of(HERE, THERE), false));
         connection.send(opener, 1);
         time.run();
         assertThat(acceptor.events).containsExactly("1 received");
@@ -116,7 +116,7 @@ class SimulatedNetworkTest {
 
     @Test
     void aLostPacketCostsARetransmission() {
-        network.latency(new Latency(new Fault.Weather(10, 10, 1_000_000)));
+        network.latency(new Latency(new Fault.NetworkLatency(10, 10, 1_000_000)));
         long before = time.now;
         connected();
         assertThat(time.now - before).isGreaterThan(200_000);

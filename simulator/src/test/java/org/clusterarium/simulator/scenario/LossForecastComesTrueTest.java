@@ -57,7 +57,7 @@ class LossForecastComesTrueTest {
                 .map(ClusterNode::slots)
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
         assertThat(served).isEqualTo(SlotSet.ALL.minus(forecast.gone()));
-        for (LossForecast.Fate fate : forecast.shards()) {
+        for (LossForecast.ShardOutcome fate : forecast.shards()) {
             List<NodeId> owners = after.nodes().stream()
                     .filter(node -> !node.slots().and(fate.slots()).isEmpty())
                     .map(ClusterNode::id)

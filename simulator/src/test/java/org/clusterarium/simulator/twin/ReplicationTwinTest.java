@@ -57,10 +57,10 @@ class ReplicationTwinTest {
         assertThat(twin.sentinels())
                 .extracting(ReplicationTwin.Sentinel::host, ReplicationTwin.Sentinel::isDown)
                 .containsExactly(tuple("host01", true), tuple("host02", false), tuple("host03", false));
-        assertThat(ScenarioText.read(ScenarioText.line(Scenario.of(new Scenario.Replicated(twin), 9))))
-                .isEqualTo(Scenario.of(new Scenario.Replicated(twin), 9));
+        assertThat(ScenarioText.read(ScenarioText.line(Scenario.of(new Scenario.ReplicationCopy(twin), 9))))
+                .isEqualTo(Scenario.of(new Scenario.ReplicationCopy(twin), 9));
 
-        VirtualLab copy = form(Scenario.of(new Scenario.Replicated(twin), 9));
+        VirtualLab copy = form(Scenario.of(new Scenario.ReplicationCopy(twin), 9));
         copy.runFor(2 * SECOND);
         assertThat(servers(copy))
                 .extracting(ClusterNode::id, ClusterNode::address, ClusterNode::masterId)
@@ -86,7 +86,7 @@ class ReplicationTwinTest {
         DeploymentSnapshot alone = form(Scenario.of(THREE, 3)).latest().with(SentinelReports.EMPTY);
         ReplicationTwin twin = ReplicationTwin.of(alone, Map.of());
         assertThat(twin.sentinels()).isEmpty();
-        VirtualLab copy = form(Scenario.of(new Scenario.Replicated(twin), 1));
+        VirtualLab copy = form(Scenario.of(new Scenario.ReplicationCopy(twin), 1));
         copy.runFor(SECOND);
         assertThat(copy.latest().probe().acknowledged()).isPositive();
         copy.inject(new Fault.KillHost("host01"));
@@ -101,7 +101,7 @@ class ReplicationTwinTest {
     void moreReplicasAndAnotherTimeoutAreKnownToTheSentinels() {
         ReplicationTwin twin = ReplicationTwin.of(form(Scenario.of(THREE, 3)).latest(), Map.of())
                 .changed(Variant.SAME.withTimeout(700).withMoreReplicas(1));
-        VirtualLab copy = form(Scenario.of(new Scenario.Replicated(twin), 1));
+        VirtualLab copy = form(Scenario.of(new Scenario.ReplicationCopy(twin), 1));
         copy.runFor(SECOND);
         assertThat(watched(copy).replicas()).hasSize(3);
         assertThat(watched(copy).settings().downAfterMillis()).isEqualTo(700);
@@ -118,7 +118,7 @@ class ReplicationTwinTest {
                 .hasMessageContaining("127.0.0.11:26379")
                 .hasMessageContaining("quorum and timeouts");
         SentinelReports fallen = new SentinelReports(shown.sentinels().all().stream()
-                .map(SentinelReport::fallenSilent)
+                .map(SentinelReport::asUnreachable)
                 .toList());
         assertThatThrownBy(() -> ReplicationTwin.of(shown.with(fallen), Map.of()))
                 .hasMessageContaining(NAME);

@@ -22,7 +22,7 @@ class ScenarioTextTest {
     void everythingThatCanHappenIsReadAsItWasWritten() {
         Scenario scenario = Scenario.of(LabOptions.SENTINELS, 42)
                 .withWrites(200)
-                .withNetwork(new Fault.Weather(1_000, 5_000, 7))
+                .withNetwork(new Fault.NetworkLatency(1_000, 5_000, 7))
                 .with(List.of(
                         at(1, new Happening.Injected(new Fault.KillHost("host 02;b"))),
                         at(1, new Happening.Injected(new Fault.PauseNode(NODE))),

@@ -67,7 +67,7 @@ class ScenarioRunTest {
         VirtualRun watched = VirtualRun.of(story(seed));
         Notes seen = new Notes();
         watched.simulation().observe(seen);
-        VirtualGateway onlooker = VirtualGateway.onlooker(watched.simulation(), LabClock.STANDING, 99);
+        VirtualGateway onlooker = VirtualGateway.observer(watched.simulation(), LabClock.MANUAL, 99);
         RecordedTimeline timeline = new RecordedTimeline();
         KeyFollower follower = new KeyFollower(timeline, watched.simulation()::nowMicros, watched.operator(), onlooker);
         VirtualWatch watch = new VirtualWatch(watched, onlooker, timeline, follower);
@@ -176,7 +176,7 @@ class ScenarioRunTest {
                         false);
         VirtualLab.Options options = new VirtualLab.Options("second", other, Optional.of(new Origin(first, fork)));
         assertThat(ready.continueAs(other)).isTrue();
-        VirtualLab quick = VirtualLab.ahead(options, LabClock.STANDING, ready);
+        VirtualLab quick = VirtualLab.ahead(options, LabClock.MANUAL, ready);
         assertThat(ready.simulation().nowMicros())
                 .as("it is shown before it has caught up")
                 .isLessThan(fork);

@@ -23,7 +23,7 @@ class ProbeClientTest {
     /** The node that took it, and the value found. */
     private CompletableFuture<String> write(ProbeClient client, int slot, String value) {
         CompletableFuture<String> written = new CompletableFuture<>();
-        client.ask(slot, commands -> commands.setGet(ProbeKeys.key(slot), value), (node, replaced, failure) -> {
+        client.send(slot, commands -> commands.setGet(ProbeKeys.key(slot), value), (node, replaced, failure) -> {
             if (failure == null) {
                 written.complete(node + " " + replaced);
             } else {
@@ -59,7 +59,7 @@ class ProbeClientTest {
                 ProbeClient client = new ProbeClient(lab.seeds().subList(0, 1), TIMEOUT);
                 RedisClient redis = RedisClient.create()) {
             while (client.owner(0) == null) {
-                client.learn();
+                client.refreshRoutes();
                 TimeUnit.MILLISECONDS.sleep(10);
             }
             String source = client.owner(0);
@@ -96,7 +96,7 @@ class ProbeClientTest {
         try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 0, 0, 5_000));
                 ProbeClient client = new ProbeClient(lab.seeds().subList(0, 1), TIMEOUT)) {
             while (client.owner(0) == null) {
-                client.learn();
+                client.refreshRoutes();
                 TimeUnit.MILLISECONDS.sleep(10);
             }
             assertThat(client.isOutdated()).isFalse();

@@ -34,12 +34,12 @@ class ProbeLedgerTest {
         refuse(4, 6_000);
         ProbeReport.Outage open = ledger.report().outages().getFirst();
         assertThat(open).isEqualTo(new ProbeReport.Outage(FIRST, 2_000, OptionalLong.empty()));
-        assertThat(ledger.isOut()).isTrue();
+        assertThat(ledger.hasOutage()).isTrue();
 
         ledger.acknowledged(77, 12, 0, SUCCESSOR, 9_000);
         assertThat(ledger.report().outages())
                 .containsExactly(new ProbeReport.Outage(FIRST, 2_000, OptionalLong.of(9_000)));
-        assertThat(ledger.isOut()).isFalse();
+        assertThat(ledger.hasOutage()).isFalse();
         assertThat(ledger.report().refused()).isEqualTo(2);
         assertThat(ledger.report().acknowledged()).isEqualTo(3);
     }
@@ -72,9 +72,9 @@ class ProbeLedgerTest {
     @Test
     void anOutageBeginsWhenItIsKnownToHaveBegunAlsoAfterALongPause() {
         ledger.acknowledged(1, 10, 0, MASTER, 1_000);
-        ledger.tookWritesUntil(4_000);
+        ledger.assumeAvailableUntil(4_000);
         refuse(3, 5_000);
-        ledger.tookWritesUntil(6_000);
+        ledger.assumeAvailableUntil(6_000);
 
         assertThat(ledger.report().outages())
                 .containsExactly(new ProbeReport.Outage(FIRST, 4_000, OptionalLong.empty()));
@@ -95,9 +95,9 @@ class ProbeLedgerTest {
         ledger.acknowledged(1, 10, 0, MASTER, 1_000);
         ledger.refused(1_140, MASTER, 1_500, () -> SlotSet.EMPTY, 2_000);
 
-        ledger.takesWrites("127.0.0.13:7000", slot -> slot > FIRST.last(), 2_500);
-        assertThat(ledger.isOut()).isTrue();
-        ledger.takesWrites(SUCCESSOR, slot -> slot <= FIRST.last(), 3_000);
+        ledger.endOutagesAt("127.0.0.13:7000", slot -> slot > FIRST.last(), 2_500);
+        assertThat(ledger.hasOutage()).isTrue();
+        ledger.endOutagesAt(SUCCESSOR, slot -> slot <= FIRST.last(), 3_000);
 
         assertThat(ledger.report().outages())
                 .containsExactly(new ProbeReport.Outage(new SlotRange(1_140, 1_140), 1_000, OptionalLong.of(3_000)));
@@ -187,10 +187,10 @@ class ProbeLedgerTest {
         refuse(3, 5_000);
         ledger.acknowledged(77, 12, 0, SUCCESSOR, 9_000);
         ledger.refused(3, MASTER, 8_900, () -> SlotSet.EMPTY, 9_200);
-        assertThat(ledger.isOut()).isFalse();
+        assertThat(ledger.hasOutage()).isFalse();
         assertThat(ledger.report().refused()).isEqualTo(2);
         refuse(3, 9_300);
-        assertThat(ledger.isOut()).isTrue();
+        assertThat(ledger.hasOutage()).isTrue();
     }
 
     private void refuse(int slot, long timeMicros) {

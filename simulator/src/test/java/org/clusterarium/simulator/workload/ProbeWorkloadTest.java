@@ -29,12 +29,12 @@ class ProbeWorkloadTest {
         try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 1, 0, 1_000));
                 ProbeWorkload probe = ProbeWorkload.start(lab.seeds(), ProbeOptions.DEFAULT, lab::nowMicros)) {
             await("writes are taken", () -> probe.report().acknowledged() > 20);
-            probe.rest(true);
+            probe.setIdle(true);
             long before = probe.report().acknowledged();
             await("it writes on", () -> probe.report().acknowledged() > before + 100);
 
             long killedMicros = lab.nowMicros();
-            probe.rest(false);
+            probe.setIdle(false);
             lab.inject(new Fault.KillHost("host01")).toCompletableFuture().join();
             await("writes are refused", () -> !probe.report().outages().isEmpty());
 

@@ -80,8 +80,8 @@ class WriteCheckTest {
         look(3, known);
 
         assertThat(checks).hasSize(1);
-        assertThat(disturbances.areNew(timeline)).isTrue();
-        assertThat(disturbances.areNew(timeline)).isFalse();
+        assertThat(disturbances.hasNew(timeline)).isTrue();
+        assertThat(disturbances.hasNew(timeline)).isFalse();
     }
 
     private void look(long second) {
@@ -90,7 +90,7 @@ class WriteCheckTest {
 
     private void look(long second, ProbeReport probe) {
         ClusterHealth whole = new ClusterHealth(true, SlotSet.ALL, 1);
-        check.consider(
+        check.startIfDue(
                 new DeploymentSnapshot(seconds(second), ClusterTopology.EMPTY, List.of(), Map.of(), whole, probe),
                 timeline);
     }

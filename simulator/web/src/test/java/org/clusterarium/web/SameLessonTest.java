@@ -65,8 +65,8 @@ class SameLessonTest {
                 .withWrites(writesPerSecond));
         List<String> experiments = lesson.pages().stream()
                 .flatMap(page -> page.blocks().stream())
-                .filter(Lesson.Trial.class::isInstance)
-                .map(block -> ((Lesson.Trial) block).text())
+                .filter(Lesson.ExperimentBlock.class::isInstance)
+                .map(block -> ((Lesson.ExperimentBlock) block).text())
                 .toList();
         String page = PageFiles.wasm();
 

@@ -78,7 +78,7 @@ class SameRunTest {
         Path script = Files.writeString(
                 folder.resolve("run.mjs"),
                 "import * as simulator from '" + PageFiles.script().toUri() + "';\nconsole.log(" + calls() + ");");
-        Process node = new ProcessBuilder(Browser.needed("node"), script.toString())
+        Process node = new ProcessBuilder(Browser.requireProgram("node"), script.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
 

@@ -43,7 +43,7 @@ public enum Browser {
     };
 
     /** Runs before all other scripts and collects the page's errors and warnings, which fail the test. */
-    private static final String WATCH = """
+    private static final String ERROR_COLLECTOR = """
             <script>
             const complaints = [];
             addEventListener('error', event => complaints.push(event.message));
@@ -87,7 +87,7 @@ public enum Browser {
     abstract List<String> command(String program, Path profile, Path page);
 
     /** Finds a program on the PATH; without it the test is skipped, or fails in CI. */
-    public static String needed(String program) {
+    public static String requireProgram(String program) {
         Optional<Path> found = TestServer.find(program);
         Needed.that(found.isPresent(), program + " is not installed: apt-get install " + program);
         return found.orElseThrow().toString();
@@ -102,7 +102,7 @@ public enum Browser {
      * @throws AssertionError if the page complained about anything
      */
     public String run(String html, String script, Path folder) throws IOException {
-        String program = needed(name);
+        String program = requireProgram(name);
         CompletableFuture<String> result = new CompletableFuture<>();
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
@@ -118,7 +118,8 @@ public enum Browser {
         Path page = folder.resolve("page.html");
         String run = RUN.replace("SCRIPT", script)
                 .replace("PORT", Integer.toString(server.getAddress().getPort()));
-        Files.writeString(page, html.replace("<head>", "<head>" + WATCH).replace("</body>", run));
+        Files.writeString(
+                page, html.replace("<head>", "<head>" + ERROR_COLLECTOR).replace("</body>", run));
         Path profile = Files.createDirectories(folder.resolve("profile"));
         Process browser = new ProcessBuilder(command(program, profile, page))
                 .redirectErrorStream(true)
@@ -126,11 +127,11 @@ public enum Browser {
                 .start();
         browser.onExit().thenRun(() -> result.complete(name + " ended"));
         try {
-            String told = result.join();
-            if (!told.startsWith("ok ")) {
-                throw new AssertionError(name + ": " + told);
+            String output = result.join();
+            if (!output.startsWith("ok ")) {
+                throw new AssertionError(name + ": " + output);
             }
-            return told.substring("ok ".length());
+            return output.substring("ok ".length());
         } finally {
             // only the browser itself is awaited: in a container others may never be reaped
             browser.descendants().toList().forEach(ProcessHandle::destroyForcibly);

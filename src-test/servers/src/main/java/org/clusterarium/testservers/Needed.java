@@ -11,12 +11,12 @@ import org.junit.jupiter.api.condition.OS;
 public final class Needed {
     private Needed() {}
 
-    /** @param otherwise what is missing, and what to do */
-    public static void that(boolean there, String otherwise) {
-        if (!there && OS.LINUX.isCurrentOs() && "true".equals(System.getenv("CI"))) {
-            Assertions.fail(otherwise);
+    /** @param message what is missing, and what to do */
+    public static void that(boolean isPresent, String message) {
+        if (!isPresent && OS.LINUX.isCurrentOs() && "true".equals(System.getenv("CI"))) {
+            Assertions.fail(message);
         }
-        Assumptions.assumeTrue(there, otherwise);
+        Assumptions.assumeTrue(isPresent, message);
     }
 
     /** Real servers on different hosts need further loopback addresses, which macOS lacks. */

@@ -102,7 +102,7 @@ class DocumentedCommandsTest {
     @Test
     void profilesModulesAndTestsOfMavenExist() throws IOException {
         String pom = Files.readString(ROOT.resolve("pom.xml"))
- + Files.readString(ROOT.resolve(".mvn/others/pom.xml")).replace("../../", "");
+                + Files.readString(ROOT.resolve(".mvn/others/pom.xml")).replace("../../", "");
         String tests = Repository.files(ROOT, "Test.java", "Benchmark.java").stream()
                 .map(file -> file.getFileName().toString())
                 .collect(Collectors.joining(" "));

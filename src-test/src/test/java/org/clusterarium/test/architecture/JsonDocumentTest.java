@@ -201,7 +201,7 @@ class JsonDocumentTest {
                 + kinds("Risks", Risk.class, "words/Plan", "risk.%s")
                 + list("Invariants", WireNames.kinds(Invariant.class).keySet().stream())
                 + words("Shape", Shape.class)
-                + words("Hindrance", FailoverOutlook.Hindrance.class)
+                + words("Hindrance", FailoverOutlook.Obstacle.class)
                 + words("Fitness", ReplicaFitness.class)
                 + words("State", HealthState.class)
                 + words("Severity", Finding.Severity.class)

@@ -61,13 +61,11 @@ class ForecastBenchmark {
     }
 
     private static void put(BenchReport report, String what, Spread measured, Spread simulated) {
+        report.put(what + ", measured median and 95 %, ms", List.of(measured.median() / 1_000, measured.p95() / 1_000));
         report.put(
-                what + ", measured median and 95 %, ms", List.of(measured.median() / 1_000, measured.most() / 1_000));
-        report.put(
-                what + ", simulated median and 95 %, ms",
-                List.of(simulated.median() / 1_000, simulated.most() / 1_000));
+                what + ", simulated median and 95 %, ms", List.of(simulated.median() / 1_000, simulated.p95() / 1_000));
         report.put(what + ", simulated / measured median", (double) simulated.median() / measured.median());
-        report.put(what + ", simulated / measured 95 %", (double) simulated.most() / measured.most());
+        report.put(what + ", simulated / measured 95 %", (double) simulated.p95() / measured.p95());
     }
 
     private List<Failover> measure(CliNode.Kind kind, int timeoutMillis) {

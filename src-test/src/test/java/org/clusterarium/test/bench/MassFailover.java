@@ -21,7 +21,7 @@ import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 import org.clusterarium.simulator.engine.SimulationObserver;
 import org.clusterarium.simulator.network.Latency;
-import org.clusterarium.simulator.scenario.OperatorQuestions;
+import org.clusterarium.simulator.scenario.OperatorPolls;
 import org.clusterarium.simulator.scenario.RedisCores;
 import org.clusterarium.simulator.twin.Twin;
 
@@ -47,10 +47,10 @@ final class MassFailover {
         this.nodes = nodes;
         this.seed = seed;
         this.nodeTimeoutMillis = nodeTimeoutMillis;
-        Fault.Weather lan = Fault.Weather.QUIET;
+        Fault.NetworkLatency lan = Fault.NetworkLatency.QUIET;
         simulation = new Simulation(
                 seed,
-                new Latency(new Fault.Weather(lan.minMicros(), lan.maxMicros(), lossPerMillion)),
+                new Latency(new Fault.NetworkLatency(lan.minMicros(), lan.maxMicros(), lossPerMillion)),
                 new RedisCores(nodeTimeoutMillis, server, MassFailover::configure));
         List<Host> hosts = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
@@ -125,7 +125,7 @@ final class MassFailover {
         List<SimulatedNode> asked = masters.subList(killed, Math.min(masters.size(), killed + 5));
         boolean isReplaced = simulation.runUntil(() -> promoted >= killed, LONGEST);
         note("all replaced");
-        if (!isReplaced || !OperatorQuestions.awaitHealthy(simulation, asked, nodes, LONGEST)) {
+        if (!isReplaced || !OperatorPolls.awaitHealthy(simulation, asked, nodes, LONGEST)) {
             throw new IllegalStateException("It did not recover within " + LONGEST / SECOND + " s");
         }
         long now = simulation.nowMicros();

@@ -15,7 +15,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.testservers.Await;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Sprite;
 import org.clusterarium.views.topology.TopologyView;
 import org.junit.jupiter.api.Test;
@@ -100,7 +100,7 @@ class MessageWindowTest {
 
     private static List<Sprite> written(ConnectedWindow window) {
         return window.part(TopologyView.class).motion().sprites().stream()
-                .filter(Sprite::hasWords)
+                .filter(Sprite::hasText)
                 .toList();
     }
 

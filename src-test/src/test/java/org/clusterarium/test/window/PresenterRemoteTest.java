@@ -59,8 +59,8 @@ class PresenterRemoteTest {
                 String name = "remote-" + id + "-" + language.getLanguage() + "-" + page;
                 read(window, name + "a");
                 Optional<Experiment> experiment = given.pages().get(page).blocks().stream()
-                        .filter(Lesson.Trial.class::isInstance)
-                        .map(block -> ((Lesson.Trial) block).experiment())
+                        .filter(Lesson.ExperimentBlock.class::isInstance)
+                        .map(block -> ((Lesson.ExperimentBlock) block).experiment())
                         .findFirst();
                 if (experiment.isPresent()) {
                     window.key(KeyCode.PAGE_DOWN);
@@ -85,7 +85,7 @@ class PresenterRemoteTest {
                     ExperimentRun run = window.window().lesson().run(experiment).orElseThrow();
                     assertThat(window.window().lesson().page().get()).isEqualTo(page);
                     if (!run.isDone()) {
-                        window.window().lesson().goOn();
+                        window.window().lesson().goForward();
                     }
                     // the picture of an election ends after the experiment, and the page stays until then
                     return window.find("#lesson-skip").isEmpty()

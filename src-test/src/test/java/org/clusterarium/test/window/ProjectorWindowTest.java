@@ -134,7 +134,7 @@ class ProjectorWindowTest {
 
     private static Deployment simulate(ConnectedWindow window, OwnLabs labs) {
         window.onFx(labs::install);
-        labs.start(NewLab.Kind.CLUSTER.usual().simulated());
+        labs.start(NewLab.Kind.CLUSTER.defaults().simulated());
         Await.until(
                 "it is shown",
                 60,

@@ -20,9 +20,9 @@ import javafx.util.StringConverter;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.control.DisabledHints;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
@@ -40,9 +40,9 @@ public final class ChaosView extends VBox {
     private final HBox head;
     private final Label obstacleLine = new Label();
     private final Button fork = new Button();
-    private final LastingView lasting;
+    private final ActiveFaultsView lasting;
 
-    private final WeatherChoice weather;
+    private final NetworkConditionsChoice weather;
     private final GroupsView groups;
 
     private final Subscription updates;
@@ -53,8 +53,8 @@ public final class ChaosView extends VBox {
         heal = new Button(new FaultWords(messages.locale()).of(new Fault.HealAll()));
         healBox = new StackPane(heal);
 
-        lasting = new LastingView(viewModel.lab(), messages);
-        weather = new WeatherChoice(messages, viewModel.lab()::inject);
+        lasting = new ActiveFaultsView(viewModel.lab(), messages);
+        weather = new NetworkConditionsChoice(messages, viewModel.lab()::inject);
         groups = new GroupsView(viewModel.lab(), messages);
         weather.getChildren().add(groups.opener());
         getStyleClass().add("chaos");
@@ -125,7 +125,7 @@ public final class ChaosView extends VBox {
             ((HostControlCard) cards.getChildren().get(i)).show(hosts.get(i), obstacle);
         }
         heal.setDisable(obstacle.isPresent() || !viewModel.canHeal());
-        Reasons.explain(
+        DisabledHints.explain(
                 healBox, heal, obstacle.orElse(messages.get(viewModel.canHeal() ? "heal.help" : "heal.nothing")));
     }
 
@@ -143,12 +143,12 @@ public final class ChaosView extends VBox {
     }
 
     /** Lists the hosts' active faults, each with a Heal button. It sits below the host switches so that they do not move. */
-    private static final class LastingView extends VBox {
+    private static final class ActiveFaultsView extends VBox {
         private final LabControl lab;
         private final Messages messages;
         private final FaultWords words;
 
-        LastingView(LabControl lab, Messages messages) {
+        ActiveFaultsView(LabControl lab, Messages messages) {
             this.lab = lab;
             this.messages = messages;
             words = new FaultWords(messages.locale());
@@ -159,7 +159,7 @@ public final class ChaosView extends VBox {
         void show(List<HostControl> hosts, boolean isPossible) {
             getChildren()
                     .setAll(hosts.stream()
-                            .flatMap(host -> host.wrong().stream().map(fault -> line(host, fault, isPossible)))
+                            .flatMap(host -> host.activeFaults().stream().map(fault -> line(host, fault, isPossible)))
                             .toList());
             Parts.show(this, !getChildren().isEmpty());
         }
@@ -178,8 +178,8 @@ public final class ChaosView extends VBox {
             heal.setDisable(!isPossible);
             heal.setOnAction(event -> lab.inject(
                     fault instanceof Fault.Cut
-                            ? host.turnsNetwork()
-                            : fault.heals().orElseThrow()));
+                            ? host.networkToggle()
+                            : fault.healedBy().orElseThrow()));
             HBox line = new HBox(name, mark, heal);
             line.getStyleClass().add("node-control");
             return line;
@@ -187,21 +187,21 @@ public final class ChaosView extends VBox {
     }
 
     /** A drop-down for latency and packet loss between the hosts: realistic presets, plus the current setting. */
-    static final class WeatherChoice extends HBox {
-        private static final Map<Fault.Weather, String> KNOWN = known();
+    static final class NetworkConditionsChoice extends HBox {
+        private static final Map<Fault.NetworkLatency, String> KNOWN = known();
 
-        private final ComboBox<Fault.Weather> choice = new ComboBox<>();
+        private final ComboBox<Fault.NetworkLatency> choice = new ComboBox<>();
         private boolean isShowing;
 
         /** @param onChoice receives the user's choice */
-        WeatherChoice(Messages messages, java.util.function.Consumer<Fault.Weather> onChoice) {
+        NetworkConditionsChoice(Messages messages, java.util.function.Consumer<Fault.NetworkLatency> onChoice) {
             Quantities quantities = new Quantities(messages.locale());
             choice.setId("weather");
             choice.setMaxWidth(Double.MAX_VALUE);
             HBox.setHgrow(choice, Priority.ALWAYS);
             choice.setConverter(new StringConverter<>() {
                 @Override
-                public String toString(Fault.Weather weather) {
+                public String toString(Fault.NetworkLatency weather) {
                     if (weather == null) {
                         return "";
                     }
@@ -215,7 +215,7 @@ public final class ChaosView extends VBox {
                 }
 
                 @Override
-                public Fault.Weather fromString(String text) {
+                public Fault.NetworkLatency fromString(String text) {
                     throw new UnsupportedOperationException("It is chosen, not written");
                 }
             });
@@ -230,21 +230,21 @@ public final class ChaosView extends VBox {
             label.setMinWidth(USE_PREF_SIZE);
             getStyleClass().add("chaos-weather");
             getChildren().setAll(label, choice);
-            show(Fault.Weather.QUIET);
+            show(Fault.NetworkLatency.QUIET);
         }
 
-        private static Map<Fault.Weather, String> known() {
-            Map<Fault.Weather, String> known = new LinkedHashMap<>();
-            known.put(Fault.Weather.QUIET, "quiet");
-            known.put(new Fault.Weather(10_000, 15_000, 0), "near");
-            known.put(new Fault.Weather(80_000, 120_000, 0), "far");
-            known.put(new Fault.Weather(100, 400, 50_000), "lossy");
+        private static Map<Fault.NetworkLatency, String> known() {
+            Map<Fault.NetworkLatency, String> known = new LinkedHashMap<>();
+            known.put(Fault.NetworkLatency.QUIET, "quiet");
+            known.put(new Fault.NetworkLatency(10_000, 15_000, 0), "near");
+            known.put(new Fault.NetworkLatency(80_000, 120_000, 0), "far");
+            known.put(new Fault.NetworkLatency(100, 400, 50_000), "lossy");
             return known;
         }
 
-        void show(Fault.Weather now) {
+        void show(Fault.NetworkLatency now) {
             isShowing = true;
-            List<Fault.Weather> all = new ArrayList<>(KNOWN.keySet());
+            List<Fault.NetworkLatency> all = new ArrayList<>(KNOWN.keySet());
             if (!all.contains(now)) {
                 all.add(now);
             }

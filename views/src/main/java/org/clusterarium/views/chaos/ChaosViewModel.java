@@ -35,7 +35,8 @@ public final class ChaosViewModel {
     private final ReadOnlyObjectWrapper<List<HostControl>> hosts = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<LabControl.Obstacle>> obstacle =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<Fault.Weather> weather = new ReadOnlyObjectWrapper<>(Fault.Weather.QUIET);
+    private final ReadOnlyObjectWrapper<Fault.NetworkLatency> weather =
+            new ReadOnlyObjectWrapper<>(Fault.NetworkLatency.QUIET);
 
     private final ReadOnlyObjectWrapper<ChaosReport> report = new ReadOnlyObjectWrapper<>(ChaosReport.NONE);
     private final ReadOnlyBooleanWrapper isDisplaced = new ReadOnlyBooleanWrapper();
@@ -67,7 +68,7 @@ public final class ChaosViewModel {
     }
 
     /** The latency and packet loss between the hosts. */
-    public ReadOnlyObjectProperty<Fault.Weather> weather() {
+    public ReadOnlyObjectProperty<Fault.NetworkLatency> weather() {
         return weather.getReadOnlyProperty();
     }
 
@@ -88,10 +89,10 @@ public final class ChaosViewModel {
     /** Whether there is anything to heal: a killed or paused process, a network, disk or clock fault, or an original master that is now a replica. */
     public boolean canHeal() {
         return isDisplaced.get()
-                || !weather.get().equals(Fault.Weather.QUIET)
+                || !weather.get().equals(Fault.NetworkLatency.QUIET)
                 || hosts.get().stream()
                         .anyMatch(host ->
-                                !host.wrong().isEmpty() || host.canBoot() || host.state() == ProcessState.PAUSED)
+                                !host.activeFaults().isEmpty() || host.canBoot() || host.state() == ProcessState.PAUSED)
                 || hosts.get().stream()
                         .flatMap(host -> host.nodes().stream())
                         .anyMatch(HostControl.NodeControl::canResume);
@@ -133,7 +134,7 @@ public final class ChaosViewModel {
         // halfway between two scenes of the picture: together they would take longer than a frame
         long running = isCoarse() ? (now + COARSE_TICK_MICROS / 2) / COARSE_TICK_MICROS : now / TICK_MICROS;
         long tick = moment.isExact() ? now : running;
-        if (tick != reportedTick && (reportedTick < 0 || now < reportedMicros || tellsTime(now))) {
+        if (tick != reportedTick && (reportedTick < 0 || now < reportedMicros || mayHaveChanged(now))) {
             reportedTick = tick;
             reportedMicros = now;
 
@@ -142,7 +143,7 @@ public final class ChaosViewModel {
     }
 
     /** Whether the time elapsed since the last report may have changed it. */
-    private boolean tellsTime(long now) {
+    private boolean mayHaveChanged(long now) {
         return !report.get().story().isEmpty()
                 || moment.snapshot().get().timeMicros() > reportedMicros
                 || moment.snapshot().get().probe().outages().stream()

@@ -9,7 +9,7 @@ public final class ExplainedSteps {
     /** Each language explains the same steps. */
     private final Narrator narrator = new Narrator(Locale.ENGLISH);
 
-    private List<Object> read = List.of();
+    private List<Object> cacheKey = List.of();
     private List<Long> times = List.of();
 
     /** The step times from a moment on, in order, in microseconds of the deployment's clock. */
@@ -19,8 +19,8 @@ public final class ExplainedSteps {
                 micros,
                 timeline.events(micros, Long.MAX_VALUE).size(),
                 timeline.snapshotAt(Long.MAX_VALUE).timeMicros());
-        if (!state.equals(read)) {
-            read = state;
+        if (!state.equals(cacheKey)) {
+            cacheKey = state;
             times = narrator.explained(timeline, micros).stream()
                     .map(Narrator.Line::timeMicros)
                     .toList();

@@ -33,8 +33,11 @@ public final class FaultItems {
             if (host.name().equals(name) && host.state() != ProcessState.UNKNOWN) {
                 items.add(item(host.power()));
                 items.add(item(
-                        messages.get(host.isCutOff() ? "host.connect" : "host.cutOff", name), host.turnsNetwork()));
-                host.further().stream().filter(lab::isPossible).map(this::item).forEach(items::add);
+                        messages.get(host.isCutOff() ? "host.connect" : "host.cutOff", name), host.networkToggle()));
+                host.otherFaults().stream()
+                        .filter(lab::isPossible)
+                        .map(this::item)
+                        .forEach(items::add);
             }
         }
         return items;

@@ -37,7 +37,7 @@ final class GroupsView extends HBox {
         opener.getStyleClass().addAll("flat", "icon-button");
         opener.setAccessibleText(messages.get("groups.open"));
         Hint.explain(opener, messages.get("groups.open"));
-        opener.selectedProperty().subscribe(open -> include(hosts));
+        opener.selectedProperty().subscribe(open -> updateVisibility(hosts));
         together.setId("network-together");
         apart.setId("network-apart");
         for (FlowPane side : List.of(together, apart)) {
@@ -46,17 +46,17 @@ final class GroupsView extends HBox {
             side.setMinWidth(0);
             side.setPrefWrapLength(0);
             side.setOnDragOver(event -> {
-                if (comes(event, side)) {
+                if (isFromOtherSide(event, side)) {
                     event.acceptTransferModes(TransferMode.MOVE);
                 }
                 event.consume();
             });
-            side.setOnDragEntered(event -> side.pseudoClassStateChanged(TARGET, comes(event, side)));
+            side.setOnDragEntered(event -> side.pseudoClassStateChanged(TARGET, isFromOtherSide(event, side)));
             side.setOnDragExited(event -> side.pseudoClassStateChanged(TARGET, false));
             side.setOnDragDropped(event -> {
-                boolean isMoved = comes(event, side);
+                boolean isMoved = isFromOtherSide(event, side);
                 if (isMoved) {
-                    turn(event.getDragboard().getString());
+                    toggleSide(event.getDragboard().getString());
                 }
                 event.setDropCompleted(isMoved);
                 event.consume();
@@ -67,7 +67,7 @@ final class GroupsView extends HBox {
     }
 
     /** Whether a host is dragged here from the other side. */
-    private boolean comes(DragEvent event, FlowPane to) {
+    private boolean isFromOtherSide(DragEvent event, FlowPane to) {
         return event.getDragboard().hasString()
                 && hosts.stream()
                         .filter(host -> host.name().equals(event.getDragboard().getString()))
@@ -75,11 +75,11 @@ final class GroupsView extends HBox {
     }
 
     /** Takes a host to the other side. */
-    void turn(String name) {
+    void toggleSide(String name) {
         hosts.stream()
                 .filter(host -> host.name().equals(name))
                 .findFirst()
-                .ifPresent(host -> lab.inject(host.turnsNetwork()));
+                .ifPresent(host -> lab.inject(host.networkToggle()));
     }
 
     void show(List<HostControl> now) {
@@ -92,7 +92,7 @@ final class GroupsView extends HBox {
                         .toList()
                         .equals(now.stream().map(HostControl::isCutOff).toList());
         hosts = now;
-        include(now);
+        updateVisibility(now);
         if (!isSame) {
             together.getChildren().setAll(chips(false));
             apart.getChildren().setAll(chips(true));
@@ -107,7 +107,7 @@ final class GroupsView extends HBox {
         return opener;
     }
 
-    private void include(List<HostControl> now) {
+    private void updateVisibility(List<HostControl> now) {
         boolean isPossible = now.size() > 1 && now.size() <= MAX_HOSTS;
         Parts.show(opener, isPossible);
         Parts.show(this, isPossible && opener.isSelected());

@@ -20,8 +20,8 @@ import org.clusterarium.views.words.NodeNames;
  * @param state of the host as a whole
  * @param canKill whether a process on it is still running or paused
  * @param canBoot whether something on it is killed
- * @param wrong its active faults, such as a partition, a slow link or a full disk
- * @param turnsNetwork the fault that cuts it off, or reconnects it
+ * @param activeFaults its active faults, such as a partition, a slow link or a full disk
+ * @param networkToggle the fault that cuts it off, or reconnects it
  */
 public record HostControl(
         String name,
@@ -29,15 +29,15 @@ public record HostControl(
         boolean canKill,
         boolean canBoot,
         List<NodeControl> nodes,
-        List<Fault.Lasting> wrong,
-        Fault turnsNetwork) {
+        List<Fault.Lasting> activeFaults,
+        Fault networkToggle) {
     /** The fault types that have their own button. */
     private static final Set<Class<?>> OWN_BUTTON =
             Set.of(Fault.KillHost.class, Fault.BootHost.class, Fault.Partition.class);
 
     public HostControl {
         nodes = List.copyOf(nodes);
-        wrong = List.copyOf(wrong);
+        activeFaults = List.copyOf(activeFaults);
     }
 
     /** All hosts of a snapshot. */
@@ -76,7 +76,7 @@ public record HostControl(
                 host.state() == ProcessState.KILLED || nodes.stream().anyMatch(NodeControl::canBoot),
                 nodes,
                 faults.of(host.host().name()),
-                faults.turning(host.host().name()));
+                faults.toggleCutOff(host.host().name()));
     }
 
     /** The power button's fault: kills the host if a process on it is alive, and boots it otherwise. */
@@ -86,21 +86,21 @@ public record HostControl(
 
     /** Whether the host is partitioned: it reaches only hosts that are cut off as well. */
     public boolean isCutOff() {
-        return wrong.stream().anyMatch(Fault.Cut.class::isInstance);
+        return activeFaults.stream().anyMatch(Fault.Cut.class::isInstance);
     }
 
     /** Realistic faults that are less common than a power cut; some apply to dead hosts only. */
-    List<Fault> further() {
-        return further(name, canKill());
+    List<Fault> otherFaults() {
+        return otherFaults(name, canKill());
     }
 
     /**
      * The faults of a host that have no button of their own.
      *
-     * @param lives whether something on it still runs
+     * @param isAlive whether something on it still runs
      */
-    public static List<Fault> further(String name, boolean lives) {
-        return FaultLines.usual(name, lives).stream()
+    public static List<Fault> otherFaults(String name, boolean isAlive) {
+        return FaultLines.usual(name, isAlive).stream()
                 .filter(fault -> !OWN_BUTTON.contains(fault.getClass()))
                 .toList();
     }

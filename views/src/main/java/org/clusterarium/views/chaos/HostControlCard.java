@@ -18,9 +18,9 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.views.control.DisabledHints;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
-import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -39,8 +39,8 @@ final class HostControlCard extends VBox {
     private final Button otherPower = new Button();
 
     private final StackPane powerBox = new StackPane(otherPower, power);
-    private final Button further = new Button();
-    private final StackPane furtherBox = new StackPane(further);
+    private final Button moreButton = new Button();
+    private final StackPane moreBox = new StackPane(moreButton);
     private final VBox nodeLines = new VBox();
     private final FaultWords words;
 
@@ -68,17 +68,17 @@ final class HostControlCard extends VBox {
         otherPower.setVisible(false);
         powerBox.setMinWidth(Region.USE_PREF_SIZE);
         power.setOnAction(event -> lab.inject(shown.power()));
-        further.getStyleClass().addAll("flat", "icon-button");
-        further.setGraphic(new FontIcon("mdi2d-dots-vertical"));
-        further.setAccessibleText(host.name() + ": " + messages.get("host.further"));
-        further.setContextMenu(new ContextMenu());
-        further.setOnAction(event -> {
-            further.getContextMenu().getItems().setAll(new FaultItems(lab, messages.locale()).ofHost(shown.name()));
-            further.getContextMenu().show(further, Side.BOTTOM, 0, 0);
+        moreButton.getStyleClass().addAll("flat", "icon-button");
+        moreButton.setGraphic(new FontIcon("mdi2d-dots-vertical"));
+        moreButton.setAccessibleText(host.name() + ": " + messages.get("host.further"));
+        moreButton.setContextMenu(new ContextMenu());
+        moreButton.setOnAction(event -> {
+            moreButton.getContextMenu().getItems().setAll(new FaultItems(lab, messages.locale()).ofHost(shown.name()));
+            moreButton.getContextMenu().show(moreButton, Side.BOTTOM, 0, 0);
         });
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
-        HBox head = new HBox(expander, name, state, gap, furtherBox, powerBox);
+        HBox head = new HBox(expander, name, state, gap, moreBox, powerBox);
         head.getStyleClass().add("host-card-head");
         nodeLines.getStyleClass().add("host-card-nodes");
         getChildren().setAll(head);
@@ -101,10 +101,10 @@ final class HostControlCard extends VBox {
         if (host.isCutOff() && !killed) {
             state.setText(messages.get("state.cutOff"));
         }
-        further.setId("further-" + host.name());
-        further.setDisable(obstacle.isPresent());
-        Reasons.explain(furtherBox, further, obstacle.orElse(messages.get("host.further")));
-        furtherBox.setVisible(host.state() != ProcessState.UNKNOWN);
+        moreButton.setId("further-" + host.name());
+        moreButton.setDisable(obstacle.isPresent());
+        DisabledHints.explain(moreBox, moreButton, obstacle.orElse(messages.get("host.further")));
+        moreBox.setVisible(host.state() != ProcessState.UNKNOWN);
         boolean boot = !host.canKill();
         power.setText(messages.get(boot ? "host.boot" : "host.kill"));
         otherPower.setText(messages.get(boot ? "host.kill" : "host.boot"));
@@ -113,7 +113,7 @@ final class HostControlCard extends VBox {
 
         power.setDisable(obstacle.isPresent() || (!host.canKill() && !host.canBoot()));
         String help = messages.get(boot ? "host.boot.help" : "host.kill.help");
-        Reasons.explain(powerBox, power, obstacle.orElse(help));
+        DisabledHints.explain(powerBox, power, obstacle.orElse(help));
         // hosts outside a lab cannot be switched
         powerBox.setVisible(host.state() != ProcessState.UNKNOWN);
         showNodes();
@@ -172,7 +172,7 @@ final class HostControlCard extends VBox {
         String text = words.of(fault, id -> node);
         button.setAccessibleText(text);
         StackPane box = new StackPane(button);
-        Reasons.explain(box, button, obstacle.orElse(text));
+        DisabledHints.explain(box, button, obstacle.orElse(text));
         return box;
     }
 }

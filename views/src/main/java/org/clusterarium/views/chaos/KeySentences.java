@@ -36,7 +36,7 @@ final class KeySentences {
             boolean isNews = nowMicros < journey.endMicros() || trail.lastEventMicros() < journey.endMicros();
             return Optional.of(journey)
                     .filter(any -> isNews && !journey.isCutShort())
-                    .map(any -> onTheWay(trail, journey, nowMicros, names));
+                    .map(any -> inTransit(trail, journey, nowMicros, names));
         });
     }
 
@@ -51,7 +51,7 @@ final class KeySentences {
     }
 
     /** Describes the command's progress. A reply stays until the next one arrives, so that it can be read. */
-    private MomentSentence onTheWay(KeyTrail trail, KeyJourney journey, long nowMicros, NodeNames names) {
+    private MomentSentence inTransit(KeyTrail trail, KeyJourney journey, long nowMicros, NodeNames names) {
         List<KeyJourney.Leg> answers = journey.legs().stream()
                 .filter(leg -> leg.way() == KeyJourney.Direction.TO_CLIENT && leg.leavesMicros() <= nowMicros)
                 .toList();

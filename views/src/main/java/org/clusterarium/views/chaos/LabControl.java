@@ -70,7 +70,7 @@ public final class LabControl {
                 .flatMap(Deployment::lab);
         if (lab.isPresent() && fault instanceof Fault.HealAll) {
             placement.begin();
-        } else if (fault.heals().isPresent()) {
+        } else if (fault.healedBy().isPresent()) {
             placement.cancel();
         }
         lab.ifPresent(port -> port.inject(fault).whenComplete((done, failure) -> {

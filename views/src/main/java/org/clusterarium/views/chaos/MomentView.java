@@ -72,23 +72,23 @@ public final class MomentView extends Label {
             sentence = news.or(() -> timeline.map(past -> narrator.say(past, now, Optional.empty())))
                     .orElse(MomentSentence.NONE);
         }
-        MomentSentence told = explained.isPresent() ? sentence : lesson.apply(sentence);
-        boolean leads = leads(told, now);
-        lead.ifPresent(headline -> headline.set(leads ? told.now() : ""));
-        String whole = WrappedAddresses.unbroken(leads ? told.next() : told.whole());
-        String text = leads || fits(whole) ? whole : WrappedAddresses.unbroken(told.now());
+        MomentSentence displayed = explained.isPresent() ? sentence : lesson.apply(sentence);
+        boolean leads = leads(displayed, now);
+        lead.ifPresent(headline -> headline.set(leads ? displayed.now() : ""));
+        String whole = WrappedAddresses.unbroken(leads ? displayed.next() : displayed.whole());
+        String text = leads || fits(whole) ? whole : WrappedAddresses.unbroken(displayed.now());
         if (!text.equals(getText())) {
             setText(text);
         }
     }
 
     /** Whether the sentence takes over the headline. A step, key event or lesson result does so for a while; then the deployment's health returns. */
-    private boolean leads(MomentSentence told, long nowMicros) {
-        if (!told.now().equals(latest)) {
-            latest = told.now();
+    private boolean leads(MomentSentence displayed, long nowMicros) {
+        if (!displayed.now().equals(latest)) {
+            latest = displayed.now();
             latestMicros = nowMicros;
         }
-        boolean isSpecial = isNews || !told.now().equals(sentence.now());
+        boolean isSpecial = isNews || !displayed.now().equals(sentence.now());
         return lead.isPresent() && isSpecial && Math.abs(nowMicros - latestMicros) < LEAD_MICROS;
     }
 

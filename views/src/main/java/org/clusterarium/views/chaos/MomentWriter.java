@@ -21,13 +21,13 @@ public final class MomentWriter {
     private final Messages messages;
     private final Quantities quantities;
     private final FindingWords findings;
-    private final GroupMoment groups;
+    private final SentinelMomentWriter groups;
 
     public MomentWriter(Locale language) {
         messages = Messages.of(MomentWriter.class, "Chaos", language);
         quantities = new Quantities(language);
         findings = new FindingWords(language, NodeId::shortForm, MAX_LISTED);
-        groups = new GroupMoment(messages);
+        groups = new SentinelMomentWriter(messages);
     }
 
     /** The sentence of a moment; the same for the present, for simulations and for recordings. */

@@ -39,16 +39,17 @@ public final class Narrator {
         keys = new KeySentences(texts);
     }
 
-    /** @param resting the step of {@link #explained} at which playback is paused */
-    public MomentSentence say(Timeline timeline, long nowMicros, Optional<StepPace.Step> resting) {
-        return news(timeline, nowMicros, resting).orElseGet(() -> moments.write(timeline, nowMicros));
+    /** @param pausedStep the step of {@link #explained} at which playback is paused */
+    public MomentSentence say(Timeline timeline, long nowMicros, Optional<StepPace.Step> pausedStep) {
+        return news(timeline, nowMicros, pausedStep).orElseGet(() -> moments.write(timeline, nowMicros));
     }
 
     /** The large sentence if it is about a step or the followed key; otherwise empty. */
-    Optional<MomentSentence> news(Timeline timeline, long nowMicros, Optional<StepPace.Step> resting) {
-        return resting.flatMap(step -> explained(timeline, step.timeMicros()).stream()
+    Optional<MomentSentence> news(Timeline timeline, long nowMicros, Optional<StepPace.Step> pausedStep) {
+        return pausedStep
+                .flatMap(step -> explained(timeline, step.timeMicros()).stream()
                         .filter(line -> line.timeMicros() == step.timeMicros())
-                        .skip(step.place())
+                        .skip(step.index())
                         .findFirst())
                 .map(line -> say(line.sentence()))
                 .or(() -> keys.write(timeline, nowMicros));
@@ -68,16 +69,16 @@ public final class Narrator {
 
     /** The lines of all stories from a moment on, in order. A line that the picture cannot show yet is left out, with all after it. */
     public List<Line> lines(Timeline timeline, long sinceMicros) {
-        List<FailoverStory> told = new ArrayList<>();
+        List<FailoverStory> allStories = new ArrayList<>();
         Optional<FailoverStory> story = FailoverStory.whole(timeline, timeline.endMicros());
         while (story.isPresent()) {
-            told.addFirst(story.get());
+            allStories.addFirst(story.get());
             long before = story.get().startMicros() - 1;
             story = before < sinceMicros - POLL_MICROS ? Optional.empty() : FailoverStory.whole(timeline, before);
         }
         List<Line> lines = new ArrayList<>();
         DeploymentSnapshot last = timeline.snapshotAt(timeline.endMicros());
-        for (FailoverStory one : told) {
+        for (FailoverStory one : allStories) {
             for (StorySentence sentence : stories.sentences(Optional.of(one), last, timeline)) {
                 long shown = shownMicros(timeline, one.startMicros() + sentence.sinceFaultMicros(), sentence.kind());
                 lines.add(new Line(

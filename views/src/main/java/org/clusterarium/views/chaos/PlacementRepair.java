@@ -51,7 +51,7 @@ final class PlacementRepair {
         cancel();
         waiting = Subscription.combine(
                 moment.deployment().subscribe((before, after) -> cancel()),
-                moment.snapshot().subscribe((before, now) -> consider(now)));
+                moment.snapshot().subscribe((before, now) -> failBackIfSettled(now)));
     }
 
     void cancel() {
@@ -59,7 +59,7 @@ final class PlacementRepair {
         waiting = Subscription.EMPTY;
     }
 
-    private void consider(DeploymentSnapshot now) {
+    private void failBackIfSettled(DeploymentSnapshot now) {
         Operations operations = moment.operations().orElse(null);
         if (operations == null || !moment.live().get() || !isSettled(now)) {
             return;

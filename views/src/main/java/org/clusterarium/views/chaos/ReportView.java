@@ -167,10 +167,10 @@ public final class ReportView extends VBox {
     private void showOutages(List<ChaosReport.Stopwatch> list) {
         // outages that have ended leave their space to the story
         int running = (int) list.stream().filter(ChaosReport.Stopwatch::running).count();
-        int told = Math.min(list.size(), Math.clamp(running, 1, OUTAGES_SHOWN));
-        int skipped = list.size() - told;
-        List<Label> lines = new ArrayList<>(stopwatches.subList(0, told));
-        for (int i = 0; i < told; i++) {
+        int shownCount = Math.min(list.size(), Math.clamp(running, 1, OUTAGES_SHOWN));
+        int skipped = list.size() - shownCount;
+        List<Label> lines = new ArrayList<>(stopwatches.subList(0, shownCount));
+        for (int i = 0; i < shownCount; i++) {
             lines.get(i).setText(list.get(i).text());
             lines.get(i).pseudoClassStateChanged(RUNNING, list.get(i).running());
         }

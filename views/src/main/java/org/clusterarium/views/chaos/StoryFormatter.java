@@ -20,8 +20,8 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.ReplicaFitness;
-import org.clusterarium.model.topology.SentinelNews;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
@@ -41,7 +41,7 @@ public final class StoryFormatter {
     /** Equal events of several Sentinels within this time are merged into one sentence. */
     private static final long ONE_EVENT_MICROS = 1_000_000;
 
-    private static final int MAX_VOTES_TOLD = 5;
+    private static final int MAX_VOTES_SHOWN = 5;
     private static final int TIME_COLUMN = 10;
 
     private final Messages messages;
@@ -177,7 +177,7 @@ public final class StoryFormatter {
         }
         Set<StoryStep> leftOut = new HashSet<>();
         for (List<StoryStep> votes : elections.values()) {
-            if (votes.size() > MAX_VOTES_TOLD) {
+            if (votes.size() > MAX_VOTES_SHOWN) {
                 List<StoryStep> counted =
                         votes.stream().filter(vote -> vote.needed() > 0).toList();
                 leftOut.addAll(votes);
@@ -227,7 +227,7 @@ public final class StoryFormatter {
                 .collect(Collectors.joining(", "));
     }
 
-    private String text(SentinelNews news, String sentinels, NodeNames names) {
+    private String text(ParsedSentinelEvent news, String sentinels, NodeNames names) {
         String key = "news." + news.event();
         String[] vote = news.rest().split(" ");
         if (news.event().equals("+vote-for-leader") && vote.length == 2 && NodeId.isValid(vote[0])) {
@@ -242,7 +242,7 @@ public final class StoryFormatter {
                 news.subject().map(NodeAddress::hostAndPort).orElse(""));
     }
 
-    private String reason(StoryStep.Handicap handicap) {
+    private String reason(StoryStep.RejectionReason handicap) {
         return handicap.fitness() == ReplicaFitness.FIT
                 ? messages.get("step.not_chosen." + handicap.comparison().name())
                 : outlooks.unfit(handicap.fitness());

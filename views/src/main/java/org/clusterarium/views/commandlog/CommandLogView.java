@@ -18,7 +18,7 @@ import javafx.util.Subscription;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.words.Messages;
 
 /** The command log: each command's time, its redis-cli equivalent and its result. The selected line can be copied. */
@@ -44,7 +44,7 @@ public final class CommandLogView extends VBox {
                 .bind(list.getSelectionModel().selectedItemProperty().isNull());
         HBox bar = Parts.row("command-log-bar", polls, Parts.gap(), copy);
         list.setId("log-list");
-        Spoken.name(list, texts.get("title"));
+        ScreenReaderText.name(list, texts.get("title"));
         Label none = Parts.label(texts.get("none"), "muted");
         list.setPlaceholder(none);
         list.setCellFactory(view -> new EntryCell());
@@ -112,7 +112,7 @@ public final class CommandLogView extends VBox {
                         .map(ended -> (ended.ok() ? "" : "✗ ") + ended.text())
                         .orElse(texts.get("waiting")));
             }
-            setAccessibleText(shown ? Spoken.words(row) : null);
+            setAccessibleText(shown ? ScreenReaderText.words(row) : null);
         }
     }
 }

@@ -11,16 +11,16 @@ import org.clusterarium.views.moment.MomentViewModel;
 
 /** The commands sent to the servers of the deployment shown, newest first. */
 public final class CommandLogViewModel {
-    private static final long PAUSE_MICROS = 300_000;
+    private static final long REFRESH_MICROS = 300_000;
 
     private final MomentViewModel moment;
     private final BooleanProperty polls = new SimpleBooleanProperty();
     private final ReadOnlyObjectWrapper<List<CommandLog.Entry>> entries = new ReadOnlyObjectWrapper<>(List.of());
-    private long sinceRefreshMicros = PAUSE_MICROS;
+    private long sinceRefreshMicros = REFRESH_MICROS;
 
     public CommandLogViewModel(MomentViewModel moment) {
         this.moment = moment;
-        polls.subscribe(value -> look());
+        polls.subscribe(value -> refresh());
     }
 
     /** Whether to show polling commands, which only keep the picture up to date. */
@@ -35,12 +35,12 @@ public final class CommandLogViewModel {
     /** Called once per frame; refreshes the entries every 300 ms. */
     public void pulse(long elapsedWallMicros) {
         sinceRefreshMicros += elapsedWallMicros;
-        if (sinceRefreshMicros >= PAUSE_MICROS) {
-            look();
+        if (sinceRefreshMicros >= REFRESH_MICROS) {
+            refresh();
         }
     }
 
-    private void look() {
+    private void refresh() {
         sinceRefreshMicros = 0;
         entries.set(moment.deployment()
                 .get()

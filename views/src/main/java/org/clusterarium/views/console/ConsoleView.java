@@ -25,7 +25,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.console.ConsoleViewModel.Entry;
 import org.clusterarium.views.console.ConsoleViewModel.State;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.page.Fields;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.page.Segments;
@@ -36,7 +36,7 @@ public final class ConsoleView extends StackPane {
     private static final KeyCombination CLEAR = KeyCombination.valueOf("Shortcut+L");
     private static final KeyCombination AGREE = KeyCombination.valueOf("Shortcut+Enter");
     /** The "running" notice appears only after this time, so that short commands do not show it. */
-    private static final long TIMEOUT_MICROS = 300_000;
+    private static final long RUNNING_NOTICE_MICROS = 300_000;
 
     private final ConsoleViewModel viewModel;
     private final ConsoleWords words;
@@ -67,12 +67,12 @@ public final class ConsoleView extends StackPane {
         output.setId("console-output");
         output.setEditable(false);
         output.setWrapText(true);
-        Spoken.name(output, texts.get("output"));
+        ScreenReaderText.name(output, texts.get("output"));
         line.setId("console-line");
         line.setPromptText(texts.get("prompt"));
-        Spoken.name(line, texts.get("prompt"));
+        ScreenReaderText.name(line, texts.get("prompt"));
         HBox.setHgrow(line, Priority.ALWAYS);
-        agree = button("agree", viewModel::agree);
+        agree = button("agree", viewModel::confirm);
         waiting = Parts.row("console-waiting", question, agree, button("cancel", viewModel::cancel));
         VBox body = Parts.column("console", output, waiting, line);
         VBox.setVgrow(output, Priority.ALWAYS);
@@ -82,13 +82,13 @@ public final class ConsoleView extends StackPane {
         addEventFilter(KeyEvent.KEY_PRESSED, this::press);
         viewModel.output().addListener(writer);
         updates = Subscription.combine(
-                line.textProperty().subscribe(this::propose),
+                line.textProperty().subscribe(this::showSuggestions),
                 viewModel.state().subscribe(this::showState),
                 viewModel.table().subscribe(known -> {
                     described = "?";
                     describe(line.getText());
                 }),
-                viewModel.target().subscribe(node -> answer()),
+                viewModel.target().subscribe(node -> updateHeader()),
                 // a user who opens this page wants to type
                 sceneProperty().subscribe(scene -> Platform.runLater(line::requestFocus)));
         writeAll();
@@ -103,7 +103,7 @@ public final class ConsoleView extends StackPane {
 
     private void tools() {
         nodes.setId("console-node");
-        Spoken.name(nodes, texts.get("node"));
+        ScreenReaderText.name(nodes, texts.get("node"));
         nodes.setConverter(
                 Parts.names(node -> node.map(NodeAddress::hostAndPort).orElse(texts.get("all"))));
         nodes.setOnShowing(event -> offerNodes());
@@ -126,11 +126,11 @@ public final class ConsoleView extends StackPane {
     public void pulse(long elapsedWallMicros) {
         viewModel.pulse();
         if (viewModel.mode() != mode) {
-            answer();
+            updateHeader();
         }
         boolean isRunning = viewModel.state().get() instanceof State.Running;
         runningMicros = isRunning ? runningMicros + elapsedWallMicros : 0;
-        if (runningMicros > TIMEOUT_MICROS && !waiting.isVisible()) {
+        if (runningMicros > RUNNING_NOTICE_MICROS && !waiting.isVisible()) {
             showWaiting(texts.get("running"), false);
         }
     }
@@ -147,7 +147,7 @@ public final class ConsoleView extends StackPane {
         if (CLEAR.match(event)) {
             viewModel.clear();
         } else if (AGREE.match(event)) {
-            viewModel.agree();
+            viewModel.confirm();
         } else if (event.getTarget() != line) {
             isHandled = false;
         } else {
@@ -218,7 +218,7 @@ public final class ConsoleView extends StackPane {
         replace(completed(word));
     }
 
-    private void propose(String typed) {
+    private void showSuggestions(String typed) {
         if (line.isFocused()) {
             completions.show(line, viewModel.complete(typed).words());
         }
@@ -259,7 +259,7 @@ public final class ConsoleView extends StackPane {
 
     private void showState(State state) {
         switch (state) {
-            case State.Asking asked -> showWaiting(words.question(asked, viewModel.deployment()), true);
+            case State.AwaitingConfirmation asked -> showWaiting(words.question(asked, viewModel.deployment()), true);
             case State.Ready ready -> showWaiting("", false);
             case State.Running running -> showWaiting("", false);
         }
@@ -284,7 +284,7 @@ public final class ConsoleView extends StackPane {
         if (!isMore) {
             writeAll();
         }
-        answer();
+        updateHeader();
     }
 
     private void writeAll() {
@@ -295,13 +295,13 @@ public final class ConsoleView extends StackPane {
     }
 
     /** Updates the page header with the summary of the last command, or else the target of the next one. */
-    private void answer() {
+    private void updateHeader() {
         String next = viewModel
                 .target()
                 .get()
                 .map(node -> texts.get("to.one", node.hostAndPort()))
                 .orElseGet(() -> texts.get("to.all"));
         mode = viewModel.mode();
-        page.say(words.summary(viewModel.output()).orElse(next), texts.get("mode." + mode));
+        page.setHeadline(words.summary(viewModel.output()).orElse(next), texts.get("mode." + mode));
     }
 }

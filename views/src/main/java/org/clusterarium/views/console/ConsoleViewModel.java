@@ -53,7 +53,7 @@ public final class ConsoleViewModel {
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Ready());
     private final ReadOnlyObjectWrapper<CommandTable> table = new ReadOnlyObjectWrapper<>(CommandTable.EMPTY);
     private Optional<ServerConsole.Sent> sent = Optional.empty();
-    private boolean isLearned;
+    private boolean isTableRequested;
     private final LatestRequest request;
 
     /** A part of the output. */
@@ -87,7 +87,8 @@ public final class ConsoleViewModel {
          *
          * @param largeBytes size of the value that would be read; 0 for a command that changes something
          */
-        record Asking(String line, NodeCommand command, List<NodeAddress> nodes, long largeBytes) implements State {}
+        record AwaitingConfirmation(String line, NodeCommand command, List<NodeAddress> nodes, long largeBytes)
+                implements State {}
     }
 
     /** @param windowThread runs a task later on the thread of the window */
@@ -100,9 +101,9 @@ public final class ConsoleViewModel {
             output.clear();
             target.set(Optional.empty());
             table.set(CommandTable.EMPTY);
-            isLearned = false;
+            isTableRequested = false;
         });
-        target.subscribe(node -> isLearned = false);
+        target.subscribe(node -> isTableRequested = false);
     }
 
     public ObservableList<Entry> output() {
@@ -139,8 +140,8 @@ public final class ConsoleViewModel {
 
     /** Called once per frame while the page is shown. */
     public void pulse() {
-        if (!isLearned && !nodes().isEmpty()) {
-            isLearned = true;
+        if (!isTableRequested && !nodes().isEmpty()) {
+            isTableRequested = true;
             NodeAddress node = target.get().orElseGet(() -> nodes().getFirst());
             console()
                     .ifPresent(port ->
@@ -194,11 +195,11 @@ public final class ConsoleViewModel {
         List<NodeAddress> nodes = target.get().map(List::of).orElseGet(() -> targets(command));
         if (verdict == Verdict.UNKNOWN && table.get().all().isEmpty()) {
             add(new Entry.Undescribed());
-            isLearned = false;
+            isTableRequested = false;
         } else if (!verdict.isPermitted()) {
             add(new Entry.Refused(verdict, command));
         } else if (verdict == Verdict.ASK) {
-            state.set(new State.Asking(line, command, nodes, 0));
+            state.set(new State.AwaitingConfirmation(line, command, nodes, 0));
         } else if (mayBeLarge(command)) {
             measure(line, command, nodes, table.get().keys(command));
         } else {
@@ -251,16 +252,16 @@ public final class ConsoleViewModel {
                     .max()
                     .orElse(0);
             if (bytes > LARGE_BYTES) {
-                state.set(new State.Asking(line, command, nodes, bytes));
+                state.set(new State.AwaitingConfirmation(line, command, nodes, bytes));
             } else {
                 send(line, command, nodes);
             }
         });
     }
 
-    /** Confirms and sends the command of {@link State.Asking}. */
-    public void agree() {
-        if (state.get() instanceof State.Asking asked) {
+    /** Confirms and sends the command of {@link State.AwaitingConfirmation}. */
+    public void confirm() {
+        if (state.get() instanceof State.AwaitingConfirmation asked) {
             send(asked.line(), asked.command(), asked.nodes());
         }
     }

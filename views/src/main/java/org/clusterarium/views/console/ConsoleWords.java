@@ -90,7 +90,7 @@ final class ConsoleWords {
     }
 
     /** The text of a confirmation prompt. */
-    String question(State.Asking asked, String deployment) {
+    String question(State.AwaitingConfirmation asked, String deployment) {
         return asked.largeBytes() > 0
                 ? texts.get(
                         "large",

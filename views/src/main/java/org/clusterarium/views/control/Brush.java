@@ -117,7 +117,7 @@ public final class Brush {
     }
 
     /** Writes a word in a box with round ends and without an edge. */
-    public void tag(GraphicsContext graphics, String word, WordPlaces.Box box, Token ink, Color surface) {
+    public void tag(GraphicsContext graphics, String word, LabelPlacer.Box box, Token ink, Color surface) {
         graphics.setFill(surface);
         graphics.fillRoundRect(box.left(), box.top(), box.width(), box.height(), box.height(), box.height());
         graphics.setFill(palette.color(ink));

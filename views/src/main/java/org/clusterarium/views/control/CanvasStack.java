@@ -62,7 +62,7 @@ public final class CanvasStack extends Region {
     }
 
     /** Clears a layer, 0 being the lowest, and returns its graphics context. */
-    public GraphicsContext wiped(int layer) {
+    public GraphicsContext clearLayer(int layer) {
         GraphicsContext graphics = layers.get(layer).getGraphicsContext2D();
         graphics.clearRect(0, 0, canvasWidth(), canvasHeight());
         return graphics;

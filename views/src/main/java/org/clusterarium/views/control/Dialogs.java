@@ -18,7 +18,7 @@ public final class Dialogs {
     private Dialogs() {}
 
     /** Styles a layer as a dialog's backdrop, and adds the style sheet of all dialogs, with classes such as {@code dialog-title}. */
-    public static void dress(Parent dialog, String id) {
+    public static void applyStyle(Parent dialog, String id) {
         dialog.setId(id);
         dialog.getStyleClass().add("dialog-veil");
         Parts.style(dialog, Dialogs.class, "Dialog.css");
@@ -64,9 +64,9 @@ public final class Dialogs {
         dialog.accessibleTextProperty().bind(title.textProperty());
         dialog.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             List<Node> stops = event.getCode() == KeyCode.TAB ? TabStops.in(dialog) : List.of();
-            List<Node> way = event.isShiftDown() ? stops.reversed() : stops;
-            if (!way.isEmpty() && way.getLast().isFocusWithin()) {
-                way.getFirst().requestFocus();
+            List<Node> tabOrder = event.isShiftDown() ? stops.reversed() : stops;
+            if (!tabOrder.isEmpty() && tabOrder.getLast().isFocusWithin()) {
+                tabOrder.getFirst().requestFocus();
                 event.consume();
             }
         });

@@ -7,8 +7,8 @@ import javafx.util.Subscription;
 
 /** An editable integer spinner. As in other fields, its text is selected on focus, so typing replaces it. */
 public final class NumberSpinner extends Spinner<Integer> {
-    public NumberSpinner(int least, int most, int value, int step) {
-        super(least, most, value, step);
+    public NumberSpinner(int min, int max, int value, int step) {
+        super(min, max, value, step);
         setEditable(true);
         // the editor places its cursor after it has got the focus
         getEditor().focusedProperty().subscribe(isFocused -> {

@@ -16,7 +16,7 @@ import javafx.scene.canvas.GraphicsContext;
  */
 public final class Sprites extends Group {
     /** Sprites per group. JavaFX repaints a whole group when more than twelve of its children have changed. */
-    private static final int IN_GROUP = 10;
+    private static final int SPRITES_PER_GROUP = 10;
 
     private final Deque<Sprite> free = new ArrayDeque<>();
     private Map<Object, Sprite> shown = new HashMap<>();
@@ -26,7 +26,7 @@ public final class Sprites extends Group {
     /** A canvas in its own group, which has no bounds while the canvas is hidden. So JavaFX repaints nothing between where a sprite vanishes and reappears. */
     private static final class Sprite extends Group {
         private final Canvas canvas = new Canvas();
-        private Object look = "";
+        private Object appearance = "";
 
         Sprite() {
             getChildren().add(canvas);
@@ -52,7 +52,7 @@ public final class Sprites extends Group {
      * @param key what is shown, by which it is known in the next frame; several with the same key are told apart by their order
      * @param reachX from the point to the left and right edges of the picture, in pixels
      * @param reachY to its upper and lower edges
-     * @param look what the picture depends on; it is painted again when this changes
+     * @param appearance what the picture depends on; it is painted again when this changes
      * @param painter paints it around the origin
      */
     public void show(
@@ -61,20 +61,22 @@ public final class Sprites extends Group {
             double y,
             double reachX,
             double reachY,
-            Object look,
+            Object appearance,
             Consumer<GraphicsContext> painter) {
         Object own = key;
         for (int others = 1; shown.containsKey(own); others++) {
             own = List.of(key, others);
         }
         Sprite known = before.remove(own);
-        Sprite sprite = known == null ? unused(look) : known;
+        Sprite sprite = known == null ? unused(appearance) : known;
         shown.put(own, sprite);
         Canvas canvas = sprite.canvas;
         double halfWidth = Math.ceil(reachX);
         double halfHeight = Math.ceil(reachY);
-        if (!look.equals(sprite.look) || canvas.getWidth() != 2 * halfWidth || canvas.getHeight() != 2 * halfHeight) {
-            sprite.look = look;
+        if (!appearance.equals(sprite.appearance)
+                || canvas.getWidth() != 2 * halfWidth
+                || canvas.getHeight() != 2 * halfHeight) {
+            sprite.appearance = appearance;
             canvas.setWidth(2 * halfWidth);
             canvas.setHeight(2 * halfHeight);
             GraphicsContext graphics = canvas.getGraphicsContext2D();
@@ -90,9 +92,9 @@ public final class Sprites extends Group {
         canvas.setVisible(true);
     }
 
-    private Sprite unused(Object look) {
+    private Sprite unused(Object appearance) {
         Sprite sprite = free.stream()
-                .filter(one -> one.look.equals(look))
+                .filter(one -> one.appearance.equals(appearance))
                 .findFirst()
                 .or(() -> free.stream().findFirst())
                 .orElseGet(this::make);
@@ -101,7 +103,7 @@ public final class Sprites extends Group {
     }
 
     private Sprite make() {
-        if (made++ % IN_GROUP == 0) {
+        if (made++ % SPRITES_PER_GROUP == 0) {
             getChildren().add(new Group());
         }
         Sprite sprite = new Sprite();

@@ -40,17 +40,17 @@ public final class TabStops {
             boolean isBack = isTab
                     ? event.isShiftDown()
                     : event.getCode() == KeyCode.UP || event.getCode() == KeyCode.LEFT && !isText;
-            boolean isOn = event.getCode() == KeyCode.DOWN || event.getCode() == KeyCode.RIGHT && !isText;
-            if (!(isTab || isBack || isOn)
+            boolean isForward = event.getCode() == KeyCode.DOWN || event.getCode() == KeyCode.RIGHT && !isText;
+            if (!(isTab || isBack || isForward)
                     || event.isShortcutDown()
                     || event.isAltDown()
                     || !isTab && event.isShiftDown()) {
                 return;
             }
-            List<Node> way = isBack ? in(group).reversed() : in(group);
-            if (event.getTarget() instanceof Node owner && way.contains(owner)) {
-                if (isTab || owner != way.getLast()) {
-                    (isTab ? way.getLast() : owner)
+            List<Node> tabOrder = isBack ? in(group).reversed() : in(group);
+            if (event.getTarget() instanceof Node owner && tabOrder.contains(owner)) {
+                if (isTab || owner != tabOrder.getLast()) {
+                    (isTab ? tabOrder.getLast() : owner)
                             .requestFocusTraversal(isBack ? TraversalDirection.PREVIOUS : TraversalDirection.NEXT);
                 }
                 event.consume();

@@ -21,7 +21,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 
 /** Finds servers that slow commands block repeatedly. It uses their slow logs, so this computer's load does not matter. The logs are read only after a late reply. */
 final class BlockedNodes {
-    private static final long REST_MICROS = 20_000_000;
+    private static final long COOLDOWN_MICROS = 20_000_000;
     private static final long RECENT_SECONDS = 60;
     private static final long LONG_MICROS = 100_000;
     private static final int MIN_LONG_COMMANDS = 3;
@@ -32,7 +32,7 @@ final class BlockedNodes {
     private final MomentViewModel moment;
     private final LatestRequest request;
     private SlowLog log = new SlowLog(List.of());
-    private long restMicros;
+    private long cooldownMicros;
 
     BlockedNodes(MomentViewModel moment, Executor windowThread) {
         this.moment = moment;
@@ -40,16 +40,16 @@ final class BlockedNodes {
         moment.deployment().subscribe(another -> {
             request.cancel();
             log = new SlowLog(List.of());
-            restMicros = 0;
+            cooldownMicros = 0;
         });
     }
 
     /** Called once per frame, with the wall time since the last call, and whether a recent answer came late. */
     void pulse(long elapsedWallMicros, boolean wasLate) {
-        restMicros -= elapsedWallMicros;
+        cooldownMicros -= elapsedWallMicros;
         boolean isRemote = moment.deployment().get().flatMap(Deployment::remote).isPresent();
-        if (restMicros <= 0 && wasLate && isRemote && moment.live().get()) {
-            restMicros = REST_MICROS;
+        if (cooldownMicros <= 0 && wasLate && isRemote && moment.live().get()) {
+            cooldownMicros = COOLDOWN_MICROS;
             // after a failure, the next late reply triggers another read
             moment.inspection()
                     .ifPresent(port ->

@@ -48,13 +48,13 @@ final class CardView extends VBox {
 
     private static final int MAX_LINKS = 2;
 
-    CardView(DoctorReport.Card card, Messages texts, Actions way) {
+    CardView(DoctorReport.Card card, Messages texts, Actions navigation) {
         DoctorReport.Condition condition = DoctorReport.Condition.of(card.severity());
         getStyleClass().add("doctor-card");
         Pill.setTone(this, condition.tone);
         FontIcon icon = new FontIcon(condition.icon);
         icon.getStyleClass().add("doctor-mark");
-        LinkedTitle what = new LinkedTitle(card.what(), ways(card, texts, way.selection()));
+        LinkedTitle what = new LinkedTitle(card.what(), linkTargets(card, texts, navigation.selection()));
         HBox.setHgrow(what, Priority.ALWAYS);
         HBox title = Parts.row("doctor-title", icon, what);
         Label why = Parts.paragraph(card.why(), "muted", "small");
@@ -66,9 +66,9 @@ final class CardView extends VBox {
         if (!what.others().isEmpty()) {
             FlowPane row = new FlowPane();
             row.getStyleClass().add("doctor-links");
-            what.others().forEach((name, there) -> {
+            what.others().forEach((name, target) -> {
                 Button link = new Button(name);
-                LinkedTitle.follow(link, there);
+                LinkedTitle.follow(link, target);
                 row.getChildren().add(link);
             });
             getChildren().add(what.others().size() > MAX_LINKS ? folded(row, texts) : row);
@@ -76,19 +76,19 @@ final class CardView extends VBox {
         Label help = Parts.paragraph(card.help(), "small");
         getChildren().add(help);
         if (card.isRepairable()) {
-            way.plan().ifPresent(plan -> getChildren().add(planButton(texts, plan)));
+            navigation.plan().ifPresent(plan -> getChildren().add(planButton(texts, plan)));
         }
         card.action()
                 .ifPresent(action -> getChildren()
                         .add(Parts.button(
                                 texts.get(action.key()),
-                                () -> way.open().accept(action),
+                                () -> navigation.open().accept(action),
                                 "compact",
                                 "accent",
                                 "doctor-action")));
         card.risk()
                 .ifPresent(kind -> getChildren()
-                        .add(new RiskForm(texts, reason -> way.accept().accept(kind, reason))));
+                        .add(new RiskForm(texts, reason -> navigation.accept().accept(kind, reason))));
         setAccessibleRole(AccessibleRole.TEXT);
         setFocusTraversable(true);
         setAccessibleText(String.join(". ", card.word(), card.what(), card.why(), card.help()));
@@ -115,21 +115,21 @@ final class CardView extends VBox {
         return button;
     }
 
-    private static Map<String, LinkedTitle.Link> ways(
+    private static Map<String, LinkedTitle.Link> linkTargets(
             DoctorReport.Card card, Messages texts, SelectionViewModel chosen) {
-        Map<String, LinkedTitle.Link> ways = new LinkedHashMap<>();
+        Map<String, LinkedTitle.Link> linkTargets = new LinkedHashMap<>();
         for (DoctorReport.NodeLink node : card.nodes()) {
-            ways.put(
+            linkTargets.put(
                     node.name(),
                     new LinkedTitle.Link(
                             texts.get("node.help"), () -> chosen.node().set(Optional.of(node.id()))));
         }
         card.slot()
-                .ifPresent(slot -> ways.put(
+                .ifPresent(slot -> linkTargets.put(
                         texts.get("slot", Integer.toString(slot)),
                         new LinkedTitle.Link(
                                 texts.get("slot.help"), () -> chosen.slot().set(slot))));
-        return ways;
+        return linkTargets;
     }
 
     /** A finding's title, in which the names of nodes and slots are links. */
@@ -139,12 +139,12 @@ final class CardView extends VBox {
         /** @param help the link's tooltip */
         record Link(String help, Runnable go) {}
 
-        /** @param ways the link for each name */
-        LinkedTitle(String text, Map<String, Link> ways) {
-            others = new LinkedHashMap<>(ways);
+        /** @param linkTargets the link for each name */
+        LinkedTitle(String text, Map<String, Link> linkTargets) {
+            others = new LinkedHashMap<>(linkTargets);
             getStyleClass().add("doctor-what");
             // the longest first: one name may be the beginning of another
-            String names = ways.keySet().stream()
+            String names = linkTargets.keySet().stream()
                     .sorted((one, other) -> other.length() - one.length())
                     .map(Pattern::quote)
                     .collect(Collectors.joining("|"));
@@ -152,10 +152,10 @@ final class CardView extends VBox {
                     .matcher(text);
             List<Node> parts = new ArrayList<>();
             int end = 0;
-            while (!ways.isEmpty() && name.find()) {
+            while (!linkTargets.isEmpty() && name.find()) {
                 parts.add(new Text(text.substring(end, name.start())));
                 Hyperlink link = new Hyperlink(name.group());
-                follow(link, Objects.requireNonNull(ways.get(name.group())));
+                follow(link, Objects.requireNonNull(linkTargets.get(name.group())));
                 others.remove(name.group());
                 parts.add(link);
                 end = name.end();
@@ -164,10 +164,10 @@ final class CardView extends VBox {
             getChildren().setAll(parts);
         }
 
-        static void follow(ButtonBase link, Link way) {
+        static void follow(ButtonBase link, Link navigation) {
             link.setMnemonicParsing(false);
-            link.setTooltip(new Tooltip(way.help()));
-            link.setOnAction(event -> way.go().run());
+            link.setTooltip(new Tooltip(navigation.help()));
+            link.setOnAction(event -> navigation.go().run());
         }
 
         /** The links whose names do not occur in the text. */

@@ -38,7 +38,7 @@ public record DoctorReport(
     }
 
     /** Returns a copy with another title. */
-    DoctorReport at(String other) {
+    DoctorReport withTitle(String other) {
         return new DoctorReport(state, other, areas, cards, accepted, silent, left, isRepairable);
     }
 

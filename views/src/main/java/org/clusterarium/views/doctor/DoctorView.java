@@ -18,8 +18,8 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.moment.SelectionViewModel;
-import org.clusterarium.views.words.Brief;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.TruncatedList;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The doctor page: a card for each finding, and the areas that have problems or were not examined. */
@@ -29,7 +29,7 @@ public final class DoctorView extends VBox {
 
     private final DoctorViewModel viewModel;
     private final Messages texts;
-    private final CardView.Actions way;
+    private final CardView.Actions cardActions;
     private final Label title = Parts.paragraph("", "muted", "small");
     private final Button examine;
     private final ProgressBar progress = new ProgressBar(ProgressBar.INDETERMINATE_PROGRESS);
@@ -43,7 +43,7 @@ public final class DoctorView extends VBox {
     public DoctorView(DoctorViewModel viewModel, SelectionViewModel selection, Messages texts) {
         this.viewModel = viewModel;
         this.texts = texts;
-        way = new CardView.Actions(
+        cardActions = new CardView.Actions(
                 selection,
                 viewModel.canPlan() ? Optional.of(viewModel::planFix) : Optional.empty(),
                 viewModel::open,
@@ -111,7 +111,7 @@ public final class DoctorView extends VBox {
     }
 
     private static DoctorReport withoutTitle(DoctorReport report) {
-        return report.at("");
+        return report.withTitle("");
     }
 
     private List<Node> parts(DoctorReport report) {
@@ -119,7 +119,7 @@ public final class DoctorView extends VBox {
         if (report.cards().isEmpty()) {
             parts.add(muted(texts.get("healthy.help")));
         }
-        report.cards().stream().limit(MAX_CARDS).forEach(card -> parts.add(new CardView(card, texts, way)));
+        report.cards().stream().limit(MAX_CARDS).forEach(card -> parts.add(new CardView(card, texts, cardActions)));
         if (report.cards().size() > MAX_CARDS) {
             parts.add(muted(texts.get("more", report.cards().size() - MAX_CARDS)));
         }
@@ -138,7 +138,7 @@ public final class DoctorView extends VBox {
     private void section(List<Node> parts, String key, List<String> lines) {
         if (!lines.isEmpty()) {
             parts.add(heading(key));
-            Brief.of(lines, number -> texts.get("others", number)).forEach(line -> parts.add(muted(line)));
+            TruncatedList.of(lines, number -> texts.get("others", number)).forEach(line -> parts.add(muted(line)));
         }
     }
 
@@ -147,8 +147,8 @@ public final class DoctorView extends VBox {
     }
 
     private Node accepted(DoctorReport.Accepted risk) {
-        Button undo = Parts.button(
-                texts.get("accepted.undo"), () -> viewModel.takeBack(risk.kind()), "compact", "doctor-undo");
+        Button undo =
+                Parts.button(texts.get("accepted.undo"), () -> viewModel.revoke(risk.kind()), "compact", "doctor-undo");
         VBox words = new VBox(Parts.paragraph(risk.what()));
         if (!risk.reason().isEmpty()) {
             words.getChildren().add(muted(texts.get("accepted.reason", risk.reason())));

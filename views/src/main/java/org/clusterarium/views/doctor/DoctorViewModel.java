@@ -33,8 +33,8 @@ public final class DoctorViewModel {
     private final ReportWriter writer;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.NOTHING);
     private Optional<BiConsumer<Plan, ClusterSurvey>> stage = Optional.empty();
-    private HealthViewModel.State told = HealthViewModel.State.NOTHING;
-    private Optional<HealthVerdict> standing = Optional.empty();
+    private HealthViewModel.State lastHealthState = HealthViewModel.State.NOTHING;
+    private Optional<HealthVerdict> verdict = Optional.empty();
 
     /** @param zone the time zone for times of day */
     public DoctorViewModel(HealthViewModel health, MomentViewModel moment, Messages texts, ZoneId zone) {
@@ -72,7 +72,7 @@ public final class DoctorViewModel {
 
     /** Stages the repair plan; does nothing if there is none. */
     public void planFix() {
-        health.seen()
+        health.diagnosisState()
                 .get()
                 .diagnosis()
                 .flatMap(Diagnosis::repair)
@@ -81,41 +81,41 @@ public final class DoctorViewModel {
 
     /** Accepts a risk: findings of this kind no longer affect the health state. */
     void accept(String kind, String reason) {
-        health.decide(before -> before.accepting(kind, reason.strip()));
-        tell();
+        health.updateAllowance(before -> before.accepting(kind, reason.strip()));
+        updateState();
     }
 
     /** Revokes an accepted risk, so that its findings count again. */
-    void takeBack(String kind) {
-        health.decide(before -> before.without(kind));
-        tell();
+    void revoke(String kind) {
+        health.updateAllowance(before -> before.without(kind));
+        updateState();
     }
 
     /** Called once per frame while the page is shown. */
     public void pulse() {
-        health.attend();
-        tell();
+        health.markVisible();
+        updateState();
     }
 
     /** Examines the servers again now. */
     public void examine() {
-        health.attend();
+        health.markVisible();
         health.examine();
-        tell();
+        updateState();
     }
 
-    private void tell() {
-        HealthViewModel.State now = health.seen().get();
-        if (now == told && standing.equals(health.standing().get())) {
+    private void updateState() {
+        HealthViewModel.State now = health.diagnosisState().get();
+        if (now == lastHealthState && verdict.equals(health.verdict().get())) {
             return;
         }
-        told = now;
-        standing = health.standing().get();
+        lastHealthState = now;
+        verdict = health.verdict().get();
         NodeNames names = NodeNames.of(moment.snapshot().get());
         state.set(new State(
-                now.diagnosis().flatMap(made -> standing.map(one -> writer.write(made, one, names))),
+                now.diagnosis().flatMap(made -> verdict.map(one -> writer.write(made, one, names))),
                 now.isExamining(),
                 now.failure(),
-                standing.filter(HealthVerdict::isOperating).isPresent()));
+                verdict.filter(HealthVerdict::isOperating).isPresent()));
     }
 }

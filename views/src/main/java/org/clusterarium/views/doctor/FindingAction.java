@@ -15,7 +15,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.wizard.catalog.WizardKind;
-import org.clusterarium.views.words.Evidence;
+import org.clusterarium.views.words.FindingSubjects;
 
 /**
  * The part of the window that repairs a finding.
@@ -58,7 +58,7 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, 
     }
 
     private static Optional<FindingAction> byRemedy(Finding finding, ClusterTopology cluster) {
-        Optional<NodeId> node = Evidence.nodes(finding).stream().findFirst();
+        Optional<NodeId> node = FindingSubjects.nodes(finding).stream().findFirst();
         return switch (finding.remedy()) {
             case ADD_REPLICA -> open(WizardKind.ADD_NODE, node);
             case FAIL_OVER -> open(WizardKind.FAILOVER, node);

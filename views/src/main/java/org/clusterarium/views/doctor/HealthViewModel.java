@@ -29,8 +29,8 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
-import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.ReplyLatencies;
 
 /**
  * The window's single source for the health of the deployment shown. It judges each snapshot together with the latest survey, which supplies the servers' settings.
@@ -54,13 +54,13 @@ public final class HealthViewModel {
     }
 
     private final MomentViewModel moment;
-    private final AnswerTimes answers;
+    private final ReplyLatencies answers;
     private final BlockedNodes blocked;
     private final Supplier<Optional<OperationState>> operation;
     private final Supplier<Optional<Connections>> connections;
-    private final ReadOnlyObjectWrapper<Optional<HealthVerdict>> standing =
+    private final ReadOnlyObjectWrapper<Optional<HealthVerdict>> verdict =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<State> seen = new ReadOnlyObjectWrapper<>(State.NOTHING);
+    private final ReadOnlyObjectWrapper<State> diagnosisState = new ReadOnlyObjectWrapper<>(State.NOTHING);
     private final Map<String, Allowance> allowances = new HashMap<>();
     private Optional<Monitor> monitor = Optional.empty();
     private Optional<DeploymentSnapshot> judged = Optional.empty();
@@ -69,7 +69,7 @@ public final class HealthViewModel {
     private boolean isChecking;
     private final LatestRequest checking;
     private boolean isOperating;
-    private boolean isAttended;
+    private boolean isVisible;
     private long sinceJudgedMicros;
 
     /**
@@ -79,7 +79,7 @@ public final class HealthViewModel {
      */
     public HealthViewModel(
             MomentViewModel moment,
-            AnswerTimes answers,
+            ReplyLatencies answers,
             Supplier<Optional<OperationState>> operation,
             Supplier<Optional<Connections>> connections,
             Executor windowThread) {
@@ -107,23 +107,23 @@ public final class HealthViewModel {
     }
 
     /** The current health verdict; empty while no deployment is shown, or before its first snapshot. */
-    public ReadOnlyObjectProperty<Optional<HealthVerdict>> standing() {
-        return standing.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Optional<HealthVerdict>> verdict() {
+        return verdict.getReadOnlyProperty();
     }
 
-    ReadOnlyObjectProperty<State> seen() {
-        return seen.getReadOnlyProperty();
+    ReadOnlyObjectProperty<State> diagnosisState() {
+        return diagnosisState.getReadOnlyProperty();
     }
 
     /** The findings of the moment, also those that the user has accepted. */
     public List<Finding> findings() {
-        return seen.get().diagnosis().map(Diagnosis::findings).orElse(List.of());
+        return diagnosisState.get().diagnosis().map(Diagnosis::findings).orElse(List.of());
     }
 
     /** The shortest {@code cluster-node-timeout} that the latest survey found, in milliseconds; empty before the first one. */
     public OptionalLong nodeTimeoutMillis() {
         return monitor.flatMap(known -> known.judge().latest()).stream()
-                .flatMap(look -> look.survey().observation().configuration().values().stream())
+                .flatMap(result -> result.survey().observation().configuration().values().stream())
                 .map(settings -> settings.getOrDefault("cluster-node-timeout", ""))
                 .filter(value -> value.matches("[0-9]{1,9}"))
                 .mapToLong(Long::parseLong)
@@ -132,7 +132,7 @@ public final class HealthViewModel {
 
     /** Whether no server answers. */
     public boolean isSilent() {
-        return standing().get().filter(known -> known.silentSince().isPresent()).isPresent();
+        return verdict().get().filter(known -> known.silentSince().isPresent()).isPresent();
     }
 
     /** Called once per frame, with the wall time since the last call. */
@@ -152,15 +152,15 @@ public final class HealthViewModel {
             judge(now);
         }
         survey(elapsedWallMicros, now);
-        isAttended = false;
+        isVisible = false;
     }
 
     private void survey(long elapsedWallMicros, DeploymentSnapshot now) {
         liveMonitor().ifPresent(known -> {
-            HealthState state = standing.get().map(one -> one.health().state()).orElse(HealthState.HEALTHY);
-            boolean hasEnded = known.pulse(elapsedWallMicros, now, state, isAttended);
-            if (hasEnded || known.isSurveying() != seen.get().isExamining()) {
-                seen.set(new State(seen.get().diagnosis(), known.isSurveying(), known.failure()));
+            HealthState state = verdict.get().map(one -> one.health().state()).orElse(HealthState.HEALTHY);
+            boolean hasEnded = known.pulse(elapsedWallMicros, now, state, isVisible);
+            if (hasEnded || known.isSurveying() != diagnosisState.get().isExamining()) {
+                diagnosisState.set(new State(diagnosisState.get().diagnosis(), known.isSurveying(), known.failure()));
             }
             if (hasEnded) {
                 judge(now);
@@ -169,8 +169,8 @@ public final class HealthViewModel {
     }
 
     /** Marks the findings as visible to the user until the next pulse. */
-    void attend() {
-        isAttended = true;
+    void markVisible() {
+        isVisible = true;
     }
 
     /** Surveys the servers now, and counts their keys. In the past, and where no server can be asked, it only judges the moment again. */
@@ -181,7 +181,7 @@ public final class HealthViewModel {
     }
 
     /** Changes the deployment's accepted risks or announced maintenance. For a saved connection the change is stored. */
-    public void decide(UnaryOperator<Allowance> change) {
+    public void updateAllowance(UnaryOperator<Allowance> change) {
         moment.deployment().get().ifPresent(shown -> {
             Allowance changed = change.apply(allowance(shown));
             allowances.put(shown.name(), changed);
@@ -208,8 +208,8 @@ public final class HealthViewModel {
         isChecking = false;
         judged = Optional.empty();
         monitor = shown.map(one -> new Monitor(one, task -> background.execute(task)));
-        seen.set(State.NOTHING);
-        standing.set(Optional.empty());
+        diagnosisState.set(State.NOTHING);
+        verdict.set(Optional.empty());
     }
 
     /** The monitor; empty while the past is shown, or if no server can be surveyed. */
@@ -219,7 +219,7 @@ public final class HealthViewModel {
 
     private boolean isJudgementDue(DeploymentSnapshot now) {
         int nodes = now.views().size();
-        long restMicros = nodes > MANY_NODES ? (long) nodes * nodes : 0;
+        long minIntervalMicros = nodes > MANY_NODES ? (long) nodes * nodes : 0;
         if (judged.isEmpty()) {
             return true;
         }
@@ -228,7 +228,7 @@ public final class HealthViewModel {
             return sinceJudgedMicros >= Monitor.TROUBLE_PAUSE_MICROS;
         }
         boolean isSame = before == now || SurveyResult.isAlike(before, now) && !hasEvents(before, now);
-        return sinceJudgedMicros >= (isSame ? Math.max(FIGURES_MICROS, restMicros) : restMicros);
+        return sinceJudgedMicros >= (isSame ? Math.max(FIGURES_MICROS, minIntervalMicros) : minIntervalMicros);
     }
 
     /** Whether events lie between two snapshots. Faults and Sentinel events change the verdict even if the servers' replies do not change. */
@@ -253,10 +253,10 @@ public final class HealthViewModel {
                 // on failure the checks run again on the window's thread, which reports the error
                 checking.await(
                         CompletableFuture.supplyAsync(checks, background),
-                        checked -> tell(() -> checked, now, shown),
-                        failure -> tell(checks, now, shown));
+                        checked -> publish(() -> checked, now, shown),
+                        failure -> publish(checks, now, shown));
             } else {
-                tell(checks, now, shown);
+                publish(checks, now, shown);
             }
         });
     }
@@ -268,16 +268,16 @@ public final class HealthViewModel {
         return slow;
     }
 
-    private void tell(Supplier<HealthJudge.Checked> checks, DeploymentSnapshot now, Deployment shown) {
+    private void publish(Supplier<HealthJudge.Checked> checks, DeploymentSnapshot now, Deployment shown) {
         isChecking = false;
         HealthJudge.Checked checked = checks.get();
         Diagnosis made = checked.diagnose(slowNodes());
         Optional<OperationState> underWay =
                 operation.get().filter(any -> moment.live().get());
-        seen.set(new State(
+        diagnosisState.set(new State(
                 Optional.of(underWay.map(made::during).orElse(made)),
-                seen.get().isExamining(),
-                seen.get().failure()));
-        standing.set(Optional.of(HealthJudge.stand(made, now, underWay, allowance(shown))));
+                diagnosisState.get().isExamining(),
+                diagnosisState.get().failure()));
+        verdict.set(Optional.of(HealthJudge.verdict(made, now, underWay, allowance(shown))));
     }
 }

@@ -24,7 +24,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
-import org.clusterarium.views.words.Evidence;
+import org.clusterarium.views.words.FindingSubjects;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -52,21 +52,21 @@ public final class HealthWords {
     }
 
     /** The reason for a verdict in one line; empty if there is nothing to report. */
-    public String reason(HealthVerdict standing, NodeNames names) {
-        if (standing.silentSince().orElse(0) > 0) {
-            return texts.get("health.silent", time(standing.silentSince().getAsLong()));
+    public String reason(HealthVerdict verdict, NodeNames names) {
+        if (verdict.silentSince().orElse(0) > 0) {
+            return texts.get("health.silent", time(verdict.silentSince().getAsLong()));
         }
-        String found = standing.health().findings().stream()
-                .filter(finding -> isUrgent(finding) && standing.health().state() == HealthState.AT_RISK)
+        String found = verdict.health().findings().stream()
+                .filter(finding -> isUrgent(finding) && verdict.health().state() == HealthState.AT_RISK)
                 .findFirst()
                 .map(findings(names::of)::what)
-                .orElseGet(() -> worst(standing, names));
-        boolean isWork = standing.isOperating() || standing.allowance().workUntilMicros() > 0;
-        if (standing.health().state() == HealthState.MAINTENANCE && isWork) {
-            String work = standing.isOperating() ? texts.get("health.operating") : announced(standing);
+                .orElseGet(() -> worst(verdict, names));
+        boolean isWork = verdict.isOperating() || verdict.allowance().workUntilMicros() > 0;
+        if (verdict.health().state() == HealthState.MAINTENANCE && isWork) {
+            String work = verdict.isOperating() ? texts.get("health.operating") : announced(verdict);
             return found.isEmpty() ? work : texts.get("health.work", work, found);
         }
-        return found.isEmpty() && standing.allowance().workUntilMicros() > 0 ? announced(standing) : found;
+        return found.isEmpty() && verdict.allowance().workUntilMicros() > 0 ? announced(verdict) : found;
     }
 
     /** Whether clients cannot write or no failover is possible, which matters more than any other risk. */
@@ -77,12 +77,12 @@ public final class HealthWords {
     }
 
     /** The reason for the deployment's current state. A refused login is reported as such, not as servers that do not reply. */
-    public String reason(HealthVerdict standing, NodeNames names, Optional<Deployment> present) {
-        return present.filter(any -> standing.health().state() == HealthState.UNKNOWN)
+    public String reason(HealthVerdict verdict, NodeNames names, Optional<Deployment> present) {
+        return present.filter(any -> verdict.health().state() == HealthState.UNKNOWN)
                 .flatMap(Deployment::remote)
                 .flatMap(RemoteConnection::loginTrouble)
                 .map(new TroubleWords(texts.locale())::what)
-                .orElseGet(() -> reason(standing, names));
+                .orElseGet(() -> reason(verdict, names));
     }
 
     /** What a state means for clients. */
@@ -94,8 +94,8 @@ public final class HealthWords {
         return new FindingWords(texts.locale(), names, MAX_LISTED);
     }
 
-    private String announced(HealthVerdict standing) {
-        return texts.get("health.announced", minute(standing.allowance().workUntilMicros()));
+    private String announced(HealthVerdict verdict) {
+        return texts.get("health.announced", minute(verdict.allowance().workUntilMicros()));
     }
 
     /** A time of day to the second. */
@@ -112,47 +112,47 @@ public final class HealthWords {
         return Instant.ofEpochMilli(TimeUnit.MICROSECONDS.toMillis(micros));
     }
 
-    private String worst(HealthVerdict standing, NodeNames names) {
+    private String worst(HealthVerdict verdict, NodeNames names) {
         FindingWords words = findings(names::of);
         // a master that hangs also holds up those that move keys to it
         boolean hasSilentMaster =
-                standing.health().findings().stream().anyMatch(MembershipFinding.MasterSilent.class::isInstance);
-        Map<Class<?>, List<Finding>> kinds = standing.health().findings().stream()
+                verdict.health().findings().stream().anyMatch(MembershipFinding.MasterSilent.class::isInstance);
+        Map<Class<?>, List<Finding>> kinds = verdict.health().findings().stream()
                 .filter(finding -> !hasSilentMaster || finding.area() != Area.SERVICE)
                 .filter(finding -> finding.state() != HealthState.HEALTHY)
                 .filter(finding -> finding.state()
-                        == standing.health().findings().getFirst().state())
+                        == verdict.health().findings().getFirst().state())
                 .collect(Collectors.groupingBy(Finding::getClass, LinkedHashMap::new, Collectors.toList()));
         List<String> reasons = kinds.values().stream()
-                .map(alike -> words.brief(alike, standing.health().findings())
-                        .map(brief -> withShare(brief, alike, standing, names.topology())))
+                .map(alike -> words.brief(alike, verdict.health().findings())
+                        .map(brief -> withShare(brief, alike, verdict, names.topology())))
                 .flatMap(Optional::stream)
                 .limit(MAX_REASONS)
                 .toList();
         return reasons.isEmpty()
                 ? kinds.values().stream()
                         .findFirst()
-                        .map(alike -> withShare(first(alike, words), alike, standing, names.topology()))
+                        .map(alike -> withShare(first(alike, words), alike, verdict, names.topology()))
                         .orElse("")
                 : String.join(texts.get("health.and"), reasons);
     }
 
     /** Describes the first finding, and counts further outages so that it does not look like the only one. */
     private String first(List<Finding> alike, FindingWords words) {
-        List<String> all = List.copyOf(words.together(alike).values());
+        List<String> all = List.copyOf(words.describeGrouped(alike).values());
         return all.size() > 1 && alike.getFirst().state() == HealthState.OUTAGE
                 ? texts.get("health.more", all.getFirst(), all.size() - 1)
                 : all.getFirst();
     }
 
     /** Appends the share of affected slots: clients may still write to the slots of the other masters. */
-    private String withShare(String brief, List<Finding> alike, HealthVerdict standing, ClusterTopology topology) {
+    private String withShare(String brief, List<Finding> alike, HealthVerdict verdict, ClusterTopology topology) {
         Finding first = alike.getFirst();
         boolean isOfOwners = first.area() == Area.SERVICE && first.state() == HealthState.OUTAGE
                 || first instanceof SlotFinding.SlotsOfFailedOwner
                 || first instanceof MembershipFinding.MasterSilent;
-        boolean isDown = standing.health().findings().stream().anyMatch(SlotFinding.ClusterDown.class::isInstance);
-        int slots = Evidence.nodes(alike).stream()
+        boolean isDown = verdict.health().findings().stream().anyMatch(SlotFinding.ClusterDown.class::isInstance);
+        int slots = FindingSubjects.nodes(alike).stream()
                 .mapToInt(master -> topology.slotsOf(master).size())
                 .sum();
         return isOfOwners && !isDown && slots > 0

@@ -24,7 +24,7 @@ import org.clusterarium.views.doctor.DoctorReport.AreaLine;
 import org.clusterarium.views.doctor.DoctorReport.Card;
 import org.clusterarium.views.doctor.DoctorReport.Condition;
 import org.clusterarium.views.doctor.DoctorReport.NodeLink;
-import org.clusterarium.views.words.Evidence;
+import org.clusterarium.views.words.FindingSubjects;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -52,19 +52,19 @@ final class ReportWriter {
         health = new HealthWords(texts.locale(), zone);
     }
 
-    DoctorReport write(Diagnosis diagnosis, HealthVerdict standing, NodeNames names) {
+    DoctorReport write(Diagnosis diagnosis, HealthVerdict verdict, NodeNames names) {
         ClusterTopology merged = diagnosis.merged();
         int asked = diagnosis.observation().map(known -> known.views().size()).orElse(0);
-        FindingWords words = new FindingWords(texts.locale(), names::of, MAX_LISTED).among(asked);
+        FindingWords words = new FindingWords(texts.locale(), names::of, MAX_LISTED).withNodeCount(asked);
         boolean repairs =
                 diagnosis.repair().filter(made -> !made.fix().plan().isEmpty()).isPresent();
         List<Card> cards = new ArrayList<>();
-        words.together(withoutRepetition(standing.health().findings()))
+        words.describeGrouped(withoutRepetition(verdict.health().findings()))
                 .forEach((alike, what) -> cards.add(card(alike, what, words, names, diagnosis, merged, repairs)));
         List<Accepted> accepted = new ArrayList<>();
-        words.together(standing.health().accepted()).forEach((alike, what) -> {
+        words.describeGrouped(verdict.health().accepted()).forEach((alike, what) -> {
             String kind = WireNames.of(alike.get(0));
-            accepted.add(new Accepted(kind, what, standing.allowance().risks().getOrDefault(kind, "")));
+            accepted.add(new Accepted(kind, what, verdict.allowance().risks().getOrDefault(kind, "")));
         });
         List<AreaLine> areas = new ArrayList<>();
         for (Area area : Area.values()) {
@@ -75,7 +75,7 @@ final class ReportWriter {
         }
         ReasonWords reasons = new ReasonWords(texts.locale(), names::of);
         return new DoctorReport(
-                standing.health().state(),
+                verdict.health().state(),
                 texts.get(
                         diagnosis.covers(Area.EPOCHS) ? "title.close" : "title.passing",
                         health.time(diagnosis.timeMicros()),
@@ -83,7 +83,7 @@ final class ReportWriter {
                 areas,
                 cards,
                 accepted,
-                diagnosis.troubles().stream().map(troubles::whole).toList(),
+                diagnosis.troubles().stream().map(troubles::full).toList(),
                 diagnosis.repair().map(made -> made.fix().left()).orElse(List.of()).stream()
                         .map(reasons::of)
                         .toList(),
@@ -109,7 +109,7 @@ final class ReportWriter {
             ClusterTopology merged,
             boolean repairs) {
         Finding finding = alike.get(0);
-        List<NodeLink> links = Evidence.nodes(alike).stream()
+        List<NodeLink> links = FindingSubjects.nodes(alike).stream()
                 .map(id -> new NodeLink(id, names.of(id)))
                 .sorted(Comparator.comparing(NodeLink::name))
                 .limit(MAX_LINKS)
@@ -122,7 +122,7 @@ final class ReportWriter {
                 words.help(finding),
                 evidence(finding, words, diagnosis),
                 links,
-                Evidence.slot(finding),
+                FindingSubjects.slot(finding),
                 repairs && finding.remedy() == Finding.Remedy.FIX,
                 FindingAction.of(finding, merged, node -> keys(node, diagnosis)).filter(isPossible),
                 finding.state() == HealthState.AT_RISK ? Optional.of(WireNames.of(finding)) : Optional.empty());

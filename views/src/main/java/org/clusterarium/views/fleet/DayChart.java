@@ -42,7 +42,7 @@ final class DayChart extends Pane {
             return;
         }
         long end = slices.getLast().startMicros() + DayLog.SLICE_MICROS;
-        double most = slices.stream()
+        double max = slices.stream()
                 .mapToDouble(slice -> slice.commandsPerSecond().orElse(0))
                 .reduce(1, Math::max);
         double perSlice = width / DayLog.SLICES;
@@ -53,7 +53,7 @@ final class DayChart extends Pane {
             double right =
                     width - (end - slice.startMicros() - DayLog.SLICE_MICROS) / (double) DayLog.SLICE_MICROS * perSlice;
             if (slice.commandsPerSecond().isPresent()) {
-                double y = height * (1 - slice.commandsPerSecond().getAsDouble() / most);
+                double y = height * (1 - slice.commandsPerSecond().getAsDouble() / max);
                 // no line crosses a time that was not recorded
                 curve.getElements()
                         .add(slice.startMicros() == joinedMicros ? new LineTo(right, y) : new MoveTo(right, y));

@@ -19,7 +19,7 @@ import org.clusterarium.model.history.Period;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.doctor.HealthMark;
 import org.clusterarium.views.history.HistoryWords;
 import org.clusterarium.views.history.Review;
@@ -32,15 +32,15 @@ final class FleetIncidents {
     private final FleetWords words;
     private final HistoryWords history;
     private final IncidentWords stories;
-    private final FleetView.Navigation ways;
+    private final FleetView.Navigation navigation;
     private final Hyperlink worst = new Hyperlink();
     private final Label rest = new Label();
     private final ListView<FleetIncident> list = new ListView<>();
     private List<FleetRow> rows = List.of();
 
-    FleetIncidents(FleetWords words, Locale language, FleetView.Navigation ways) {
+    FleetIncidents(FleetWords words, Locale language, FleetView.Navigation navigation) {
         this.words = words;
-        this.ways = ways;
+        this.navigation = navigation;
         history = new HistoryWords(language, ZoneId.systemDefault());
         stories = new IncidentWords(language, ZoneId.systemDefault());
         worst.setId("fleet-worst");
@@ -51,7 +51,7 @@ final class FleetIncidents {
             line.setMinHeight(Region.USE_PREF_SIZE);
         }
         list.setId("fleet-incidents");
-        Spoken.name(list, words.text("incidents.name"));
+        ScreenReaderText.name(list, words.text("incidents.name"));
         list.setPlaceholder(new Label(words.text("incidents.none")));
         list.setCellFactory(all -> new Row());
         list.setOnKeyPressed(event -> {
@@ -80,7 +80,7 @@ final class FleetIncidents {
             list.getItems().setAll(all);
         }
         Parts.show(worst, !all.isEmpty());
-        rest.setText(words.night(now, all.isEmpty()));
+        rest.setText(words.lastDaySummary(now, all.isEmpty()));
         Parts.show(rest, !rest.getText().isEmpty());
         all.stream()
                 .min(Comparator.comparing(FleetIncident::incident, Review.WORST_FIRST))
@@ -101,7 +101,7 @@ final class FleetIncidents {
     }
 
     private void open(FleetIncident one) {
-        row(one).ifPresent(row -> ways.open(row, one.incident()));
+        row(one).ifPresent(row -> navigation.open(row, one.incident()));
     }
 
     private final class Row extends ListCell<FleetIncident> {
@@ -141,7 +141,7 @@ final class FleetIncidents {
                 title.setText(one.deployment() + words.text("between") + history.title(one.incident()));
                 story.setText(stories.summary(one.incident()));
             }
-            setAccessibleText(one == null ? null : Spoken.words(lines));
+            setAccessibleText(one == null ? null : ScreenReaderText.words(lines));
         }
     }
 

@@ -22,7 +22,7 @@ import org.clusterarium.model.watch.Deployment;
  * @param deployment empty while the program is not connected
  * @param status empty before its first snapshot
  * @param recorded what the history had at the start, which is known before the status; empty until it is read
- * @param recalledMicros when the history was read before connecting; 0 if it was not
+ * @param historyReadMicros when the history was read before connecting; 0 if it was not
  */
 public record FleetRow(
         String name,
@@ -30,7 +30,7 @@ public record FleetRow(
         Optional<Deployment> deployment,
         Optional<DeploymentStatus> status,
         Optional<RecordedDay> recorded,
-        long recalledMicros) {
+        long historyReadMicros) {
     /** The worst first; those that are not connected last. Of equal ones those labelled PROD come first. */
     static final Comparator<FleetRow> WORST_FIRST = Comparator.comparingInt(FleetRow::rank)
             .thenComparing(FleetRow::label, Comparator.reverseOrder())
@@ -52,7 +52,7 @@ public record FleetRow(
                                 deployment,
                                 Optional.of(master),
                                 Optional.empty(),
-                                recalledMicros));
+                                historyReadMicros));
     }
 
     /** Whether it is one of several masters of its deployment. */
@@ -87,7 +87,7 @@ public record FleetRow(
 
     /** The current time by the deployment's clock; if it is not connected, the time when its history was read. */
     long nowMicros() {
-        return deployment.map(Deployment::nowMicros).orElse(recalledMicros);
+        return deployment.map(Deployment::nowMicros).orElse(historyReadMicros);
     }
 
     /** Whether the program is connected to it, or is about to connect. */

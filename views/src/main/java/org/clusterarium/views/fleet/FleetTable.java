@@ -35,7 +35,7 @@ import org.clusterarium.model.health.Figures;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.doctor.HealthMark;
 import org.clusterarium.views.words.Quantities;
 import org.jspecify.annotations.Nullable;
@@ -61,14 +61,14 @@ final class FleetTable extends TableView<FleetRow> {
     private double fittedEm;
     private long movedNanos = System.nanoTime() - POINTING_NANOS;
 
-    FleetTable(FleetWords words, Locale language, FleetView.Navigation ways) {
+    FleetTable(FleetWords words, Locale language, FleetView.Navigation navigation) {
         addEventFilter(MouseEvent.MOUSE_MOVED, event -> movedNanos = System.nanoTime());
-        Consumer<FleetRow> open = ways::open;
+        Consumer<FleetRow> open = navigation::open;
         this.words = words;
         quantities = new Quantities(language);
         setId("fleet-table");
         setPlaceholder(new Label());
-        Spoken.name(this, words.text("column.name"));
+        ScreenReaderText.name(this, words.text("column.name"));
         getStyleClass().add("fleet-table");
         widthProperty().subscribe(() -> fit(fittedEm));
         setRowFactory(table -> new Row(open));
@@ -81,12 +81,12 @@ final class FleetTable extends TableView<FleetRow> {
         });
         column("state", 12, this::state);
         column("name", 18.5, this::name);
-        column("problem", 28, row -> problem(row, ways));
+        column("problem", 28, row -> problem(row, navigation));
         column("nodes", 6.5, row -> figure(words.nodes(row)));
         column("memory", 11, this::memory);
         column("commands", 7.5, row -> figure(words.commands(row)));
         column("day", 12.5, DayCell::new);
-        column("outage", 9, row -> incident(row, ways));
+        column("outage", 9, row -> incident(row, navigation));
     }
 
     /** Whether the pointer is over a row and has moved recently. An idle pointer must not freeze the row order all day. */
@@ -97,7 +97,7 @@ final class FleetTable extends TableView<FleetRow> {
     }
 
     /** Updates the metrics of all rows. With many rows, each takes one line. */
-    void renew(List<FleetRow> rows) {
+    void updateRows(List<FleetRow> rows) {
         latest.keySet().retainAll(rows.stream().map(FleetRow::name).toList());
         rows.forEach(row -> latest(row).set(row));
         if (isBrief != rows.size() > MAX_TALL) {
@@ -163,13 +163,13 @@ final class FleetTable extends TableView<FleetRow> {
                 Parts.label(isBrief ? words.tags(row) : words.kind(row), "fleet-second"));
     }
 
-    private Node problem(FleetRow row, FleetView.Navigation ways) {
+    private Node problem(FleetRow row, FleetView.Navigation navigation) {
         Label problem = Parts.paragraph(words.problem(row), "fleet-problem");
         if (row.needsPassword()) {
             Button enter = Parts.button(
                     "fleet-password",
                     words.text("password.enter"),
-                    () -> row.settings().ifPresent(ways::askForPassword),
+                    () -> row.settings().ifPresent(navigation::askForPassword),
                     "compact");
             // the keyboard finds the same button on the page of the deployment
             enter.setFocusTraversable(false);
@@ -185,7 +185,7 @@ final class FleetTable extends TableView<FleetRow> {
     }
 
     /** A link to the row's last incident. Keyboard users reach it through the row's menu. */
-    private Node incident(FleetRow row, FleetView.Navigation ways) {
+    private Node incident(FleetRow row, FleetView.Navigation navigation) {
         Optional<Incident> last = row.lastIncident();
         if (last.isEmpty()) {
             return figure(words.lastIncident(row));
@@ -195,7 +195,7 @@ final class FleetTable extends TableView<FleetRow> {
         link.setMinWidth(Region.USE_PREF_SIZE);
         link.setFocusTraversable(false);
         link.setAccessibleHelp(words.text("menu.incident"));
-        link.setOnAction(event -> ways.open(row, last.get()));
+        link.setOnAction(event -> navigation.open(row, last.get()));
         link.setOnMouseClicked(Event::consume);
         return link;
     }
@@ -246,7 +246,7 @@ final class FleetTable extends TableView<FleetRow> {
         protected void updateItem(@Nullable FleetRow row, boolean empty) {
             super.updateItem(row, empty);
             Node made = row == null ? null : content.apply(row);
-            String words = made == null ? "" : Spoken.words(made);
+            String words = made == null ? "" : ScreenReaderText.words(made);
             List<Object> now = row == null ? List.of() : List.of(row.name(), row.deployment(), words);
             // to style, lay out and paint a cell costs far more than to make it
             if (!now.equals(shown)) {
@@ -286,11 +286,11 @@ final class FleetTable extends TableView<FleetRow> {
             setGraphic(status == null ? null : chart);
             if (row != null && status != null) {
                 chart.show(status.day(), getFont().getSize());
-                double most = status.day().stream()
+                double max = status.day().stream()
                         .mapToDouble(slice -> slice.commandsPerSecond().orElse(0))
                         .max()
                         .orElse(0);
-                setAccessibleText(words.text("day.text", words.commands(row), quantities.count(most)));
+                setAccessibleText(words.text("day.text", words.commands(row), quantities.count(max)));
             }
         }
     }

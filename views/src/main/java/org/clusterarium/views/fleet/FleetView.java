@@ -29,7 +29,7 @@ import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.doctor.HealthMark;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -66,9 +66,9 @@ public final class FleetView extends VBox {
 
     private final FleetViewModel viewModel;
     private final FleetWords words;
-    private final Navigation ways;
+    private final Navigation navigation;
     private final StackPane sign = new StackPane();
-    private final Label answer = Parts.paragraph("", "page-answer");
+    private final Label headline = Parts.paragraph("", "page-answer");
     private final Label rest = Parts.paragraph("", "page-detail");
     private final ChoiceBox<String> groups = new ChoiceBox<>();
     private final ObservableList<FleetRow> rows = FXCollections.observableArrayList();
@@ -77,31 +77,31 @@ public final class FleetView extends VBox {
     private final ToggleButton toIncidents = new ToggleButton();
     private final Subscription updates;
 
-    public FleetView(FleetViewModel viewModel, Navigation ways, Locale language) {
+    public FleetView(FleetViewModel viewModel, Navigation navigation, Locale language) {
         this.viewModel = viewModel;
-        this.ways = ways;
+        this.navigation = navigation;
         words = new FleetWords(language, ZoneId.systemDefault());
-        table = new FleetTable(words, language, ways);
-        incidents = new FleetIncidents(words, language, ways);
+        table = new FleetTable(words, language, navigation);
+        incidents = new FleetIncidents(words, language, navigation);
         setId("fleet");
         getStyleClass().add("fleet");
         Parts.style(this, FleetView.class, "Fleet.css");
         sign.getStyleClass().add("answer-sign");
-        answer.setId("fleet-answer");
-        VBox sentences = new VBox(answer, rest, incidents.sentences());
+        headline.setId("fleet-answer");
+        VBox sentences = new VBox(headline, rest, incidents.sentences());
         sentences.getStyleClass().add("fleet-sentences");
         HBox.setHgrow(sentences, Priority.ALWAYS);
         groups.setId("fleet-groups");
-        Spoken.name(groups, words.text("group.all"));
+        ScreenReaderText.name(groups, words.text("group.all"));
         groups.setConverter(new GroupName());
         groups.setOnAction(event -> Optional.ofNullable(groups.getValue()).ifPresent(viewModel.group()::set));
-        Button connect =
-                Parts.button("fleet-connect", words.text("connect"), new FontIcon("mdi2p-plus"), ways::connectNew);
+        Button connect = Parts.button(
+                "fleet-connect", words.text("connect"), new FontIcon("mdi2p-plus"), navigation::connectNew);
         Button notify = Parts.button(
                 "fleet-notifications",
                 words.text("notifications"),
                 new FontIcon("mdi2b-bell-outline"),
-                ways::chooseNotifications);
+                navigation::chooseNotifications);
         HBox head = new HBox(sign, sentences, groups, toIncidents, notify, connect);
         head.getStyleClass().add("answer");
         // with large text, the sentences need the room
@@ -123,7 +123,7 @@ public final class FleetView extends VBox {
         updates = Subscription.combine(
                 viewModel.rows().subscribe(now -> show()),
                 viewModel.group().subscribe(now -> show()),
-                answer.fontProperty().subscribe(font -> table.fit(font.getSize() / 1.85)));
+                headline.fontProperty().subscribe(font -> table.fit(font.getSize() / 1.85)));
     }
 
     /** The incidents take the place of the deployments while their button is pressed. */
@@ -164,8 +164,8 @@ public final class FleetView extends VBox {
                 .filter(row -> group.isEmpty() || row.group().equals(group))
                 .toList();
         List<FleetRow> shown = FleetRow.byMaster(chosen);
-        answer.setText(all.isEmpty() && viewModel.isStarting() ? words.text("connecting") : words.answer(shown));
-        rest.setText(words.rest(shown));
+        headline.setText(all.isEmpty() && viewModel.isStarting() ? words.text("connecting") : words.headline(shown));
+        rest.setText(words.otherStates(shown));
         Parts.show(rest, !rest.getText().isEmpty());
         toIncidents.setText(words.text("incidents.button", incidents.show(chosen)));
         sign.getChildren()
@@ -186,7 +186,7 @@ public final class FleetView extends VBox {
     }
 
     private void update(List<FleetRow> now) {
-        table.renew(now);
+        table.updateRows(now);
         Map<String, FleetRow> byName = new HashMap<>();
         now.forEach(row -> byName.put(row.name(), row));
         boolean isSame = rows.size() == now.size() && rows.stream().allMatch(row -> byName.containsKey(row.name()));
@@ -223,17 +223,17 @@ public final class FleetView extends VBox {
     private List<MenuItem> items(FleetRow row) {
         boolean isOpen = row.deployment().isPresent();
         List<MenuItem> items = new ArrayList<>();
-        items.add(item(isOpen ? "open" : "connect", () -> ways.open(row)));
-        row.lastIncident().ifPresent(last -> items.add(item("incident", () -> ways.open(row, last))));
+        items.add(item(isOpen ? "open" : "connect", () -> navigation.open(row)));
+        row.lastIncident().ifPresent(last -> items.add(item("incident", () -> navigation.open(row, last))));
         row.settings().ifPresent(settings -> {
             if (isOpen) {
-                items.add(item("disconnect", () -> ways.disconnect(settings.name())));
+                items.add(item("disconnect", () -> navigation.disconnect(settings.name())));
             }
-            items.add(item("edit", () -> ways.edit(settings)));
-            items.add(item("copy", () -> ways.copy(settings)));
-            items.add(item("migrate", () -> ways.migrate(settings)));
+            items.add(item("edit", () -> navigation.edit(settings)));
+            items.add(item("copy", () -> navigation.copy(settings)));
+            items.add(item("migrate", () -> navigation.migrate(settings)));
             if (!isOpen) {
-                items.add(item("forget", () -> ways.forget(settings.name())));
+                items.add(item("forget", () -> navigation.forget(settings.name())));
             }
         });
         return items;

@@ -40,10 +40,10 @@ public final class FleetViewModel {
     private final ObjectProperty<String> group = new SimpleObjectProperty<>("");
     private final ObjectProperty<Optional<Notifications>> notifications = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<MigrationViewModel>> migration = new SimpleObjectProperty<>(Optional.empty());
-    private final Map<String, RecordedDay> recalled = new HashMap<>();
-    private long recalledMicros;
-    private long restMicros;
-    private long shownMicros;
+    private final Map<String, RecordedDay> loadedHistory = new HashMap<>();
+    private long historyReadMicros;
+    private long untilRefreshMicros;
+    private long sinceShownMicros;
 
     /** @param open changes with the deployments of the window */
     public FleetViewModel(List<Deployment> open, Supplier<Optional<Connections>> connections) {
@@ -120,13 +120,13 @@ public final class FleetViewModel {
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
         migration.get().ifPresent(page -> page.pulse(elapsedWallMicros));
-        restMicros -= elapsedWallMicros;
-        shownMicros += elapsedWallMicros;
+        untilRefreshMicros -= elapsedWallMicros;
+        sinceShownMicros += elapsedWallMicros;
 
-        if (restMicros <= 0) {
-            restMicros = PACE_MICROS;
+        if (untilRefreshMicros <= 0) {
+            untilRefreshMicros = PACE_MICROS;
             List<FleetRow> next = read();
-            if (shownMicros >= CALM_MICROS || !isCalm(next)) {
+            if (sinceShownMicros >= CALM_MICROS || !isCalm(next)) {
                 show(next);
             }
         }
@@ -147,9 +147,9 @@ public final class FleetViewModel {
      * @param days by the name of the connection
      * @param nowMicros Unix time at which they were read
      */
-    public void recall(Map<String, RecordedDay> days, long nowMicros) {
-        recalled.putAll(days);
-        recalledMicros = nowMicros;
+    public void showHistory(Map<String, RecordedDay> days, long nowMicros) {
+        loadedHistory.putAll(days);
+        historyReadMicros = nowMicros;
         refresh();
     }
 
@@ -159,7 +159,7 @@ public final class FleetViewModel {
     }
 
     private void show(List<FleetRow> next) {
-        shownMicros = 0;
+        sinceShownMicros = 0;
         rows.set(next);
     }
 
@@ -167,7 +167,7 @@ public final class FleetViewModel {
         Map<String, DeploymentStatus> statuses = new LinkedHashMap<>();
         fleet.get().now().forEach(status -> statuses.put(status.name(), status));
         Map<String, RecordedDay> recorded = fleet.get().recorded();
-        recalled.keySet().removeAll(recorded.keySet());
+        loadedHistory.keySet().removeAll(recorded.keySet());
         List<FleetRow> next = new ArrayList<>();
         Map<String, ConnectionSettings> closed = new LinkedHashMap<>();
         connections.get().ifPresent(known -> known.saved().forEach(saved -> closed.put(saved.name(), saved)));
@@ -178,8 +178,8 @@ public final class FleetViewModel {
                     saved.or(() -> one.remote().map(remote -> remote.settings())),
                     Optional.of(one),
                     Optional.ofNullable(statuses.get(one.name())),
-                    Optional.ofNullable(recorded.getOrDefault(one.name(), recalled.get(one.name()))),
-                    recalledMicros));
+                    Optional.ofNullable(recorded.getOrDefault(one.name(), loadedHistory.get(one.name()))),
+                    historyReadMicros));
         }
         closed.values()
                 .forEach(saved -> next.add(new FleetRow(
@@ -187,8 +187,8 @@ public final class FleetViewModel {
                         Optional.of(saved),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.ofNullable(recalled.get(saved.name())),
-                        recalledMicros)));
+                        Optional.ofNullable(loadedHistory.get(saved.name())),
+                        historyReadMicros)));
         next.sort(FleetRow.WORST_FIRST);
         return List.copyOf(next);
     }

@@ -60,7 +60,7 @@ final class FleetWords {
     }
 
     /** The page's headline: the state of the worst deployments. */
-    String answer(List<FleetRow> rows) {
+    String headline(List<FleetRow> rows) {
         List<FleetRow> seen =
                 rows.stream().filter(row -> row.state().isPresent()).toList();
         boolean isConnecting =
@@ -83,7 +83,7 @@ final class FleetWords {
     }
 
     /** The line below the headline: how many deployments are in the other states. */
-    String rest(List<FleetRow> rows) {
+    String otherStates(List<FleetRow> rows) {
         Map<String, Long> states = rows.stream()
                 .filter(row -> row.state().isPresent())
                 .collect(Collectors.groupingBy(FleetWords::key, LinkedHashMap::new, Collectors.counting()));
@@ -97,7 +97,7 @@ final class FleetWords {
     }
 
     /** Says whether the last 24 hours were calm, and for how long no deployment was watched: an unrecorded night must not look calm. Empty until the history is read. */
-    String night(List<FleetRow> rows, boolean isCalm) {
+    String lastDaySummary(List<FleetRow> rows, boolean isCalm) {
         List<FleetRow> kept = rows.stream()
                 .filter(row -> row.isWatched() && row.settings().isPresent())
                 .toList();
@@ -174,7 +174,7 @@ final class FleetWords {
     /** The reason of the state; empty for a deployment that is fine. */
     String problem(FleetRow row) {
         String reason = row.status()
-                .map(status -> health.reason(status.standing(), NodeNames.of(status.snapshot()), row.deployment()))
+                .map(status -> health.reason(status.verdict(), NodeNames.of(status.snapshot()), row.deployment()))
                 .orElse("");
         return sentence(
                 reason.isEmpty() && row.state().equals(Optional.of(HealthState.UNKNOWN)) ? trouble(row) : reason);

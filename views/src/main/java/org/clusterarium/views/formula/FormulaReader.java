@@ -9,8 +9,8 @@ import org.clusterarium.views.formula.Formula.Symbol;
 
 /** Parses one TeX formula from left to right. */
 final class FormulaReader {
-    private static final int LONGEST = 1_000;
-    private static final int DEEPEST = 20;
+    private static final int MAX_LENGTH = 1_000;
+    private static final int MAX_DEPTH = 20;
     private static final Map<String, Symbol> COMMANDS = commands();
 
     private final String tex;
@@ -43,7 +43,7 @@ final class FormulaReader {
     }
 
     Formula whole() {
-        require(tex.length() <= LONGEST, "A formula has at most " + LONGEST + " characters");
+        require(tex.length() <= MAX_LENGTH, "A formula has at most " + MAX_LENGTH + " characters");
         Formula formula = row();
         require(at == tex.length(), "The formula has a } too many");
         return formula;
@@ -58,9 +58,9 @@ final class FormulaReader {
     }
 
     private Formula withScripts(Formula base) {
-        Formula index = takes('_') ? part(false) : Formula.NOTHING;
-        Formula exponent = takes('^') ? part(false) : Formula.NOTHING;
-        if (index.equals(Formula.NOTHING) && takes('_')) {
+        Formula index = consume('_') ? part(false) : Formula.NOTHING;
+        Formula exponent = consume('^') ? part(false) : Formula.NOTHING;
+        if (index.equals(Formula.NOTHING) && consume('_')) {
             index = part(false);
         }
         boolean isPlain = index.equals(Formula.NOTHING) && exponent.equals(Formula.NOTHING);
@@ -70,7 +70,7 @@ final class FormulaReader {
     /** @param isWholeNumber false for an argument: as in TeX, it takes one digit only */
     private Formula part(boolean isWholeNumber) {
         require(hasMore(), "The formula ends too early");
-        require(++depth <= DEEPEST, "The formula is nested too deeply");
+        require(++depth <= MAX_DEPTH, "The formula is nested too deeply");
         int first = tex.codePointAt(at);
         at += Character.charCount(first);
         Formula part = switch (first) {
@@ -90,7 +90,7 @@ final class FormulaReader {
 
     private Formula group() {
         Formula row = row();
-        require(takes('}'), "A { of the formula is not closed");
+        require(consume('}'), "A { of the formula is not closed");
         return row;
     }
 
@@ -113,7 +113,7 @@ final class FormulaReader {
             case "frac" -> new Formula.Fraction(part(false), part(false));
             case "sqrt" -> root();
             case "text", "mathrm", "operatorname" -> text(name);
-            case "left", "right" -> takes('.') ? Formula.NOTHING : part(false);
+            case "left", "right" -> consume('.') ? Formula.NOTHING : part(false);
             default -> {
                 Symbol symbol = COMMANDS.get(name);
                 if (symbol == null) {
@@ -125,12 +125,12 @@ final class FormulaReader {
     }
 
     private Formula root() {
-        require(!takes('['), "\\sqrt is the square root only. Write other roots as powers, such as x^{1/3}");
+        require(!consume('['), "\\sqrt is the square root only. Write other roots as powers, such as x^{1/3}");
         return new Formula.Root(part(false));
     }
 
     private Formula text(String command) {
-        int end = takes('{') ? tex.indexOf('}', at) : -1;
+        int end = consume('{') ? tex.indexOf('}', at) : -1;
         require(end >= 0, "\\" + command + " needs its text between { and }");
         // browsers drop ordinary blanks at both ends
         String text = tex.substring(at, end).replace(' ', '\u00a0');
@@ -138,7 +138,7 @@ final class FormulaReader {
         return new Symbol(Kind.TEXT, text);
     }
 
-    private boolean takes(char wanted) {
+    private boolean consume(char wanted) {
         boolean isThere = hasMore() && tex.charAt(at) == wanted;
         at += isThere ? 1 : 0;
         return isThere;

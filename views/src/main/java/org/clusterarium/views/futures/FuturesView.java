@@ -57,7 +57,7 @@ public final class FuturesView extends VBox {
         updates.unsubscribe();
     }
 
-    private void show(List<Future> futures) {
+    private void show(List<FutureSummary> futures) {
         rows.getChildren().clear();
         since.setVisible(futures.stream().anyMatch(future -> future.depth() > 0));
         for (int i = 0; i < futures.size(); i++) {
@@ -65,7 +65,7 @@ public final class FuturesView extends VBox {
         }
     }
 
-    private VBox card(Future future, int index) {
+    private VBox card(FutureSummary future, int index) {
         Label name = Parts.paragraph(future.simulation().name(), future.isShown() ? "futures-shown" : "strong");
         GridPane figures = new GridPane();
         figures.getStyleClass().add("futures-figures");
@@ -81,7 +81,7 @@ public final class FuturesView extends VBox {
         return card;
     }
 
-    private Node[] buttons(Future future, int index) {
+    private Node[] buttons(FutureSummary future, int index) {
         if (future.isShown()) {
             return new Node[] {new Pill(texts.get("shown"), Tone.INFO)};
         }

@@ -29,9 +29,9 @@ public final class FuturesViewModel {
     private final Messages texts;
     private final Quantities quantities;
     private final MarkWords words;
-    private final ReadOnlyObjectWrapper<List<Future>> futures = new ReadOnlyObjectWrapper<>(List.of());
-    private Map<Long, String> partings = Map.of();
-    private long restMicros;
+    private final ReadOnlyObjectWrapper<List<FutureSummary>> futures = new ReadOnlyObjectWrapper<>(List.of());
+    private Map<Long, String> divergences = Map.of();
+    private long untilRefreshMicros;
 
     /**
      * @param deployments the window's deployments; read twice per second
@@ -52,37 +52,37 @@ public final class FuturesViewModel {
     }
 
     /** All simulations, each followed by its forks. */
-    public ReadOnlyObjectProperty<List<Future>> futures() {
+    public ReadOnlyObjectProperty<List<FutureSummary>> futures() {
         return futures.getReadOnlyProperty();
     }
 
     /** The times at which the shown and the compared simulation diverge, each with a label. */
-    public Map<Long, String> partings() {
-        return partings;
+    public Map<Long, String> divergences() {
+        return divergences;
     }
 
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
-        restMicros -= elapsedWallMicros;
-        if (restMicros <= 0) {
-            restMicros = REFRESH_MICROS;
-            look();
+        untilRefreshMicros -= elapsedWallMicros;
+        if (untilRefreshMicros <= 0) {
+            untilRefreshMicros = REFRESH_MICROS;
+            refresh();
         }
     }
 
     /** Rebuilds the list now. */
-    public void look() {
-        List<Future> all = new ArrayList<>();
+    public void refresh() {
+        List<FutureSummary> all = new ArrayList<>();
         simulations().stream()
                 .filter(one -> one.origin()
                         .filter(origin -> simulations().contains(origin.from()))
                         .isEmpty())
                 .forEach(root -> add(root, 0, all));
         futures.set(List.copyOf(all));
-        partings = moment.deployment()
+        divergences = moment.deployment()
                 .get()
-                .flatMap(shown -> compared.get().flatMap(other -> partingOf(shown, other)))
-                .map(this::tell)
+                .flatMap(shown -> compared.get().flatMap(other -> divergenceOf(shown, other)))
+                .map(this::labels)
                 .orElse(Map.of());
     }
 
@@ -92,11 +92,11 @@ public final class FuturesViewModel {
                 .toList();
     }
 
-    private void add(Deployment simulation, int depth, List<Future> all) {
+    private void add(Deployment simulation, int depth, List<FutureSummary> all) {
         long since = sharedUntil(simulation);
         DeploymentSnapshot now = simulation.timeline().snapshotAt(simulation.nowMicros());
         ProbeReport before = simulation.timeline().snapshotAt(since).probe();
-        all.add(new Future(
+        all.add(new FutureSummary(
                 simulation,
                 depth,
                 moment.deployment().get().filter(simulation::equals).isPresent(),
@@ -107,7 +107,7 @@ public final class FuturesViewModel {
                 simulation
                         .origin()
                         .flatMap(origin -> difference(simulation, origin))
-                        .map(words::whole)
+                        .map(words::full)
                         .orElse("")));
         simulations().stream()
                 .filter(other -> other.origin()
@@ -124,7 +124,7 @@ public final class FuturesViewModel {
         return family.stream()
                 .flatMap(one -> one.origin().stream())
                 .mapToLong(Origin::atMicros)
-                .filter(parting -> family.size() > 1)
+                .filter(divergence -> family.size() > 1)
                 .min()
                 .orElse(simulation.timeline().startMicros());
     }
@@ -139,27 +139,27 @@ public final class FuturesViewModel {
         return Mark.firstDifference(simulation.timeline(), origin.from().timeline(), origin.atMicros(), end);
     }
 
-    private record Parting(Deployment later, Origin origin) {}
+    private record Divergence(Deployment later, Origin origin) {}
 
     /** Where two simulations diverge; empty unless one is a fork of the other, or both have the same parent. */
-    private static Optional<Parting> partingOf(Deployment one, Deployment other) {
+    private static Optional<Divergence> divergenceOf(Deployment one, Deployment other) {
         Optional<Origin> ours = one.origin();
         Optional<Origin> theirs = other.origin();
         if (theirs.filter(origin -> origin.from().equals(one)).isPresent()) {
-            return theirs.map(origin -> new Parting(other, origin));
+            return theirs.map(origin -> new Divergence(other, origin));
         }
         if (ours.filter(origin -> origin.from().equals(other)).isPresent()) {
-            return ours.map(origin -> new Parting(one, origin));
+            return ours.map(origin -> new Divergence(one, origin));
         }
         return ours.flatMap(left -> theirs.filter(right -> right.from().equals(left.from()))
-                .map(right -> new Parting(one, new Origin(other, Math.min(left.atMicros(), right.atMicros())))));
+                .map(right -> new Divergence(one, new Origin(other, Math.min(left.atMicros(), right.atMicros())))));
     }
 
-    private Map<Long, String> tell(Parting parting) {
+    private Map<Long, String> labels(Divergence divergence) {
         Map<Long, String> notes = new LinkedHashMap<>();
-        notes.put(parting.origin().atMicros(), texts.get("parting"));
-        difference(parting.later(), parting.origin())
-                .ifPresent(mark -> notes.put(mark.timeMicros(), texts.get("difference", words.whole(mark))));
+        notes.put(divergence.origin().atMicros(), texts.get("parting"));
+        difference(divergence.later(), divergence.origin())
+                .ifPresent(mark -> notes.put(mark.timeMicros(), texts.get("difference", words.full(mark))));
         return notes;
     }
 
@@ -167,11 +167,11 @@ public final class FuturesViewModel {
     public void compareWith(Deployment simulation) {
         boolean isCompared = compared.get().filter(simulation::equals).isPresent();
         compared.set(isCompared ? Optional.empty() : Optional.of(simulation));
-        look();
+        refresh();
     }
 
     /** The figures of a simulation as texts: its longest outage, the writes that were refused, and those that were lost. */
-    List<String> figures(Future future) {
+    List<String> figures(FutureSummary future) {
         return List.of(
                 quantities.roughSeconds(future.outageMicros()),
                 quantities.count(future.refused()),

@@ -14,7 +14,7 @@ import org.clusterarium.views.words.Quantities;
 
 /** The texts of the gossip matrix: each node's view of the others, disagreements, and the convergence stopwatch. */
 final class BeliefWords {
-    private static final int DISPUTES_TOLD = 3;
+    private static final int MAX_DISPUTES_SHOWN = 3;
 
     private final Messages texts;
     private final Quantities quantities;
@@ -85,11 +85,11 @@ final class BeliefWords {
             return List.of(texts.get("disputes.none", matrix.observers()), "");
         }
         List<String> each = new ArrayList<>();
-        for (int subject : disputed.subList(0, Math.min(DISPUTES_TOLD, disputed.size()))) {
+        for (int subject : disputed.subList(0, Math.min(MAX_DISPUTES_SHOWN, disputed.size()))) {
             each.add(texts.get("dispute", names.of(matrix.nodes().get(subject)), counts(matrix, subject)));
         }
-        if (disputed.size() > DISPUTES_TOLD) {
-            each.add(texts.get("dispute.more", disputed.size() - DISPUTES_TOLD));
+        if (disputed.size() > MAX_DISPUTES_SHOWN) {
+            each.add(texts.get("dispute.more", disputed.size() - MAX_DISPUTES_SHOWN));
         }
         String brief = texts.get("disputes.brief", disputed.size());
         return List.of(String.join(" · ", each), each.getFirst(), brief, "");

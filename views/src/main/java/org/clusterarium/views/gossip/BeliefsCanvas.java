@@ -70,10 +70,10 @@ final class BeliefsCanvas {
                     gutter(matrix, names),
                     (isLow() ? ABOVE - NAMES + AXIS : ABOVE) * zoom,
                     zoom);
-            drawMatrix(canvas.wiped(0), matrix, names);
+            drawMatrix(canvas.clearLayer(0), matrix, names);
             drawn = Optional.of(next);
         }
-        GraphicsContext upper = canvas.wiped(1);
+        GraphicsContext upper = canvas.clearLayer(1);
         marked.filter(cell -> cell.observer() < matrix.size() && cell.subject() < matrix.size())
                 .ifPresent(cell -> mark(upper, cell));
     }
@@ -180,10 +180,10 @@ final class BeliefsCanvas {
 
     /** Draws adjacent small cells of one colour as one rectangle, because a thousand nodes have a million cells. Returns the last column drawn. */
     private int drawRun(GraphicsContext graphics, BeliefMatrix matrix, int row, int from) {
-        Color colour = ground(matrix, row, from);
+        Color colour = background(matrix, row, from);
         // a node that was not polled has no beliefs, so its whole row has one colour
         int last = matrix.belief(row, from) == Belief.UNASKED ? matrix.size() - 1 : from;
-        while (last + 1 < matrix.size() && ground(matrix, row, last + 1) == colour) {
+        while (last + 1 < matrix.size() && background(matrix, row, last + 1) == colour) {
             last++;
         }
         graphics.setFill(colour);
@@ -191,7 +191,7 @@ final class BeliefsCanvas {
         return last;
     }
 
-    private Color ground(BeliefMatrix matrix, int row, int column) {
+    private Color background(BeliefMatrix matrix, int row, int column) {
         Belief belief = matrix.belief(row, column);
         return row == column && belief == Belief.ALIVE ? self() : surface(belief);
     }
@@ -202,7 +202,7 @@ final class BeliefsCanvas {
         double y = grid.y(row) + gap;
         double width = grid.cellWidth() - 2 * gap;
         double height = grid.cellHeight() - 2 * gap;
-        graphics.setFill(ground(matrix, row, column));
+        graphics.setFill(background(matrix, row, column));
         graphics.fillRect(x, y, width, height);
         String word = words.word(belief);
         boolean roomy =
@@ -262,9 +262,9 @@ final class BeliefsCanvas {
 
     /** When cells are too small to see, enlarges those that deviate or show a node that is not alive. */
     private void magnify(GraphicsContext graphics, BeliefMatrix matrix) {
-        double least = 3 * brush.zoom();
-        double width = Math.max(least, grid.cellWidth());
-        double height = Math.max(least, grid.cellHeight());
+        double minSize = 3 * brush.zoom();
+        double width = Math.max(minSize, grid.cellWidth());
+        double height = Math.max(minSize, grid.cellHeight());
         for (int row = 0; row < matrix.size(); row++) {
             boolean isAsked = matrix.belief(row, row) != Belief.UNASKED;
             for (int column = 0; isAsked && column < matrix.size(); column++) {

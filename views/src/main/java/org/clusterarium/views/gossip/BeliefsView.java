@@ -77,7 +77,7 @@ public final class BeliefsView extends StackPane implements FrameView {
             matrix = now;
             names = NodeNames.of(viewModel.moment().snapshot().get());
             canvas.setAccessibleText(words.accessible(matrix, names));
-            read();
+            updateReadout();
         }
         empty.setVisible(matrix.size() == 0);
         stopwatch.setVisible(matrix.size() > 0);
@@ -87,13 +87,13 @@ public final class BeliefsView extends StackPane implements FrameView {
                         .getFirst());
         stopwatch.setTone(
                 convergence.map(state -> state.isAgreed() ? Tone.OK : Tone.WARN).orElse(Tone.MUTED));
-        painter.draw(matrix, names, viewModel.spokenOf());
+        painter.draw(matrix, names, viewModel.activeCell());
         frameTimer.record(System.nanoTime() - start);
     }
 
     private void listen() {
-        viewModel.hovered().subscribe(cell -> read());
-        viewModel.cursor().subscribe(cell -> read());
+        viewModel.hovered().subscribe(cell -> updateReadout());
+        viewModel.cursor().subscribe(cell -> updateReadout());
         canvas.setOnMouseMoved(this::hover);
         canvas.setOnMouseExited(event -> viewModel.hovered().set(Optional.empty()));
         canvas.setOnMouseClicked(this::click);
@@ -146,9 +146,9 @@ public final class BeliefsView extends StackPane implements FrameView {
                 + viewModel.link(cell).map(link -> words.link(link, now)).orElse("");
     }
 
-    private void read() {
+    private void updateReadout() {
         List<String> text = viewModel
-                .spokenOf()
+                .activeCell()
                 .filter(cell -> cell.observer() < matrix.size() && cell.subject() < matrix.size())
                 .map(cell -> List.of(describe(cell)))
                 .orElseGet(() -> words.disputes(matrix, names));

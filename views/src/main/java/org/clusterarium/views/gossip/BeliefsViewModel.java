@@ -78,7 +78,7 @@ public final class BeliefsViewModel {
     }
 
     /** The cell to describe: the one under the pointer, or else under the keyboard cursor. */
-    public Optional<Cell> spokenOf() {
+    public Optional<Cell> activeCell() {
         return hovered.get().or(cursor::get);
     }
 

@@ -66,15 +66,15 @@ public final class Axes {
     }
 
     private static long step(Chart chart) {
-        long least = Math.max(1, chart.maximum() / (STEPS + 1) + 1);
+        long minStep = Math.max(1, chart.maximum() / (STEPS + 1) + 1);
         Metric.Unit unit = chart.metric().unit();
         long thousand = unit == Metric.Unit.BYTES || unit == Metric.Unit.BYTES_PER_SECOND ? 1_024 : 1_000;
         long scale = unit == Metric.Unit.MICROS_PER_SECOND ? 1_000 : 1;
-        while (least / 500 > scale) {
+        while (minStep / 500 > scale) {
             scale *= thousand;
         }
         for (long round : new long[] {1, 2, 5, 10, 20, 50, 100, 200, 500}) {
-            if (round * scale >= least) {
+            if (round * scale >= minStep) {
                 return round * scale;
             }
         }
@@ -84,16 +84,16 @@ public final class Axes {
     /**
      * The ticks of the time axis, at round calendar times.
      *
-     * @param most how many ticks there is room for, at least 1
+     * @param maxTicks how many ticks there is room for, at least 1
      */
-    public static List<Tick> times(Period period, int most, HistoryWords words) {
-        long least = period.spanMicros() / most;
+    public static List<Tick> times(Period period, int maxTicks, HistoryWords words) {
+        long minStep = period.spanMicros() / maxTicks;
         ZonedDateTime midnight = Times.at(period.fromMicros(), words.zone()).truncatedTo(ChronoUnit.DAYS);
         Optional<Long> minutes =
-                MINUTES.stream().filter(n -> n * Period.MINUTE >= least).findFirst();
+                MINUTES.stream().filter(n -> n * Period.MINUTE >= minStep).findFirst();
         Optional<Integer> days =
-                DAYS.stream().filter(n -> n * Period.DAY >= least).findFirst();
-        long months = Math.ceilDiv(least, 31 * Period.DAY);
+                DAYS.stream().filter(n -> n * Period.DAY >= minStep).findFirst();
+        long months = Math.ceilDiv(minStep, 31 * Period.DAY);
         // by the clock on the wall, so that marks stay round when daylight saving time begins
         Stream<LocalDateTime> marks = minutes.isPresent()
                 ? Stream.iterate(midnight.toLocalDateTime(), time -> time.plusMinutes(minutes.get()))
@@ -104,7 +104,7 @@ public final class Axes {
                 .takeWhile(micros -> micros <= period.toMicros())
                 .filter(micros -> micros >= period.fromMicros())
                 .distinct()
-                .map(micros -> new Tick(period.part(micros), words.tick(micros, days.isEmpty())))
+                .map(micros -> new Tick(period.fraction(micros), words.tick(micros, days.isEmpty())))
                 .toList();
     }
 }

@@ -68,7 +68,7 @@ final class ChartPainter {
     }
 
     double x(long micros) {
-        return left + Math.clamp(review.period().part(micros), 0, 1) * width;
+        return left + Math.clamp(review.period().fraction(micros), 0, 1) * width;
     }
 
     /** The moment at a position, within the period. */
@@ -133,7 +133,7 @@ final class ChartPainter {
     }
 
     private void lines(GraphicsContext graphics) {
-        double most = Axes.top(chart);
+        double axisMax = Axes.top(chart);
         for (Chart.Line line : chart.lines().reversed()) {
             // replicas are thinner, not dashed: dashes in a noisy line take long to draw
             graphics.setStroke(palette.color(Axes.colour(line), line.isMaster() ? 1 : 0.7));
@@ -141,12 +141,12 @@ final class ChartPainter {
             graphics.setLineJoin(StrokeLineJoin.BEVEL);
             graphics.setLineCap(StrokeLineCap.BUTT);
             graphics.setFill(palette.color(Axes.colour(line), 0.18));
-            line.series().stretches().forEach(stretch -> stretch(graphics, stretch, most));
+            line.series().stretches().forEach(stretch -> stretch(graphics, stretch, axisMax));
         }
     }
 
     /** The averages as a line; above it a band up to the peaks. */
-    private void stretch(GraphicsContext graphics, Series.Stretch stretch, double most) {
+    private void stretch(GraphicsContext graphics, Series.Stretch stretch, double axisMax) {
         List<Point> points = stretch.points();
         int count = points.size() + 1;
         double[] xs = new double[2 * count];
@@ -154,9 +154,9 @@ final class ChartPainter {
         for (int at = 0; at < count; at++) {
             Point point = points.get(Math.min(at, points.size() - 1));
             xs[at] = x(at < points.size() ? point.timeMicros() : Math.min(review.nowMicros(), stretch.endMicros()));
-            ys[at] = y(point.average() / most);
+            ys[at] = y(point.average() / axisMax);
             xs[2 * count - 1 - at] = xs[at];
-            ys[2 * count - 1 - at] = y(point.maximum() / most);
+            ys[2 * count - 1 - at] = y(point.maximum() / axisMax);
         }
         if (chart.lines().size() <= MAX_BANDS) {
             graphics.fillPolygon(xs, ys, 2 * count);

@@ -35,7 +35,7 @@ final class ChartView extends VBox {
 
     private final HistoryViewModel viewModel;
     private final HistoryWords words;
-    private final HistoryView.Navigation ways;
+    private final HistoryView.Navigation navigation;
     private final CanvasStack canvas = new CanvasStack(2);
     private final FlowPane legend = new FlowPane();
     private Optional<Review> review = Optional.empty();
@@ -47,10 +47,10 @@ final class ChartView extends VBox {
     private int range;
     private List<Object> drawn = List.of();
 
-    ChartView(HistoryViewModel viewModel, HistoryWords words, HistoryView.Navigation ways) {
+    ChartView(HistoryViewModel viewModel, HistoryWords words, HistoryView.Navigation navigation) {
         this.viewModel = viewModel;
         this.words = words;
-        this.ways = ways;
+        this.navigation = navigation;
         canvas.setId("history-chart");
         canvas.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         canvas.setAccessibleHelp(words.text("chart.keys"));
@@ -88,7 +88,7 @@ final class ChartView extends VBox {
                 canvas.palette().revision().get());
         if (!now.equals(drawn)) {
             drawn = now;
-            GraphicsContext graphics = canvas.wiped(0);
+            GraphicsContext graphics = canvas.clearLayer(0);
             painter = review.flatMap(known -> chart.map(shown -> new ChartPainter(canvas, words, known, shown)));
             painter.ifPresent(known -> known.paint(graphics));
             point(cursor);
@@ -118,7 +118,7 @@ final class ChartView extends VBox {
                 .flatMap(read -> read.incidents().stream())
                 .filter(incident -> Math.abs(known.x(incident.startMicros()) - known.x(micros)) <= nearPixels)
                 .min(Comparator.comparingLong(incident -> Math.abs(incident.startMicros() - micros)))
-                .ifPresentOrElse(ways::open, () -> ways.open(micros)));
+                .ifPresentOrElse(navigation::open, () -> navigation.open(micros)));
     }
 
     private void onKey(KeyEvent event) {
@@ -137,8 +137,8 @@ final class ChartView extends VBox {
             }
             case PLUS, ADD, EQUALS -> viewModel.zoom(0.5, at);
             case MINUS, SUBTRACT -> viewModel.zoom(2, at);
-            case PAGE_UP -> viewModel.turn(-1, words.zone());
-            case PAGE_DOWN -> viewModel.turn(1, words.zone());
+            case PAGE_UP -> viewModel.shiftPeriod(-1, words.zone());
+            case PAGE_DOWN -> viewModel.shiftPeriod(1, words.zone());
             case ENTER -> open(at, NEAR);
             default -> {
                 return;
@@ -149,7 +149,7 @@ final class ChartView extends VBox {
 
     private void point(Optional<Long> micros) {
         cursor = micros;
-        GraphicsContext graphics = canvas.wiped(1);
+        GraphicsContext graphics = canvas.clearLayer(1);
         painter.ifPresent(known -> micros.ifPresent(
                 to -> known.cursor(graphics, pressedX.map(known::time).orElse(to), to)));
         List<Label> entries = new ArrayList<>();

@@ -29,7 +29,7 @@ import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.views.control.Panel;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.metrics.MetricsView;
 import org.clusterarium.views.page.PageView;
 
@@ -73,15 +73,16 @@ public final class HistoryView extends StackPane {
     private final Subscription updates;
 
     /** @param lastMinute makes the charts of the last minute, when the user asks for them */
-    public HistoryView(HistoryViewModel viewModel, Navigation ways, Supplier<MetricsView> lastMinute, Locale language) {
+    public HistoryView(
+            HistoryViewModel viewModel, Navigation navigation, Supplier<MetricsView> lastMinute, Locale language) {
         this.viewModel = viewModel;
         this.lastMinute = lastMinute;
         words = new HistoryWords(language, ZoneId.systemDefault());
         setId("history");
         Parts.style(this, HistoryView.class, "History.css");
         periods = new PeriodBar(viewModel, words);
-        chart = new ChartView(viewModel, words, ways);
-        incidents = new IncidentList(words, viewModel.chosenIncident(), ways::open);
+        chart = new ChartView(viewModel, words, navigation);
+        incidents = new IncidentList(words, viewModel.chosenIncident(), navigation::open);
         evidence = evidence();
         ProgressIndicator wheel = new ProgressIndicator();
         wheel.setAccessibleText(words.text("reading"));
@@ -89,12 +90,12 @@ public final class HistoryView extends StackPane {
         waiting.getStyleClass().add("history-waiting");
         retry = button("retry", viewModel::retry);
         MenuItem markdown = new MenuItem(words.text("report.markdown"));
-        markdown.setOnAction(event -> ways.saveReport(true));
+        markdown.setOnAction(event -> navigation.saveReport(true));
         SplitMenuButton report = new SplitMenuButton(markdown);
         report.setId("history-report");
         report.setText(words.text("report"));
         report.setMinWidth(USE_PREF_SIZE);
-        report.setOnAction(event -> ways.saveReport(false));
+        report.setOnAction(event -> navigation.saveReport(false));
         report.getStyleClass().add("accent");
         page = new PageView(body, language);
         HBox.setHgrow(periods, Priority.ALWAYS);
@@ -109,16 +110,16 @@ public final class HistoryView extends StackPane {
                 viewModel.review().subscribe(this::show),
                 viewModel.chosenIncident().subscribe(start -> incidents.show(List.copyOf(incidents.getItems()))),
                 viewModel.forecast().subscribe(this::showForecast),
-                viewModel.problem().subscribe(problem -> say()),
-                viewModel.slow().subscribe(slow -> say()));
+                viewModel.problem().subscribe(problem -> updateHeader()),
+                viewModel.slow().subscribe(slow -> updateHeader()));
     }
 
     private HBox evidence() {
         metrics.setId("history-metric");
-        Spoken.name(metrics, words.text("metric"));
+        ScreenReaderText.name(metrics, words.text("metric"));
         metrics.setVisibleRowCount(Metric.values().length + 1);
         servers.setId("history-servers");
-        Spoken.name(servers, words.text("servers"));
+        ScreenReaderText.name(servers, words.text("servers"));
         Label hint = Parts.label(words.text("chart.hint"), "muted", "small");
         FlowPane head = new FlowPane(metrics, servers, hint);
         head.getStyleClass().add("history-periods");
@@ -160,7 +161,7 @@ public final class HistoryView extends StackPane {
         }
         body.getChildren().setAll(isLive ? live.orElseThrow() : evidence);
         periods.show();
-        say();
+        updateHeader();
     }
 
     private void show(Optional<Review> review) {
@@ -184,7 +185,7 @@ public final class HistoryView extends StackPane {
         offer(servers, filters, one -> one.name().equals(before));
         servers.setDisable(review.flatMap(Review::slots).isPresent());
         showChart();
-        say();
+        updateHeader();
     }
 
     /** Sets a drop-down's entries and selection. Unchanged entries are not replaced, so that an open drop-down is not disturbed. */
@@ -214,16 +215,16 @@ public final class HistoryView extends StackPane {
         forecastWhy.setText(lines.getLast());
     }
 
-    private void say() {
+    private void updateHeader() {
         Optional<Review> review = viewModel.review().get();
         Optional<String> problem =
                 viewModel.problem().get().filter(any -> !viewModel.live().get());
         if (viewModel.live().get()) {
-            page.say(words.text("answer.live"), words.text("detail.live"));
+            page.setHeadline(words.text("answer.live"), words.text("detail.live"));
         } else if (review.isPresent()) {
-            page.say(words.answer(review.get()), words.detail(review.get()));
+            page.setHeadline(words.answer(review.get()), words.detail(review.get()));
         } else {
-            page.say(
+            page.setHeadline(
                     problem.isPresent()
                             ? words.text("answer.failed")
                             : viewModel.slow().get() ? words.text("reading") : " ",

@@ -36,10 +36,10 @@ public final class HistoryViewModel {
             task -> Thread.ofPlatform().daemon().name("history-reader").start(task);
 
     /** Shorter waits show no progress, in microseconds of wall time. */
-    static final long TIMEOUT_MICROS = 300_000;
+    static final long PROGRESS_DELAY_MICROS = 300_000;
 
-    private static final long MIN_REST_MICROS = 10_000_000;
-    private static final long MAX_REST_MICROS = 5 * Period.MINUTE;
+    private static final long MIN_REFRESH_MICROS = 10_000_000;
+    private static final long MAX_REFRESH_MICROS = 5 * Period.MINUTE;
     /** A period is read again when it has moved by about a pixel. */
     private static final int PIXELS = 2_000;
 
@@ -63,29 +63,29 @@ public final class HistoryViewModel {
     private final BooleanProperty live = new SimpleBooleanProperty();
     private final ObjectProperty<Optional<Long>> chosenIncident = new SimpleObjectProperty<>(Optional.empty());
     private Optional<Deployment> subject = Optional.empty();
-    private Optional<Choice> asked = Optional.empty();
+    private Optional<Choice> queried = Optional.empty();
     private boolean isSpanChosen;
     private boolean isReading;
     private boolean isAwaited;
     private long waitedMicros;
-    private long askedMicros;
+    private long queriedMicros;
     private long forecastMicros;
-    private int question;
+    private int queryNumber;
 
     /** @param background runs what reads the history */
     public HistoryViewModel(MomentViewModel moment, Executor background, Executor windowThread) {
         this.background = background;
         this.windowThread = windowThread;
-        moment.deployment().subscribe(shown -> turnTo(shown.map(Deployment::present)));
+        moment.deployment().subscribe(shown -> switchTo(shown.map(Deployment::present)));
     }
 
-    private void turnTo(Optional<Deployment> other) {
+    private void switchTo(Optional<Deployment> other) {
         if (other.equals(subject)) {
             return;
         }
         subject = other;
         cancel();
-        asked = Optional.empty();
+        queried = Optional.empty();
         forecastMicros = 0;
         review.set(Optional.empty());
         forecast.set(Optional.empty());
@@ -199,7 +199,7 @@ public final class HistoryViewModel {
     }
 
     /** Moves to the previous (-1) or next (1) period; a calendar day moves by one calendar day. */
-    void turn(int direction, ZoneId zone) {
+    void shiftPeriod(int direction, ZoneId zone) {
         Optional<LocalDate> next = Times.wholeDay(period(), zone).map(day -> day.plusDays(direction));
         if (next.isEmpty()) {
             choose(period().shifted(direction * period().spanMicros()));
@@ -216,55 +216,55 @@ public final class HistoryViewModel {
 
     /** Reads again with the next frame. */
     void retry() {
-        asked = Optional.empty();
+        queried = Optional.empty();
     }
 
     /** Stops waiting. The next choice, or {@link #retry}, asks again. */
     void cancel() {
-        question++;
+        queryNumber++;
         isReading = false;
-        askedMicros = Long.MAX_VALUE;
+        queriedMicros = Long.MAX_VALUE;
         slow.set(false);
     }
 
     /** Called once per frame while the page is shown, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
-        boolean isNew = !asked.equals(Optional.of(choice.get()));
+        boolean isNew = !queried.equals(Optional.of(choice.get()));
         if (isReading) {
             waitedMicros += elapsedWallMicros;
-            slow.set((isAwaited || isNew) && waitedMicros >= TIMEOUT_MICROS);
+            slow.set((isAwaited || isNew) && waitedMicros >= PROGRESS_DELAY_MICROS);
         } else if (!live.get() && (isNew || isStale())) {
             isAwaited = isNew;
-            subject.ifPresent(one -> one.history().ifPresent(history -> ask(history, one.name())));
+            subject.ifPresent(one -> one.history().ifPresent(history -> query(history, one.name())));
         }
     }
 
     /** Whether there were events since shortly before the last query. An incident is recorded some seconds after its events. */
     private boolean hasNews() {
         return subject.filter(one -> !one.timeline()
-                        .events(askedMicros - MIN_REST_MICROS, Long.MAX_VALUE)
+                        .events(queriedMicros - MIN_REFRESH_MICROS, Long.MAX_VALUE)
                         .isEmpty())
                 .isPresent();
     }
 
     private boolean isStale() {
-        long rest = Math.clamp(period().spanMicros() / PIXELS, MIN_REST_MICROS, MAX_REST_MICROS);
-        return (nowMicros() - rest >= askedMicros || (nowMicros() - MIN_REST_MICROS >= askedMicros && hasNews()))
-                && (period().toMicros() > askedMicros || problem.get().isPresent());
+        long rest = Math.clamp(period().spanMicros() / PIXELS, MIN_REFRESH_MICROS, MAX_REFRESH_MICROS);
+        return (nowMicros() - rest >= queriedMicros || (nowMicros() - MIN_REFRESH_MICROS >= queriedMicros && hasNews()))
+                && (period().toMicros() > queriedMicros || problem.get().isPresent());
     }
 
-    private void ask(History history, String name) {
+    private void query(History history, String name) {
         Choice wanted = choice.get();
         Period period = period();
         ClusterTopology topology = topology();
         long now = nowMicros();
-        int mine = ++question;
-        asked = Optional.of(wanted);
-        askedMicros = now;
+        int mine = ++queryNumber;
+        queried = Optional.of(wanted);
+        queriedMicros = now;
         isReading = true;
         waitedMicros = 0;
         boolean isForecastDue =
-                now - forecastMicros >= MAX_REST_MICROS && !topology.nodes().isEmpty();
+                now - forecastMicros >= MAX_REFRESH_MICROS && !topology.nodes().isEmpty();
         background.execute(() -> {
             try {
                 Review read = new Review(
@@ -276,7 +276,7 @@ public final class HistoryViewModel {
                                 : Optional.of(
                                         history.slots(name, period.fromMicros() - Period.HOUR + 1, period.toMicros())),
                         now);
-                tell(mine, () -> {
+                deliverIfCurrent(mine, () -> {
                     isAwaited = false;
                     problem.set(Optional.empty());
                     review.set(Optional.of(read));
@@ -284,15 +284,15 @@ public final class HistoryViewModel {
                 });
                 if (isForecastDue) {
                     MemoryForecast made = MemoryForecast.read(history, name, topology, now);
-                    tell(mine, () -> {
+                    deliverIfCurrent(mine, () -> {
                         forecastMicros = now;
                         forecast.set(Optional.of(made));
                     });
                 }
             } catch (IOException | RuntimeException failure) {
-                tell(mine, () -> problem.set(Optional.of(Failures.message(failure))));
+                deliverIfCurrent(mine, () -> problem.set(Optional.of(Failures.message(failure))));
             }
-            tell(mine, () -> {
+            deliverIfCurrent(mine, () -> {
                 isReading = false;
                 slow.set(false);
             });
@@ -309,9 +309,9 @@ public final class HistoryViewModel {
         }
     }
 
-    private void tell(int asker, Runnable news) {
+    private void deliverIfCurrent(int expectedQuery, Runnable news) {
         windowThread.execute(() -> {
-            if (asker == question) {
+            if (expectedQuery == queryNumber) {
                 news.run();
             }
         });

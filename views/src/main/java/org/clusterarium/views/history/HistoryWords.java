@@ -27,7 +27,7 @@ import org.clusterarium.views.words.Quantities;
 /** The history in words, for the page and for reports. */
 public final class HistoryWords {
     /** If less than this share of a period was recorded, the text mentions the gaps. */
-    private static final double MOSTLY = 0.97;
+    private static final double MIN_COVERAGE = 0.97;
 
     private static final double SOON_DAYS = 1.5;
     private static final int MAX_SENTENCES = 12;
@@ -103,7 +103,7 @@ public final class HistoryWords {
     }
 
     private static boolean hasGaps(Review review) {
-        return review.chart().recordedMicros() + 2 * Period.MINUTE < MOSTLY * passedMicros(review);
+        return review.chart().recordedMicros() + 2 * Period.MINUTE < MIN_COVERAGE * passedMicros(review);
     }
 
     private String when(Review review) {

@@ -16,7 +16,7 @@ import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.doctor.HealthMark;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -37,7 +37,7 @@ final class IncidentList extends ListView<Incident> {
         this.chosen = chosen;
         setId("history-incidents");
         getStyleClass().add("history-incidents");
-        Spoken.name(this, words.text("incidents"));
+        ScreenReaderText.name(this, words.text("incidents"));
         setAccessibleHelp(words.text("incidents.help"));
         Label none = Parts.label(words.text("incidents.none"), "muted");
         setPlaceholder(none);

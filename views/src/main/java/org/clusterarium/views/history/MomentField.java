@@ -5,7 +5,7 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import javafx.scene.control.TextField;
 import org.clusterarium.views.control.Hint;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 
 /** A field in which the user types any moment of the last year, to see it in the timeline. */
 public final class MomentField extends TextField {
@@ -18,7 +18,7 @@ public final class MomentField extends TextField {
         getStyleClass().add("compact");
         setPrefColumnCount(11);
         setPromptText(words.text("goTo"));
-        Spoken.name(this, words.text("goTo"));
+        ScreenReaderText.name(this, words.text("goTo"));
         Hint.explain(this, words.text("goTo.help"));
         setOnAction(event -> Times.parse(getText(), nowMicros.getAsLong(), words.zone())
                 .ifPresentOrElse(open::accept, () -> complain.accept(words.text("goTo.help"))));

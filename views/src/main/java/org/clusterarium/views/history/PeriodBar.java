@@ -10,7 +10,7 @@ import javafx.scene.layout.HBox;
 import javafx.util.StringConverter;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.views.control.Hint;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.page.Segments;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -36,7 +36,7 @@ final class PeriodBar extends FlowPane {
                 "");
         day.setId("history-day");
         day.setPromptText(words.text("day"));
-        Spoken.name(day, words.text("day"));
+        ScreenReaderText.name(day, words.text("day"));
         day.setConverter(new DayText());
         day.setDayCellFactory(picker -> new Day());
         day.valueProperty().subscribe((before, chosen) -> {
@@ -48,9 +48,9 @@ final class PeriodBar extends FlowPane {
                 .setAll(
                         presets,
                         new HBox(
-                                button("earlier", "mdi2c-chevron-left", () -> viewModel.turn(-1, words.zone())),
+                                button("earlier", "mdi2c-chevron-left", () -> viewModel.shiftPeriod(-1, words.zone())),
                                 day,
-                                button("later", "mdi2c-chevron-right", () -> viewModel.turn(1, words.zone()))),
+                                button("later", "mdi2c-chevron-right", () -> viewModel.shiftPeriod(1, words.zone()))),
                         new HBox(
                                 button("wider", "mdi2m-magnify-minus-outline", () -> zoom(2)),
                                 button("closer", "mdi2m-magnify-plus-outline", () -> zoom(0.5))));

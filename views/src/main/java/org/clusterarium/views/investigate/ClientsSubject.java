@@ -18,58 +18,58 @@ public final class ClientsSubject implements Subject {
     private final Reporter reporter;
     private final Messages texts;
     private final MomentViewModel moment;
-    private final BiConsumer<Boolean, String> tell;
+    private final BiConsumer<Boolean, String> onResult;
 
-    /** @param tell called from any thread with the result: whether it succeeded, and a message */
-    public ClientsSubject(Locale language, MomentViewModel moment, BiConsumer<Boolean, String> tell) {
+    /** @param onResult called from any thread with the result: whether it succeeded, and a message */
+    public ClientsSubject(Locale language, MomentViewModel moment, BiConsumer<Boolean, String> onResult) {
         reporter = new Reporter(language);
         texts = Messages.of(InvestigationView.class, "Investigate", language);
         this.moment = moment;
-        this.tell = tell;
+        this.onResult = onResult;
     }
 
     @Override
-    public Report ask(Investigator nodes) {
+    public Report query(Investigator nodes) {
         return reporter.clients(nodes, false);
     }
 
     @Override
-    public List<Node> about(Row row) {
-        String who = row.text("address");
-        Button close = new Button(texts.get("close", who));
+    public List<Node> rowControls(Row row) {
+        String address = row.text("address");
+        Button close = new Button(texts.get("close", address));
         close.setId("client-close");
         close.setWrapText(true);
         Hint.explain(close, texts.get("close.help"));
         close.setOnAction(event -> {
             if (moment.mode() == ConnectionMode.OBSERVE) {
-                tell.accept(false, texts.get("close.observing"));
+                onResult.accept(false, texts.get("close.observing"));
             } else if (close.isDefaultButton()) {
                 close.setDisable(true);
-                close(who);
+                close(address);
             } else {
                 // one click could end the work of many clients
                 close.setDefaultButton(true);
-                close.setText(texts.get("close.sure", who, moment.labelledName()));
+                close.setText(texts.get("close.sure", address, moment.labelledName()));
             }
         });
         return List.of(close);
     }
 
-    private void close(String who) {
+    private void close(String address) {
         moment.inspection()
                 .ifPresent(port -> port.investigate(
-                                nodes -> nodes.close(nodes.clients(false).called(who)))
-                        .whenComplete((done, failure) -> tell.accept(
+                                nodes -> nodes.close(nodes.clients(false).matching(address)))
+                        .whenComplete((done, failure) -> onResult.accept(
                                 failure == null && done.closed() > 0,
                                 failure == null
-                                        ? outcome(who, done)
+                                        ? outcome(address, done)
                                         : texts.get("close.failed", Failures.message(failure)))));
     }
 
-    private String outcome(String who, ClosedConnections done) {
+    private String outcome(String address, ClosedConnections done) {
         return done.refusals().values().stream()
                 .findFirst()
                 .map(reason -> texts.get("close.failed", reason))
-                .orElseGet(() -> texts.get("close.done", done.closed(), who));
+                .orElseGet(() -> texts.get("close.done", done.closed(), address));
     }
 }

@@ -41,12 +41,12 @@ public final class ConfigurationSubject implements Subject {
     }
 
     @Override
-    public Report ask(Investigator nodes) {
+    public Report query(Investigator nodes) {
         return reporter.configuration(nodes);
     }
 
     @Override
-    public List<Node> about(Row row) {
+    public List<Node> rowControls(Row row) {
         if (row.text("state").equals(ConfigurationComparison.State.HIDDEN.name())) {
             return List.of();
         }

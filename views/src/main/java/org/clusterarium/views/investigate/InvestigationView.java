@@ -26,7 +26,7 @@ import org.clusterarium.model.investigate.SlowLog;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.investigate.Report.Arrangement;
 import org.clusterarium.views.metrics.DotChart;
 import org.clusterarium.views.page.Fields;
@@ -41,7 +41,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 public final class InvestigationView extends StackPane {
     private static final KeyCombination FILTER = KeyCombination.valueOf("Shortcut+F");
     /** The progress notice appears only after this time, so that short queries do not show it. */
-    private static final long TIMEOUT_MICROS = 300_000;
+    private static final long PROGRESS_DELAY_MICROS = 300_000;
 
     private final Subject subject;
     private final InvestigationViewModel viewModel;
@@ -86,7 +86,7 @@ public final class InvestigationView extends StackPane {
         table = new ResultTable(words);
         dots = new DotChart(language, this::reveal);
         dots.setId("result-dots");
-        Spoken.name(dots, texts.get("dots"));
+        ScreenReaderText.name(dots, texts.get("dots"));
         table.setPrefHeight(0);
         VBox.setVgrow(table, Priority.ALWAYS);
         page = new PageView(Parts.column("result-body", dots, table), language);
@@ -98,16 +98,17 @@ public final class InvestigationView extends StackPane {
         filter.setId("result-filter");
         filter.setPrefColumnCount(6);
         filter.setPromptText(texts.get("filter"));
-        Spoken.name(filter, texts.get("filter"));
+        ScreenReaderText.name(filter, texts.get("filter"));
         filter.textProperty().subscribe(text -> arrange(true));
-        Button refresh = button("refresh", "mdi2r-refresh", viewModel::ask);
+        Button refresh = button("refresh", "mdi2r-refresh", viewModel::refresh);
         Button save = button(
                 "save",
                 "mdi2d-download-outline",
-                () -> saver.get().ifPresent(way -> way.save(name, table.shown().csv())));
+                () -> saver.get()
+                        .ifPresent(target -> target.save(name, table.shown().csv())));
         save.setText(texts.get("save"));
         List<Node> tools = new ArrayList<>(List.of(arrangements));
-        tools.addAll(subject.tools(viewModel::ask));
+        tools.addAll(subject.tools(viewModel::refresh));
         tools.addAll(List.of(filter, Parts.gap(), refresh, save));
         tools.stream().map(Region.class::cast).forEach(tool -> tool.setMinWidth(USE_PREF_SIZE));
         page.tools(tools.toArray(Node[]::new));
@@ -119,7 +120,7 @@ public final class InvestigationView extends StackPane {
             }
         });
         table.setOnChoose(row -> showDetails(new Row(table.shown(), row)));
-        table.setOnPut(this::follow);
+        table.setOnPut(this::syncWithTable);
         table.getSelectionModel()
                 .selectedItemProperty()
                 .subscribe(row -> dots.select(row == null ? -1 : plotted.indexOf(row)));
@@ -144,8 +145,8 @@ public final class InvestigationView extends StackPane {
         boolean isFirst = viewModel.state().get().isAsking()
                 && viewModel.state().get().report().isEmpty();
         askingMicros = isFirst ? askingMicros + elapsedWallMicros : 0;
-        if (askingMicros > TIMEOUT_MICROS) {
-            page.say(texts.get("asking"), "");
+        if (askingMicros > PROGRESS_DELAY_MICROS) {
+            page.setHeadline(texts.get("asking"), "");
         }
     }
 
@@ -157,7 +158,7 @@ public final class InvestigationView extends StackPane {
     private void showState(InvestigationViewModel.State state) {
         state.failure().ifPresent(reason -> page.note(List.of(texts.get("failed", reason))));
         if (state.report().isEmpty()) {
-            page.say(state.failure().isPresent() ? texts.get("nothing") : "", "");
+            page.setHeadline(state.failure().isPresent() ? texts.get("nothing") : "", "");
             table.put(new Table(List.of(), List.of()));
             page.closeDetails();
             isFirstResult = true;
@@ -171,14 +172,14 @@ public final class InvestigationView extends StackPane {
         InvestigationWords.Summary summary =
                 words.partly(report.summary(), answered, report.participation().asked());
         Instant asOf = Instant.ofEpochMilli(TimeUnit.MICROSECONDS.toMillis(state.asOfMicros()));
-        page.say(
+        page.setHeadline(
                 summary.answer(),
                 texts.get("age", summary.detail(), clock.format(asOf)).strip());
         List<String> notes = new ArrayList<>(report.notes());
         notes.addAll(words.missing(report.participation()));
         page.note(notes);
         offer(List.copyOf(report.tables().keySet()));
-        arrange(state.isWanted());
+        arrange(state.isUserRequested());
     }
 
     /** Lets the user choose where there is more than one arrangement. */
@@ -188,7 +189,7 @@ public final class InvestigationView extends StackPane {
         Parts.show(arrangements, all.size() > 1);
     }
 
-    private void arrange(boolean isWanted) {
+    private void arrange(boolean isUserRequested) {
         viewModel.state().get().report().ifPresent(report -> {
             Table whole = chosen.map(report.tables()::get)
                     .orElseGet(() -> report.tables().firstEntry().getValue());
@@ -198,7 +199,7 @@ public final class InvestigationView extends StackPane {
             table.setPlaceholder(new Label(texts.get(whole.rows().isEmpty() ? "empty" : "empty.filter")));
             marked = whole.equals(report.tables().firstEntry().getValue()) ? report.marked() : Set.of();
             table.mark(marked);
-            if (isWanted) {
+            if (isUserRequested) {
                 table.put(matching);
             } else {
                 table.renew(matching);
@@ -207,7 +208,7 @@ public final class InvestigationView extends StackPane {
     }
 
     /** Syncs chart and details with the table, which defers its updates while the pointer is over it. */
-    private void follow() {
+    private void syncWithTable() {
         Table shown = table.shown();
         plotted = shown.columns().equals(SlowLog.BY_TIME) ? shown.rows() : List.of();
         Parts.show(dots, !plotted.isEmpty());
@@ -241,7 +242,7 @@ public final class InvestigationView extends StackPane {
     private void showDetails(Row row) {
         describe(row);
         VBox content = Parts.column("page-column-content", facts);
-        content.getChildren().addAll(subject.about(row));
+        content.getChildren().addAll(subject.rowControls(row));
         page.showDetails(texts.get("details"), content);
     }
 }

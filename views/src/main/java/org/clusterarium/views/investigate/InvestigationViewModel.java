@@ -17,14 +17,14 @@ import org.clusterarium.views.moment.MomentViewModel;
 /** Repeats a query on all nodes every few seconds while its page is shown, and at once when an operation has ended. */
 public final class InvestigationViewModel {
     /** Wall time between a result and the next query. */
-    static final long REST_MICROS = 10_000_000;
+    static final long REFRESH_MICROS = 10_000_000;
 
     private final MomentViewModel moment;
     private final LatestRequest request;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.NOTHING);
     private final Subscription updates;
-    private final Function<Investigator, Report> question;
-    private long restMicros;
+    private final Function<Investigator, Report> query;
+    private long untilRefreshMicros;
     private Optional<String> lastEnded = Optional.empty();
 
     /**
@@ -32,11 +32,15 @@ public final class InvestigationViewModel {
      *
      * @param report the latest; empty before there is one
      * @param asOfMicros when it was made, on the clock of the deployment
-     * @param isWanted whether the user requested it, as opposed to a periodic refresh
+     * @param isUserRequested whether the user requested it, as opposed to a periodic refresh
      * @param failure why the last query failed
      */
     public record State(
-            Optional<Report> report, long asOfMicros, boolean isAsking, boolean isWanted, Optional<String> failure) {
+            Optional<Report> report,
+            long asOfMicros,
+            boolean isAsking,
+            boolean isUserRequested,
+            Optional<String> failure) {
         static final State NOTHING = new State(Optional.empty(), 0, false, true, Optional.empty());
 
         private State asking(boolean wanted) {
@@ -44,12 +48,11 @@ public final class InvestigationViewModel {
         }
     }
 
-    /** @param question the query; it runs on another thread */
-    public InvestigationViewModel(
-            MomentViewModel moment, Executor windowThread, Function<Investigator, Report> question) {
+    /** @param query the query; it runs on another thread */
+    public InvestigationViewModel(MomentViewModel moment, Executor windowThread, Function<Investigator, Report> query) {
         this.moment = moment;
         request = new LatestRequest(windowThread);
-        this.question = question;
+        this.query = query;
         updates = moment.deployment().subscribe(shown -> forget());
     }
 
@@ -58,13 +61,13 @@ public final class InvestigationViewModel {
     }
 
     /** Runs the query now. */
-    public void ask() {
-        ask(true);
+    public void refresh() {
+        refresh(true);
     }
 
     /** Called once per frame while the page is shown, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
-        restMicros -= elapsedWallMicros;
+        untilRefreshMicros -= elapsedWallMicros;
         Optional<String> ended = moment.operations()
                 .flatMap(Operations::current)
                 .map(OperationProgress::state)
@@ -73,9 +76,9 @@ public final class InvestigationViewModel {
         boolean hasJustEnded = ended.isPresent() && !ended.equals(lastEnded);
         lastEnded = ended;
         if (hasJustEnded) {
-            ask(true);
-        } else if (restMicros <= 0 && !state.get().isAsking()) {
-            ask(state.get().report().isEmpty());
+            refresh(true);
+        } else if (untilRefreshMicros <= 0 && !state.get().isAsking()) {
+            refresh(state.get().report().isEmpty());
         }
     }
 
@@ -85,27 +88,27 @@ public final class InvestigationViewModel {
 
     private void forget() {
         request.cancel();
-        restMicros = 0;
+        untilRefreshMicros = 0;
         state.set(State.NOTHING);
     }
 
-    private void ask(boolean isWanted) {
+    private void refresh(boolean isUserRequested) {
         Optional<Deployment> asked = moment.deployment().get();
         asked.flatMap(Deployment::inspection).ifPresent(port -> {
-            state.set(state.get().asking(isWanted));
+            state.set(state.get().asking(isUserRequested));
             request.await(
-                    port.investigate(question),
-                    report -> show(Optional.of(report), asked.get().nowMicros(), isWanted, Optional.empty()),
+                    port.investigate(query),
+                    report -> show(Optional.of(report), asked.get().nowMicros(), isUserRequested, Optional.empty()),
                     failure -> show(
                             state.get().report(),
                             state.get().asOfMicros(),
-                            isWanted,
+                            isUserRequested,
                             Optional.of(Failures.message(failure))));
         });
     }
 
-    private void show(Optional<Report> report, long asOfMicros, boolean isWanted, Optional<String> failure) {
-        restMicros = REST_MICROS;
-        state.set(new State(report, asOfMicros, false, isWanted, failure));
+    private void show(Optional<Report> report, long asOfMicros, boolean isUserRequested, Optional<String> failure) {
+        untilRefreshMicros = REFRESH_MICROS;
+        state.set(new State(report, asOfMicros, false, isUserRequested, failure));
     }
 }

@@ -11,7 +11,7 @@ import org.clusterarium.model.investigate.ConfigurationComparison;
 import org.clusterarium.model.investigate.HotKeySearch;
 import org.clusterarium.model.investigate.HotKeys;
 import org.clusterarium.model.investigate.Investigator;
-import org.clusterarium.model.investigate.KeyPlaces;
+import org.clusterarium.model.investigate.KeyPositions;
 import org.clusterarium.model.investigate.LatencyComparison;
 import org.clusterarium.model.investigate.SlowCommand;
 import org.clusterarium.model.investigate.SlowLog;
@@ -39,7 +39,7 @@ public final class Reporter {
      */
     public Report slowLog(Investigator nodes, SlowCommand.Arguments shown, long sinceSeconds) {
         SlowLog log = nodes.slowLog().since(sinceSeconds);
-        KeyPlaces keys = shown == SlowCommand.Arguments.NONE ? KeyPlaces.NONE : nodes.keysOf(log);
+        KeyPositions keys = shown == SlowCommand.Arguments.NONE ? KeyPositions.NONE : nodes.keysOf(log);
         SequencedMap<Arrangement, Table> tables = new LinkedHashMap<>();
         tables.put(Arrangement.BY_TIME, log.byTime(shown, keys));
         tables.put(Arrangement.BY_COMMAND, log.byCommand());

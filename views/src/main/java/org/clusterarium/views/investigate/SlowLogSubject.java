@@ -19,7 +19,7 @@ import org.clusterarium.model.investigate.SlowCommand.Arguments;
 import org.clusterarium.model.key.KeyId;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.key.KeyDetailsView;
 import org.clusterarium.views.key.KeyDetailsViewModel;
 import org.clusterarium.views.page.CopyableText;
@@ -56,7 +56,7 @@ public final class SlowLogSubject implements Subject {
     }
 
     @Override
-    public Report ask(Investigator nodes) {
+    public Report query(Investigator nodes) {
         long since = minutes == 0
                 ? 0
                 : TimeUnit.MICROSECONDS.toSeconds(nowMicros.getAsLong()) - TimeUnit.MINUTES.toSeconds(minutes);
@@ -90,7 +90,7 @@ public final class SlowLogSubject implements Subject {
     }
 
     @Override
-    public List<Node> about(Row row) {
+    public List<Node> rowControls(Row row) {
         List<Node> parts = new ArrayList<>();
         String command = row.text("command");
         String advice = words.advice(command);
@@ -133,7 +133,7 @@ public final class SlowLogSubject implements Subject {
     private <T> ChoiceBox<T> choice(String name, List<T> all, Function<T, String> names) {
         ChoiceBox<T> box = new ChoiceBox<>();
         box.setId("slowlog-" + name);
-        Spoken.name(box, texts.get(name + ".name"));
+        ScreenReaderText.name(box, texts.get(name + ".name"));
         box.getItems().setAll(all);
         box.setValue(all.getFirst());
         box.setConverter(Parts.names(names));

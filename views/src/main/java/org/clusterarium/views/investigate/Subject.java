@@ -7,7 +7,7 @@ import org.clusterarium.model.investigate.Investigator;
 /** The topic of an investigation page: its query, its own toolbar controls, and the actions for a row. */
 public interface Subject {
     /** Queries the nodes and builds the report. Runs on a background thread. */
-    Report ask(Investigator nodes);
+    Report query(Investigator nodes);
 
     /**
      * Extra controls for the toolbar.
@@ -19,7 +19,7 @@ public interface Subject {
     }
 
     /** Extra controls shown below the fields of the chosen row. */
-    default List<Node> about(Row row) {
+    default List<Node> rowControls(Row row) {
         return List.of();
     }
 }

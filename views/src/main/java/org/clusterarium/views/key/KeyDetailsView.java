@@ -18,7 +18,7 @@ import org.clusterarium.model.key.KeyContent;
 import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.key.KeyDetailsViewModel.Shown;
 import org.clusterarium.views.page.CopyableText;
 import org.clusterarium.views.page.Fields;
@@ -48,7 +48,7 @@ public final class KeyDetailsView extends VBox {
         }
         updates = Subscription.combine(
                 viewModel.shown().subscribe(this::show),
-                viewModel.pending().subscribe(this::ask),
+                viewModel.pending().subscribe(this::showConfirmation),
                 viewModel
                         .canChange()
                         .subscribe((before, now) -> show(viewModel.shown().get())));
@@ -153,7 +153,7 @@ public final class KeyDetailsView extends VBox {
         field.requestFocus();
     }
 
-    private void ask(Optional<KeyDetailsViewModel.Pending> pending) {
+    private void showConfirmation(Optional<KeyDetailsViewModel.Pending> pending) {
         question.getChildren().clear();
         pending.ifPresent(wanted -> {
             Label text = Parts.paragraph(
@@ -212,7 +212,7 @@ public final class KeyDetailsView extends VBox {
         TextField field = new TextField(text);
         field.setId(id);
         field.setPromptText(texts.get(prompt));
-        Spoken.name(field, texts.get(prompt));
+        ScreenReaderText.name(field, texts.get(prompt));
         field.setOnAction(event -> onEnter.accept(field.getText()));
         return field;
     }

@@ -35,7 +35,7 @@ public final class KeyDetailsViewModel {
     private final ReadOnlyBooleanWrapper canChange = new ReadOnlyBooleanWrapper();
     private final Subscription updates;
     private boolean isRevealed;
-    private int question;
+    private int queryNumber;
 
     /**
      * What the view shows.
@@ -49,17 +49,17 @@ public final class KeyDetailsViewModel {
             KeyId key,
             Optional<KeyDetails> details,
             Optional<KeyContent> content,
-            Optional<Made> made,
+            Optional<AppliedChange> made,
             Optional<Throwable> failure) {
-        private static Shown of(KeyId key, Optional<Made> made) {
+        private static Shown of(KeyId key, Optional<AppliedChange> made) {
             return new Shown(key, Optional.empty(), Optional.empty(), made, Optional.empty());
         }
 
-        private Shown with(KeyDetails told, Optional<KeyContent> read) {
-            return new Shown(key, Optional.of(told), read, made, Optional.empty());
+        private Shown with(KeyDetails newDetails, Optional<KeyContent> read) {
+            return new Shown(key, Optional.of(newDetails), read, made, Optional.empty());
         }
 
-        private Shown without(Throwable why) {
+        private Shown withFailure(Throwable why) {
             return new Shown(key, details, content, made, Optional.of(why));
         }
     }
@@ -69,7 +69,7 @@ public final class KeyDetailsViewModel {
      *
      * @param key the key's name before the change
      */
-    public record Made(KeyId key, KeyChange change, KeyChange.Done done) {}
+    public record AppliedChange(KeyId key, KeyChange change, KeyChange.Done done) {}
 
     /**
      * A change that waits for the user's consent.
@@ -77,7 +77,7 @@ public final class KeyDetailsViewModel {
      * @param deployment its name as shown in confirmation prompts
      * @param undone the earlier change that it would undo
      */
-    record Pending(KeyId key, KeyChange change, String deployment, Optional<Made> undone) {}
+    record Pending(KeyId key, KeyChange change, String deployment, Optional<AppliedChange> undone) {}
 
     /** @param windowThread runs the property updates */
     KeyDetailsViewModel(MomentViewModel moment, Executor windowThread, KeyEdits edits) {
@@ -103,7 +103,7 @@ public final class KeyDetailsViewModel {
 
     /** Whether the deployment supports browsing keys. */
     public boolean isAvailable() {
-        return desk().isPresent();
+        return keyService().isPresent();
     }
 
     /** Whether the connection may change keys now. */
@@ -124,12 +124,12 @@ public final class KeyDetailsViewModel {
     }
 
     /** Shows the key of an earlier change, with the undo of that change. */
-    void open(Made made) {
+    void open(AppliedChange made) {
         visit(Shown.of(made.done().key(), Optional.of(made)));
     }
 
     /** The changes of this deployment's keys that were not undone, from all pages; the newest first. */
-    List<Made> edits() {
+    List<AppliedChange> edits() {
         return moment.deployment().get().map(edits::of).map(List::copyOf).orElse(List.of());
     }
 
@@ -143,7 +143,7 @@ public final class KeyDetailsViewModel {
     private void open(Shown next) {
         decline();
         shown.set(Optional.of(next));
-        ask(desk -> desk.describe(next.key()), details -> {
+        ask(keyService -> keyService.describe(next.key()), details -> {
             show(details, Optional.empty());
             if (isRevealed) {
                 reveal();
@@ -156,7 +156,7 @@ public final class KeyDetailsViewModel {
     }
 
     public void close() {
-        question++;
+        queryNumber++;
         decline();
         shown.set(Optional.empty());
     }
@@ -165,7 +165,8 @@ public final class KeyDetailsViewModel {
     public void reveal() {
         isRevealed = true;
         existing()
-                .ifPresent(details -> ask(desk -> desk.read(details), content -> show(details, Optional.of(content))));
+                .ifPresent(details ->
+                        ask(keyService -> keyService.read(details), content -> show(details, Optional.of(content))));
     }
 
     public void hide() {
@@ -176,7 +177,7 @@ public final class KeyDetailsViewModel {
     /** Shows a single element of a key that has more than are shown. */
     public void find(String element) {
         existing()
-                .ifPresent(details -> ask(desk -> desk.element(details, element), found -> {
+                .ifPresent(details -> ask(keyService -> keyService.element(details, element), found -> {
                     if (found.isPresent()) {
                         show(details, Optional.of(new KeyContent(List.of(found.get()))));
                     } else {
@@ -209,7 +210,7 @@ public final class KeyDetailsViewModel {
     }
 
     public void undo() {
-        Optional<Made> made = shown.get().flatMap(Shown::made);
+        Optional<AppliedChange> made = shown.get().flatMap(Shown::made);
         made.flatMap(last -> last.done().undo()).ifPresent(back -> change(back, made));
     }
 
@@ -218,7 +219,7 @@ public final class KeyDetailsViewModel {
         change(change, Optional.empty());
     }
 
-    private void change(KeyChange change, Optional<Made> undone) {
+    private void change(KeyChange change, Optional<AppliedChange> undone) {
         shown.get()
                 .map(now -> new Pending(now.key(), change, moment.labelledName(), undone))
                 .ifPresent(wanted -> {
@@ -247,23 +248,25 @@ public final class KeyDetailsViewModel {
 
     private void carryOut(Pending wanted) {
         Optional<Deployment> asked = moment.deployment().get();
-        List<Made> log = edits.of(asked.orElseThrow());
-        desk().ifPresent(desk -> desk.change(wanted.key(), wanted.change())
-                .whenComplete((done, failure) -> windowThread.execute(() -> {
-                    boolean isShown = asked.equals(moment.deployment().get())
-                            && shown.get().map(Shown::key).equals(Optional.of(wanted.key()));
-                    if (failure == null) {
-                        // also if the user has chosen another key or deployment meanwhile
-                        Made made = new Made(wanted.key(), wanted.change(), done);
-                        wanted.undone().ifPresent(log::remove);
-                        log.addFirst(made);
-                        if (isShown) {
-                            open(Shown.of(done.key(), Optional.of(made)));
-                        }
-                    } else if (isShown) {
-                        notChanged(failure);
-                    }
-                })));
+        List<AppliedChange> log = edits.of(asked.orElseThrow());
+        keyService()
+                .ifPresent(keyService -> keyService
+                        .change(wanted.key(), wanted.change())
+                        .whenComplete((done, failure) -> windowThread.execute(() -> {
+                            boolean isShown = asked.equals(moment.deployment().get())
+                                    && shown.get().map(Shown::key).equals(Optional.of(wanted.key()));
+                            if (failure == null) {
+                                // also if the user has chosen another key or deployment meanwhile
+                                AppliedChange made = new AppliedChange(wanted.key(), wanted.change(), done);
+                                wanted.undone().ifPresent(log::remove);
+                                log.addFirst(made);
+                                if (isShown) {
+                                    open(Shown.of(done.key(), Optional.of(made)));
+                                }
+                            } else if (isShown) {
+                                notChanged(failure);
+                            }
+                        })));
     }
 
     private void notChanged(Throwable why) {
@@ -274,27 +277,28 @@ public final class KeyDetailsViewModel {
         }
     }
 
-    private Optional<KeyService> desk() {
+    private Optional<KeyService> keyService() {
         return moment.deployment().get().flatMap(Deployment::keys);
     }
 
     /** Runs a query; its result is dropped if a newer query has started. */
     private <T> void ask(Function<KeyService, CompletionStage<T>> asking, Consumer<T> then) {
-        int asked = ++question;
-        desk().ifPresent(desk -> asking.apply(desk)
-                .whenComplete((answer, failure) -> windowThread.execute(() -> {
-                    if (asked != question) {
-                        return;
-                    }
-                    if (failure == null) {
-                        then.accept(answer);
-                    } else {
-                        refused(failure);
-                    }
-                })));
+        int asked = ++queryNumber;
+        keyService()
+                .ifPresent(keyService -> asking.apply(keyService)
+                        .whenComplete((answer, failure) -> windowThread.execute(() -> {
+                            if (asked != queryNumber) {
+                                return;
+                            }
+                            if (failure == null) {
+                                then.accept(answer);
+                            } else {
+                                refused(failure);
+                            }
+                        })));
     }
 
     private void refused(Throwable why) {
-        shown.set(shown.get().map(now -> now.without(why)));
+        shown.set(shown.get().map(now -> now.withFailure(why)));
     }
 }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.watch.Deployment;
-import org.clusterarium.views.key.KeyDetailsViewModel.Made;
+import org.clusterarium.views.key.KeyDetailsViewModel.AppliedChange;
 
 /** The changes of keys that the user has made and not undone, until the program ends. They hold values, so they are never written to a file. */
 final class KeyEdits {
-    private final Map<Object, List<Made>> byServers = new HashMap<>();
+    private final Map<Object, List<AppliedChange>> byServers = new HashMap<>();
 
     /** A deployment's changes, the newest first; the caller may modify the list. It survives reopening or renaming the connection, but not a change of its servers. */
-    List<Made> of(Deployment deployment) {
+    List<AppliedChange> of(Deployment deployment) {
         Object servers = deployment
                 .remote()
                 .map(RemoteConnection::settings)

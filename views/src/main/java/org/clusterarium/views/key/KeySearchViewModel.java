@@ -67,7 +67,7 @@ public final class KeySearchViewModel {
     /** Finds keys that match a pattern, at a pace that clients do not notice. */
     public void find(String pattern) {
         search(new KeySearch(
-                pattern.isBlank() ? "*" : pattern.strip(), OptionalInt.empty(), 0, MAX, KeySearch.GENTLE, true));
+                pattern.isBlank() ? "*" : pattern.strip(), OptionalInt.empty(), 0, MAX, KeySearch.GENTLE_RATE, true));
     }
 
     /** Lists the first keys, unless this deployment was searched already. Called while the page is shown. */
@@ -79,17 +79,18 @@ public final class KeySearchViewModel {
 
     /** Shows the keys of a slot, the largest first. */
     public void showSlot(int slot) {
-        search(new KeySearch("*", OptionalInt.of(slot), 0, MAX, KeySearch.GENTLE, true));
+        search(new KeySearch("*", OptionalInt.of(slot), 0, MAX, KeySearch.GENTLE_RATE, true));
     }
 
     /** Starts a search, which ends the previous one. */
     private void search(KeySearch search) {
-        moment.deployment().get().flatMap(Deployment::keys).ifPresent(desk -> {
+        moment.deployment().get().flatMap(Deployment::keys).ifPresent(keyService -> {
             Progress progress = new Progress(search);
             current = Optional.of(progress);
-            progress.tell(true, Optional.empty());
-            desk.search(search, progress)
-                    .whenComplete((done, failure) -> progress.tell(false, Optional.ofNullable(failure)));
+            progress.publish(true, Optional.empty());
+            keyService
+                    .search(search, progress)
+                    .whenComplete((done, failure) -> progress.publish(false, Optional.ofNullable(failure)));
         });
     }
 
@@ -119,7 +120,7 @@ public final class KeySearchViewModel {
         public synchronized void reached(long seenNow, long allNow) {
             seen = seenNow;
             all = allNow;
-            tell(true, Optional.empty());
+            publish(true, Optional.empty());
         }
 
         @Override
@@ -127,7 +128,7 @@ public final class KeySearchViewModel {
             return !isStopped && current.equals(Optional.of(this));
         }
 
-        private synchronized void tell(boolean isRunning, Optional<Throwable> failure) {
+        private synchronized void publish(boolean isRunning, Optional<Throwable> failure) {
             boolean isFirst = waiting.isEmpty();
             waiting = Optional.of(new State(search, List.copyOf(found), seen, all, isRunning, isStopped, failure));
             if (isFirst) {

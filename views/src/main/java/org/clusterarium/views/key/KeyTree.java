@@ -24,7 +24,7 @@ import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyId;
 import org.clusterarium.model.key.KeySearch.Match;
 import org.clusterarium.views.control.Clip;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.page.ShareBar;
 import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.KeyWords;
@@ -53,7 +53,7 @@ final class KeyTree extends TreeTableView<KeyRow> {
         headings = new InvestigationWords(language);
         quantities = new Quantities(language);
         setId("key-tree");
-        Spoken.name(this, headings.tableName());
+        ScreenReaderText.name(this, headings.tableName());
         getStyleClass().add("result-table");
         setShowRoot(false);
         setPlaceholder(new Label(""));

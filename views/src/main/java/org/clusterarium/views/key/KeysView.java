@@ -16,7 +16,7 @@ import javafx.util.Subscription;
 import org.clusterarium.model.key.KeySearch;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.KeyWords;
@@ -47,11 +47,11 @@ public final class KeysView extends StackPane {
         details = new KeyDetailsView(key, language);
         pattern.setId("key-pattern");
         pattern.setPromptText(texts.get("pattern"));
-        Spoken.name(pattern, texts.get("pattern"));
-        pattern.setOnAction(event -> look());
+        ScreenReaderText.name(pattern, texts.get("pattern"));
+        pattern.setOnAction(event -> startSearch());
         HBox.setHgrow(pattern, Priority.ALWAYS);
-        Button save =
-                Parts.button(texts.get("save.table"), () -> saver.get().ifPresent(way -> way.accept("keys", csv())));
+        Button save = Parts.button(
+                texts.get("save.table"), () -> saver.get().ifPresent(target -> target.accept("keys", csv())));
         save.disableProperty()
                 .bind(search.state()
                         .map(now -> now.isEmpty() || now.get().found().isEmpty()));
@@ -91,7 +91,7 @@ public final class KeysView extends StackPane {
         return menu;
     }
 
-    private MenuItem item(KeyDetailsViewModel.Made made) {
+    private MenuItem item(KeyDetailsViewModel.AppliedChange made) {
         MenuItem item = new MenuItem(words.action(made.key(), made.change()));
         item.setMnemonicParsing(false);
         item.setOnAction(event -> {
@@ -117,18 +117,18 @@ public final class KeysView extends StackPane {
         if (isRunning()) {
             search.stop();
         } else {
-            look();
+            startSearch();
         }
     }
 
-    private void look() {
+    private void startSearch() {
         search.find(pattern.getText());
     }
 
     private void show(Optional<KeySearchViewModel.State> state) {
         start.setText(texts.get(isRunning() ? "stop" : "search"));
         if (state.isEmpty()) {
-            page.say(texts.get("answer"), texts.get("detail", KeySearchViewModel.MAX));
+            page.setHeadline(texts.get("answer"), texts.get("detail", KeySearchViewModel.MAX));
             listed = List.of();
             tree.show(listed);
             page.note(List.of());
@@ -137,7 +137,8 @@ public final class KeysView extends StackPane {
         KeySearchViewModel.State now = state.get();
         InvestigationWords.Summary summary =
                 words.found(now.search(), now.found().size(), now.seen(), now.all(), !now.isStopped());
-        page.say(summary.answer(), now.isRunning() ? texts.get("searching", summary.detail()) : summary.detail());
+        page.setHeadline(
+                summary.answer(), now.isRunning() ? texts.get("searching", summary.detail()) : summary.detail());
         page.note(now.failure().map(words::problem).stream().toList());
         // a long search reports progress many times a second without finding anything new
         if (!now.found().equals(listed)) {

@@ -13,9 +13,9 @@ import javafx.util.Subscription;
 import org.clusterarium.model.investigate.HotKeys.Method;
 import org.clusterarium.model.investigate.Table;
 import org.clusterarium.views.control.Changes;
+import org.clusterarium.views.control.DisabledHints;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.investigate.Report;
 import org.clusterarium.views.investigate.Row;
 import org.clusterarium.views.page.PageView;
@@ -30,7 +30,7 @@ public final class HotKeysView extends StackPane {
     private final HotKeysViewModel viewModel;
     private final Messages texts;
     private final HotKeyWords words;
-    private final InvestigationWords missing;
+    private final InvestigationWords investigationWords;
     private final CheckBox clients;
     private final Button start;
     private final Button stop;
@@ -46,16 +46,16 @@ public final class HotKeysView extends StackPane {
         this.viewModel = viewModel;
         texts = Messages.of(HotKeysView.class, "Keyspace", language);
         words = new HotKeyWords(language);
-        missing = new InvestigationWords(language);
+        investigationWords = new InvestigationWords(language);
         clients = new CheckBox(texts.get("clients"));
         clients.setId("hotkeys-clients");
         Hint.explain(clients, texts.get("clients.help"));
         clients.selectedProperty().subscribe((before, now) -> show());
         start = Parts.shrinkingButton(
-                "hotkeys-search", texts.get("search"), () -> way().ifPresent(viewModel::search), "accent");
+                "hotkeys-search", texts.get("search"), () -> method().ifPresent(viewModel::search), "accent");
         stop = Parts.shrinkingButton("hotkeys-stop", texts.get("stop"), viewModel::stop);
         starting = new HBox(start);
-        table = new ResultTable(missing);
+        table = new ResultTable(investigationWords);
         table.setPlaceholder(new Label(texts.get("none")));
         page = new PageView(body, language);
         page.setOnClose(() -> table.getSelectionModel().clearSelection());
@@ -79,8 +79,8 @@ public final class HotKeysView extends StackPane {
     private void show() {
         page.note(notes());
         Summary summary = summary();
-        page.say(summary.answer(), summary.detail());
-        fitting()
+        page.setHeadline(summary.answer(), summary.detail());
+        matchingReport()
                 .map(HotKeysView::table)
                 .ifPresentOrElse(
                         rows -> {
@@ -93,8 +93,8 @@ public final class HotKeysView extends StackPane {
                         });
     }
 
-    private Optional<Method> way() {
-        return viewModel.state().get().way().map(best -> clients.isSelected() ? Method.MONITOR : best);
+    private Optional<Method> method() {
+        return viewModel.state().get().method().map(best -> clients.isSelected() ? Method.MONITOR : best);
     }
 
     /** Called once per frame while the page is shown: the user can switch to operate mode meanwhile. */
@@ -106,8 +106,8 @@ public final class HotKeysView extends StackPane {
 
     private void permit() {
         isPermitted = viewModel.isPermitted();
-        start.setDisable(!isPermitted || viewModel.state().get().way().isEmpty());
-        Reasons.explain(starting, start, texts.get(isPermitted ? "search.help" : "search.observing"));
+        start.setDisable(!isPermitted || viewModel.state().get().method().isEmpty());
+        DisabledHints.explain(starting, start, texts.get(isPermitted ? "search.help" : "search.observing"));
     }
 
     private Summary summary() {
@@ -119,12 +119,12 @@ public final class HotKeysView extends StackPane {
         permit();
         Parts.show(start, !state.isSearching());
         Parts.show(stop, state.isSearching());
-        String cost =
-                way().map(way -> words.cost(way, HotKeysViewModel.SECONDS)).orElse("");
+        String cost = method().map(method -> words.cost(method, HotKeysViewModel.SECONDS))
+                .orElse("");
         return state.isSearching()
                 ? new Summary(texts.get("searching"), cost)
-                : fitting()
-                        .map(report -> missing.partly(
+                : matchingReport()
+                        .map(report -> investigationWords.partly(
                                 report.summary(),
                                 report.participation().answered(),
                                 report.participation().asked()))
@@ -134,7 +134,7 @@ public final class HotKeysView extends StackPane {
     private List<String> notes() {
         HotKeysViewModel.State state = viewModel.state().get();
         List<String> notes = new ArrayList<>(state.failure().stream().toList());
-        state.report().ifPresent(report -> notes.addAll(missing.missing(report.participation())));
+        state.report().ifPresent(report -> notes.addAll(investigationWords.missing(report.participation())));
         return notes;
     }
 
@@ -143,7 +143,7 @@ public final class HotKeysView extends StackPane {
     }
 
     /** The last result; empty if the user now wants to see clients and it was not made with MONITOR. */
-    private Optional<Report> fitting() {
+    private Optional<Report> matchingReport() {
         return viewModel
                 .state()
                 .get()

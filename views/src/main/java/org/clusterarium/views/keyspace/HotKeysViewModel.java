@@ -24,7 +24,7 @@ public final class HotKeysViewModel {
 
     private final MomentViewModel moment;
     private final Executor windowThread;
-    private final BiFunction<Investigator, HotKeySearch, Report> question;
+    private final BiFunction<Investigator, HotKeySearch, Report> query;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.NOTHING);
     private final Subscription updates;
     private AtomicBoolean isStopped = new AtomicBoolean();
@@ -32,19 +32,20 @@ public final class HotKeysViewModel {
     /**
      * The state of the search.
      *
-     * @param way the method that costs the servers least; empty before they were asked
+     * @param method the method that costs the servers least; empty before they were asked
      * @param failure why the last query failed
      */
-    public record State(Optional<Method> way, Optional<Report> report, boolean isSearching, Optional<String> failure) {
+    public record State(
+            Optional<Method> method, Optional<Report> report, boolean isSearching, Optional<String> failure) {
         static final State NOTHING = new State(Optional.empty(), Optional.empty(), false, Optional.empty());
     }
 
-    /** @param question runs the search, on another thread */
+    /** @param query runs the search, on another thread */
     public HotKeysViewModel(
-            MomentViewModel moment, Executor windowThread, BiFunction<Investigator, HotKeySearch, Report> question) {
+            MomentViewModel moment, Executor windowThread, BiFunction<Investigator, HotKeySearch, Report> query) {
         this.moment = moment;
         this.windowThread = windowThread;
-        this.question = question;
+        this.query = query;
         updates = moment.deployment().subscribe(shown -> {
             stop();
             isStopped = new AtomicBoolean(true);
@@ -63,16 +64,16 @@ public final class HotKeysViewModel {
 
     /** Asks the servers once which search method they support. This costs nothing. */
     public void prepare() {
-        if (state.get().way().isPresent()) {
+        if (state.get().method().isPresent()) {
             return;
         }
         Optional<Deployment> asked = moment.deployment().get();
         asked.flatMap(Deployment::inspection)
-                .ifPresent(port -> port.investigate(Investigator::hotKeyWay)
-                        .whenComplete((way, failure) -> windowThread.execute(() -> {
+                .ifPresent(port -> port.investigate(Investigator::hotKeyMethod)
+                        .whenComplete((method, failure) -> windowThread.execute(() -> {
                             if (asked.equals(moment.deployment().get())) {
                                 state.set(new State(
-                                        Optional.ofNullable(way),
+                                        Optional.ofNullable(method),
                                         state.get().report(),
                                         state.get().isSearching(),
                                         Optional.ofNullable(failure).map(Failures::message)));
@@ -81,17 +82,17 @@ public final class HotKeysViewModel {
     }
 
     /** Starts the search; the user has already seen what it costs. */
-    public void search(Method way) {
+    public void search(Method method) {
         moment.inspection().ifPresent(port -> {
             AtomicBoolean own = new AtomicBoolean();
             isStopped = own;
-            HotKeySearch search = new HotKeySearch(way, Duration.ofSeconds(SECONDS), own::get);
-            state.set(new State(state.get().way(), state.get().report(), true, Optional.empty()));
-            port.investigate(nodes -> question.apply(nodes, search))
+            HotKeySearch search = new HotKeySearch(method, Duration.ofSeconds(SECONDS), own::get);
+            state.set(new State(state.get().method(), state.get().report(), true, Optional.empty()));
+            port.investigate(nodes -> query.apply(nodes, search))
                     .whenComplete((report, failure) -> windowThread.execute(() -> {
                         if (own == isStopped) {
                             state.set(new State(
-                                    state.get().way(),
+                                    state.get().method(),
                                     Optional.ofNullable(report).or(state.get()::report),
                                     false,
                                     Optional.ofNullable(failure).map(Failures::message)));

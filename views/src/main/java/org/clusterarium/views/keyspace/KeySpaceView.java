@@ -115,7 +115,7 @@ public final class KeySpaceView extends StackPane {
         prefixes.pulse();
 
         if (viewModel.state().get().isReading()) {
-            viewModel.place().ifPresent(place -> page.say(words.progress(place), ""));
+            viewModel.place().ifPresent(place -> page.setHeadline(words.progress(place), ""));
         }
     }
 
@@ -137,7 +137,7 @@ public final class KeySpaceView extends StackPane {
                 shown);
 
         state.keys().ifPresentOrElse(keys -> show(keys, state), () -> {
-            page.say(
+            page.setHeadline(
                     texts.get(state.isReading() ? "asking" : "empty"),
                     state.isReading() ? "" : texts.get("empty.next"));
             clear();
@@ -176,7 +176,8 @@ public final class KeySpaceView extends StackPane {
                 yield words.largestPrefix(report);
             }
         };
-        page.say(answer, shown == Part.KEYS ? texts.get("largest.detail", words.detail(keys)) : words.detail(keys));
+        page.setHeadline(
+                answer, shown == Part.KEYS ? texts.get("largest.detail", words.detail(keys)) : words.detail(keys));
         page.note(words.gaps(keys));
     }
 

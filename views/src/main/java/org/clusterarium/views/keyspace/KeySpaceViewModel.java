@@ -63,7 +63,7 @@ public final class KeySpaceViewModel {
             Optional<KeyReport> before = state.get()
                     .keys()
                     .filter(known -> reading != null && reading.origin.equals(origin))
-                    .filter(known -> known.sources().stream().allMatch(KeySource::isWhole))
+                    .filter(known -> known.sources().stream().allMatch(KeySource::isComplete))
                     .map(KeyInventory::report);
             reading = next;
             state.set(state.get().with(true, Optional.empty()));
@@ -92,13 +92,13 @@ public final class KeySpaceViewModel {
     }
 
     /** The progress of the reading; empty before it has begun. */
-    public Optional<ReadingProgress.Place> place() {
+    public Optional<ReadingProgress.ReadPosition> place() {
         return Optional.ofNullable(reading).map(now -> now.place);
     }
 
     private static final class Reading implements ReadingProgress {
         private final KeyOrigin origin;
-        private volatile @Nullable Place place;
+        private volatile @Nullable ReadPosition place;
         private volatile boolean isWanted = true;
 
         Reading(KeyOrigin origin) {
@@ -106,7 +106,7 @@ public final class KeySpaceViewModel {
         }
 
         @Override
-        public void reached(Place now) {
+        public void reached(ReadPosition now) {
             place = now;
         }
 

@@ -17,7 +17,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 final class PrefixPane extends VBox {
     private final KeySpaceWords words;
     private final Messages texts;
-    private final BreadCrumbBar<PrefixNode> way = new BreadCrumbBar<>();
+    private final BreadCrumbBar<PrefixNode> breadcrumbs = new BreadCrumbBar<>();
     private final TreemapView map;
     private List<KeyGroup> prefixes = List.of();
 
@@ -25,31 +25,33 @@ final class PrefixPane extends VBox {
         this.words = words;
         this.texts = texts;
         map = new TreemapView(words, this::enter, this::back);
-        way.getStyleClass().add("key-way");
-        way.setFocusTraversable(false);
-        way.setCrumbFactory(this::crumb);
-        way.selectedCrumbProperty().subscribe((before, now) -> map.show(now.getValue()));
+        breadcrumbs.getStyleClass().add("key-way");
+        breadcrumbs.setFocusTraversable(false);
+        breadcrumbs.setCrumbFactory(this::crumb);
+        breadcrumbs.selectedCrumbProperty().subscribe((before, now) -> map.show(now.getValue()));
         VBox.setVgrow(map, Priority.ALWAYS);
-        getChildren().setAll(way, map);
+        getChildren().setAll(breadcrumbs, map);
     }
 
     void show(List<KeyGroup> some) {
         if (!some.equals(prefixes)) {
             prefixes = some;
-            way.setSelectedCrumb(new TreeItem<>(PrefixNode.of(some)));
+            breadcrumbs.setSelectedCrumb(new TreeItem<>(PrefixNode.of(some)));
         }
     }
 
     private void enter(PrefixNode node) {
         if (!node.children().isEmpty()) {
             TreeItem<PrefixNode> inner = new TreeItem<>(node);
-            way.getSelectedCrumb().getChildren().setAll(List.of(inner));
-            way.setSelectedCrumb(inner);
+            breadcrumbs.getSelectedCrumb().getChildren().setAll(List.of(inner));
+            breadcrumbs.setSelectedCrumb(inner);
         }
     }
 
     private void back() {
-        Optional.ofNullable(way.getSelectedCrumb()).map(TreeItem::getParent).ifPresent(way::setSelectedCrumb);
+        Optional.ofNullable(breadcrumbs.getSelectedCrumb())
+                .map(TreeItem::getParent)
+                .ifPresent(breadcrumbs::setSelectedCrumb);
     }
 
     private Button crumb(TreeItem<PrefixNode> item) {

@@ -46,14 +46,14 @@ public final class RowDetails {
     VBox of(Row row, List<LargeKey> inside, boolean isOfFile) {
         String name = key.isAvailable() && !isOfFile ? row.text("key") : "";
         // skip the row's own fields: the server has the key's current type and size
-        boolean isTold = !name.isEmpty() && !row.text("type").isEmpty();
+        boolean isDescribedByServer = !name.isEmpty() && !row.text("type").isEmpty();
         Fields fields = new Fields();
-        if (!isTold) {
+        if (!isDescribedByServer) {
             row.describe(cells, 1, fields::add);
         }
         inside.forEach(large -> fields.add(texts.get("inside"), large.name() + "  " + words.size(large.bytes())));
         VBox content = Parts.column("page-column-content");
-        if (!isTold) {
+        if (!isDescribedByServer) {
             content.getChildren().add(fields);
         }
         if (!name.isEmpty()) {

@@ -127,7 +127,7 @@ final class TreemapView extends StackPane {
         }
         drawn = Optional.of(room);
         places = Squares.of(shown.children().stream().map(PrefixNode::bytes).toList(), room);
-        GraphicsContext graphics = canvas.wiped(0);
+        GraphicsContext graphics = canvas.clearLayer(0);
         for (int i = 0; i < places.size(); i++) {
             draw(graphics, shown.children().get(i), places.get(i), Token.shard(i));
         }

@@ -11,7 +11,7 @@ import org.clusterarium.model.lesson.Challenge;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,7 @@ final class ChallengeView extends VBox {
                 .setAll(nodes.sorted(Comparator.comparing(node -> names.of(node.id())))
                         .toList());
         box.getSelectionModel().selectFirst();
-        Spoken.name(box, texts.get("challenge." + role));
+        ScreenReaderText.name(box, texts.get("challenge." + role));
         return box;
     }
 }

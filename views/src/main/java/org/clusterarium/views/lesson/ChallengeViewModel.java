@@ -22,7 +22,7 @@ public final class ChallengeViewModel {
     private Optional<Challenge.Verdict> verdict = Optional.empty();
     private boolean isChecking;
     /** Incremented with each move and check, so that a verdict about earlier moves is dropped. */
-    private int turn;
+    private int revision;
 
     /**
      * @param sinceMicros when the challenge began, on the clock of the lab
@@ -58,7 +58,7 @@ public final class ChallengeViewModel {
     }
 
     /** Looks for new moves, and for replicas with another master. */
-    void look() {
+    void refresh() {
         List<Fault> made = Challenge.moves(lab.timeline(), sinceMicros);
         List<Object> masters = now().topology().nodes().stream()
                 .filter(any -> challenge.allowsReplicate())
@@ -69,23 +69,23 @@ public final class ChallengeViewModel {
             placement = masters;
             verdict = Optional.empty();
             isChecking = false;
-            turn++;
+            revision++;
             changed.run();
         }
     }
 
     /** @param failed called on the window's thread if the challenge cannot be judged */
     void check(Challenge.Judge judge, Executor windowThread, Consumer<Throwable> failed) {
-        look();
-        int asked = ++turn;
+        refresh();
+        int asked = ++revision;
         isChecking = true;
         verdict = Optional.empty();
         changed.run();
         judge.judge(challenge, lab, sinceMicros)
-                .whenComplete((said, failure) -> windowThread.execute(() -> {
-                    if (asked == turn) {
+                .whenComplete((result, failure) -> windowThread.execute(() -> {
+                    if (asked == revision) {
                         isChecking = false;
-                        verdict = Optional.ofNullable(said);
+                        verdict = Optional.ofNullable(result);
                         Optional.ofNullable(failure).ifPresentOrElse(failed, changed);
                     }
                 }));

@@ -17,13 +17,13 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Hint;
-import org.clusterarium.views.control.Spoken;
-import org.clusterarium.views.words.Keys;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.Shortcuts;
 
 /** The experiment page: buttons, an editor for the experiment's steps, and its result. */
 public final class ExperimentView extends VBox {
-    private final KeyCombination suggestKey = KeyCombination.valueOf(Keys.choose("Ctrl+Space", "Shortcut+I"));
+    private final KeyCombination suggestKey = KeyCombination.valueOf(Shortcuts.choose("Ctrl+Space", "Shortcut+I"));
     private final ExperimentViewModel viewModel;
     private final Messages texts;
     private final TextArea area = new TextArea();
@@ -48,7 +48,7 @@ public final class ExperimentView extends VBox {
                 .add(Objects.requireNonNull(ExperimentView.class.getResource("Lesson.css"))
                         .toExternalForm());
         area.setId("experiment-text");
-        Spoken.name(area, texts.get("experiment.name"));
+        ScreenReaderText.name(area, texts.get("experiment.name"));
         area.getStyleClass().add("mono");
         area.setPromptText(texts.get("experiment.prompt"));
         area.textProperty().bindBidirectional(viewModel.text());
@@ -69,7 +69,7 @@ public final class ExperimentView extends VBox {
         FlowPane buttons = new FlowPane(
                 begin,
                 stop,
-                button("experiment.takeDown", viewModel::takeDown),
+                button("experiment.takeDown", viewModel::captureSteps),
                 button("experiment.add", () -> suggest("")));
         open.ifPresent(run -> buttons.getChildren().add(button("experiment.open", run)));
         save.ifPresent(run -> buttons.getChildren().add(button("experiment.save", run)));

@@ -33,7 +33,7 @@ public final class ExperimentViewModel {
     private final ReadOnlyIntegerWrapper problemLine = new ReadOnlyIntegerWrapper();
     private final ReadOnlyIntegerWrapper line = new ReadOnlyIntegerWrapper();
     private Optional<ExperimentDriver> driver = Optional.empty();
-    private long restMicros;
+    private long untilRefreshMicros;
 
     /** @param labs where labs are started, empty while none can be */
     public ExperimentViewModel(MomentViewModel moment, ObservableValue<Optional<Labs>> labs, Executor windowThread) {
@@ -118,7 +118,7 @@ public final class ExperimentViewModel {
     }
 
     /** Replaces the text with the steps that were done to the lab so far. */
-    public void takeDown() {
+    public void captureSteps() {
         moment.deployment()
                 .get()
                 .ifPresent(shown -> text.set(ExperimentText.of(shown.timeline(), ExperimentDriver.latest(shown))));
@@ -135,11 +135,11 @@ public final class ExperimentViewModel {
 
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
-        restMicros -= elapsedWallMicros;
-        if (restMicros > 0 || !isRunning() || driver.isEmpty()) {
+        untilRefreshMicros -= elapsedWallMicros;
+        if (untilRefreshMicros > 0 || !isRunning() || driver.isEmpty()) {
             return;
         }
-        restMicros = REFRESH_MICROS;
+        untilRefreshMicros = REFRESH_MICROS;
         ExperimentRun run = driver.get().run();
         if (driver.get().advance()) {
             line.set(driver.isEmpty() || run.isDone() ? 0 : lineOf(run.done()));

@@ -32,7 +32,7 @@ public final class ExperimentWords {
         List<String> sentences = new ArrayList<>();
         sentences.add(texts.get("happened"));
         if (result.outageMicros() >= SHORTEST_OUTAGE_MICROS) {
-            String key = (result.isDown() ? "outage.lasts" : "outage") + (result.isEverywhere() ? ".all" : "");
+            String key = (result.isDown() ? "outage.lasts" : "outage") + (result.affectsAllSlots() ? ".all" : "");
             sentences.add(texts.get(key, quantities.roughSeconds(result.outageMicros())));
         } else if (result.refused() == 0) {
             sentences.add(texts.get("outage.none"));

@@ -70,10 +70,10 @@ final class Handout {
                 }
                 html.append("</ul>\n");
             }
-            case Lesson.Goal goal -> {
+            case Lesson.ChallengeBlock goal -> {
                 // the text before it states the goal
             }
-            case Lesson.Trial trial -> {
+            case Lesson.ExperimentBlock trial -> {
                 // its result is written below the page's blocks
             }
         }

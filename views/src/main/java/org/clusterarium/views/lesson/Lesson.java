@@ -28,8 +28,8 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
         /** The experiment of the page; a page has one at most. */
         public Optional<Experiment> experiment() {
             return blocks.stream()
-                    .filter(Trial.class::isInstance)
-                    .map(block -> ((Trial) block).experiment())
+                    .filter(ExperimentBlock.class::isInstance)
+                    .map(block -> ((ExperimentBlock) block).experiment())
                     .findFirst();
         }
 
@@ -44,8 +44,8 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
         /** The challenge of the page, if it has one. */
         public Optional<Challenge> challenge() {
             return blocks.stream()
-                    .filter(Goal.class::isInstance)
-                    .map(block -> ((Goal) block).challenge())
+                    .filter(ChallengeBlock.class::isInstance)
+                    .map(block -> ((ChallengeBlock) block).challenge())
                     .findFirst();
         }
     }
@@ -87,12 +87,12 @@ public record Lesson(String title, int minutes, NewLab lab, List<Page> pages) {
      *
      * @param text its source lines in the lesson
      */
-    public record Trial(Experiment experiment, String text) implements Block {}
+    public record ExperimentBlock(Experiment experiment, String text) implements Block {}
 
     /**
      * A challenge on a page.
      *
      * @param text its source lines in the lesson
      */
-    public record Goal(Challenge challenge, String text) implements Block {}
+    public record ChallengeBlock(Challenge challenge, String text) implements Block {}
 }

@@ -60,14 +60,14 @@ public final class LessonCatalog {
             .toList();
 
     /** Caches the parsed lessons: the deployment menu lists all of them whenever it changes. */
-    private static final Map<String, Lesson> READ = new ConcurrentHashMap<>();
+    private static final Map<String, Lesson> CACHE = new ConcurrentHashMap<>();
 
     private LessonCatalog() {}
 
     /** A lesson in English or Simplified Chinese. */
     public static Lesson lesson(String id, Locale language) {
         String suffix = language.getLanguage().equals(Locale.CHINESE.getLanguage()) ? "_zh_CN.md" : ".md";
-        return READ.computeIfAbsent(id + suffix, LessonCatalog::read);
+        return CACHE.computeIfAbsent(id + suffix, LessonCatalog::read);
     }
 
     /** The lesson that a course takes next; empty after the last one, and after a lesson from elsewhere. */

@@ -109,7 +109,8 @@ public final class LessonReader {
             }
             case FencedCodeBlock code
             when EXPERIMENT.equals(code.getInfo()) ->
-                blocks.add(new Lesson.Trial(Experiment.read(code.getLiteral(), line(code) + 1), code.getLiteral()));
+                blocks.add(new Lesson.ExperimentBlock(
+                        Experiment.read(code.getLiteral(), line(code) + 1), code.getLiteral()));
             case FencedCodeBlock code when CHALLENGE.equals(code.getInfo()) -> blocks.add(goal(code));
             case Paragraph paragraph
             when CHOICE.matcher(lines.get(line(paragraph) - 1)).find() -> blocks.add(question(paragraph));
@@ -120,11 +121,11 @@ public final class LessonReader {
         }
     }
 
-    private Lesson.Goal goal(FencedCodeBlock code) {
+    private Lesson.ChallengeBlock goal(FencedCodeBlock code) {
         if (!lab().isSimulated()) {
             throw new ExperimentProblem(line(code), "A challenge needs a simulation: write 'clock: virtual'");
         }
-        return new Lesson.Goal(Challenge.read(code.getLiteral(), line(code) + 1), code.getLiteral());
+        return new Lesson.ChallengeBlock(Challenge.read(code.getLiteral(), line(code) + 1), code.getLiteral());
     }
 
     /** Embeds images and checks formulas now, so that the author learns the line of a mistake. */
@@ -208,7 +209,7 @@ public final class LessonReader {
                 throw new ExperimentProblem(
                         settingsLine, "lab is 'cluster', 'sentinel' or 'servers', not '" + wanted + "'");
         };
-        NewLab usual = kind.usual();
+        NewLab usual = kind.defaults();
         return new NewLab(
                 usual.kind(),
                 kind != NewLab.Kind.SERVERS

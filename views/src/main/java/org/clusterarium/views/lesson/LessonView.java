@@ -80,8 +80,8 @@ public final class LessonView extends VBox {
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         SteadyScroll.of(scroll);
         VBox.setVgrow(scroll, Priority.ALWAYS);
-        back = button("back", () -> viewModel.turn(-1));
-        next = button("next", () -> viewModel.turn(1));
+        back = button("back", () -> viewModel.turnPage(-1));
+        next = button("next", () -> viewModel.turnPage(1));
         back.setGraphic(new FontIcon("mdi2c-chevron-left"));
         next.setGraphic(new FontIcon("mdi2c-chevron-right"));
         List.of(back, next).forEach(turn -> turn.setContentDisplay(ContentDisplay.TEXT_ONLY));
@@ -95,7 +95,7 @@ public final class LessonView extends VBox {
         head = new HBox(title, close);
         getChildren().setAll(head, lab, problem, scroll, foot);
         viewModel.setScroll(direction -> (direction < 0 || !showsStart()) && SteadyScroll.page(scroll, direction));
-        updates = viewModel.news().subscribe(number -> show());
+        updates = viewModel.revision().subscribe(number -> show());
     }
 
     /** In a presentation the page has all the room, and the buttons that turn it stand beside its title. */
@@ -144,7 +144,7 @@ public final class LessonView extends VBox {
         back.setDisable(number == 1 || viewModel.isRunning());
         next.setDisable(number == all || viewModel.isRunning());
         boolean isToTry = page.blocks().stream()
-                .anyMatch(block -> block instanceof Lesson.Trial trial
+                .anyMatch(block -> block instanceof Lesson.ExperimentBlock trial
                         && viewModel.run(trial.experiment()).isEmpty());
         next.getStyleClass().remove("accent");
         if (!isToTry) {
@@ -173,7 +173,7 @@ public final class LessonView extends VBox {
         List<Lesson.Block> blocks = page.blocks();
         boolean asks = blocks.stream().anyMatch(Lesson.Question.class::isInstance);
         for (int i = 0; asks && i < blocks.size(); i++) {
-            if (blocks.get(i) instanceof Lesson.Trial trial
+            if (blocks.get(i) instanceof Lesson.ExperimentBlock trial
                     && viewModel
                             .run(trial.experiment())
                             .filter(viewModel::isOver)
@@ -189,8 +189,8 @@ public final class LessonView extends VBox {
             case Lesson.Prose prose ->
                 new ProseView(prose.with(viewModel::prose).markdown());
             case Lesson.Question question -> question(question);
-            case Lesson.Trial trial -> trial(trial.experiment());
-            case Lesson.Goal goal ->
+            case Lesson.ExperimentBlock trial -> trial(trial.experiment());
+            case Lesson.ChallengeBlock goal ->
                 viewModel
                         .attempt()
                         .<Node>map(attempt -> new ChallengeView(viewModel, attempt, texts))

@@ -48,7 +48,7 @@ public final class LessonViewModel {
     private final ReadOnlyIntegerWrapper page = new ReadOnlyIntegerWrapper();
     private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
     /** Incremented whenever the view must be updated. */
-    private final IntegerProperty news = new SimpleIntegerProperty();
+    private final IntegerProperty revision = new SimpleIntegerProperty();
 
     private final IntegerProperty waited = new SimpleIntegerProperty();
     private final Map<Choice, Integer> votes = new IdentityHashMap<>();
@@ -60,7 +60,7 @@ public final class LessonViewModel {
     private Optional<ChallengeViewModel> attempt = Optional.empty();
     private boolean isStarting;
     private boolean wasRunning;
-    private long restMicros;
+    private long untilRefreshMicros;
 
     /** @param labs where labs are started, empty while none can be */
     public LessonViewModel(MomentViewModel moment, ObservableValue<Optional<Labs>> labs, Executor windowThread) {
@@ -95,8 +95,8 @@ public final class LessonViewModel {
         return problem.getReadOnlyProperty();
     }
 
-    ReadOnlyIntegerProperty news() {
-        return news;
+    ReadOnlyIntegerProperty revision() {
+        return revision;
     }
 
     /** How many seconds of the lab's time the experiment of the page has been at its step. */
@@ -126,7 +126,7 @@ public final class LessonViewModel {
     }
 
     /** Switches the lesson to another language. Answers, experiments and the lab stay. */
-    public void speak(Locale language) {
+    public void setLanguage(Locale language) {
         lesson.get()
                 .ifPresent(given -> LessonCatalog.translated(given, language)
                         .filter(other -> other != given)
@@ -148,7 +148,7 @@ public final class LessonViewModel {
     }
 
     /** Shows an error, such as a mistake in the lesson's file; the current page stays. */
-    public void tell(String text) {
+    public void showProblem(String text) {
         problem.set(text);
         changed();
     }
@@ -197,7 +197,7 @@ public final class LessonViewModel {
     }
 
     /** @param pages 1 for the next page, -1 for the one before. Does nothing while an experiment runs */
-    public void turn(int pages) {
+    public void turnPage(int pages) {
         if (isRunning()) {
             return;
         }
@@ -213,7 +213,7 @@ public final class LessonViewModel {
         windowThread.execute(() -> lesson.get()
                 .ifPresent(given -> labs.getValue().ifPresent(port -> {
                     isStarting = true;
-                    port.start(given.lab().called(given.title()));
+                    port.start(given.lab().withTitle(given.title()));
                 })));
     }
 
@@ -304,7 +304,7 @@ public final class LessonViewModel {
 
     /** The attempt at the challenge of the page. It begins when the lab is there, and the experiment of the page is over. */
     public Optional<ChallengeViewModel> attempt() {
-        if (attempt.isEmpty() && lesson.get().isPresent() && unbegun().isEmpty() && !isRunning()) {
+        if (attempt.isEmpty() && lesson.get().isPresent() && pendingExperiment().isEmpty() && !isRunning()) {
             long since = runs.values().stream()
                     .flatMapToLong(driver -> driver.run().endMicros().stream())
                     .max()
@@ -318,8 +318,8 @@ public final class LessonViewModel {
     /** Lets the simulator judge the attempt. */
     public void check() {
         attempt()
-                .ifPresent(made -> judge.ifPresent(
-                        simulator -> made.check(simulator, windowThread, failure -> tell(Failures.message(failure)))));
+                .ifPresent(made -> judge.ifPresent(simulator ->
+                        made.check(simulator, windowThread, failure -> showProblem(Failures.message(failure)))));
     }
 
     /** Types a command for the lab; the picture shows its effect. */
@@ -422,7 +422,7 @@ public final class LessonViewModel {
     /** The step back of a presentation: the beginning of a long page, then the page before. */
     public void goBack() {
         if (!scroll.test(-1)) {
-            turn(-1);
+            turnPage(-1);
         }
     }
 
@@ -430,7 +430,7 @@ public final class LessonViewModel {
      * The next step of a presentation: the rest of a long page, its experiment, then the next page, and after the last page the next lesson. It never skips an
      * experiment: while one runs, or waits for its lab, it only scrolls.
      */
-    public void goOn() {
+    public void goForward() {
         if (scroll.test(1)
                 || isRunning()
                 || attempt.filter(ChallengeViewModel::isChecking).isPresent()) {
@@ -439,10 +439,11 @@ public final class LessonViewModel {
         Optional<Lesson> following = lesson.get()
                 .filter(given -> page.get() == given.pages().size() - 1)
                 .flatMap(LessonCatalog::after);
-        unbegun().ifPresentOrElse(this::begin, () -> following.ifPresentOrElse(this::open, () -> turn(1)));
+        pendingExperiment()
+                .ifPresentOrElse(this::begin, () -> following.ifPresentOrElse(this::open, () -> turnPage(1)));
     }
 
-    private Optional<Experiment> unbegun() {
+    private Optional<Experiment> pendingExperiment() {
         return lesson.get()
                 .flatMap(given -> current().experiment())
                 .filter(experiment -> run(experiment).isEmpty());
@@ -454,17 +455,17 @@ public final class LessonViewModel {
         if (failed != null) {
             // after a change of language it is stored under both languages
             runs.values().removeIf(other -> other == failed);
-            tell(Failures.message(failure));
+            showProblem(Failures.message(failure));
         }
     }
 
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
-        restMicros -= elapsedWallMicros;
-        if (restMicros > 0 || lab.isEmpty()) {
+        untilRefreshMicros -= elapsedWallMicros;
+        if (untilRefreshMicros > 0 || lab.isEmpty()) {
             return;
         }
-        restMicros = REFRESH_MICROS;
+        untilRefreshMicros = REFRESH_MICROS;
         // the addresses of Sentinels are known later than the lab
         List<String> commands = new ArrayList<>(List.of(withAddresses("{s1}")));
         lesson.get()
@@ -484,7 +485,7 @@ public final class LessonViewModel {
             wasRunning = !wasRunning;
             changed();
         }
-        attempt.ifPresent(ChallengeViewModel::look);
+        attempt.ifPresent(ChallengeViewModel::refresh);
         long now = lab.get().nowMicros();
         waited.set(lesson.get()
                 .flatMap(given -> current().experiment())
@@ -494,6 +495,6 @@ public final class LessonViewModel {
     }
 
     private void changed() {
-        news.set(news.get() + 1);
+        revision.set(revision.get() + 1);
     }
 }

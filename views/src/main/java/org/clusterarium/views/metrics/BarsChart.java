@@ -37,7 +37,7 @@ public final class BarsChart extends ChartPane {
         renderer.setBarPainter(new StandardXYBarPainter());
         renderer.setShadowVisible(false);
         plot(new XYBarDataset(runs, 1), seconds, values, renderer);
-        dress();
+        applyTheme();
         setCursor(Cursor.HAND);
         setOnMouseClicked(event -> {
             int bar = barAt(event.getX());
@@ -45,7 +45,7 @@ public final class BarsChart extends ChartPane {
                 onBar.accept(bar);
             }
         });
-        palette.revision().subscribe(value -> dress());
+        palette.revision().subscribe(value -> applyTheme());
     }
 
     /** What a click on a bar does. */
@@ -53,8 +53,8 @@ public final class BarsChart extends ChartPane {
         onBar = action;
     }
 
-    private void dress() {
-        dress(theme);
+    private void applyTheme() {
+        applyTheme(theme);
         seconds.setAxisLineVisible(true);
         renderer.setSeriesPaint(0, theme.colour(Token.ACCENT));
     }
@@ -63,7 +63,7 @@ public final class BarsChart extends ChartPane {
     public void show(Histogram histogram) {
         int[] counts = histogram.bars();
         bars = counts.length;
-        stretchSeconds = histogram.stretchMicros() / MICROS_PER_SECOND;
+        stretchSeconds = histogram.barWidthMicros() / MICROS_PER_SECOND;
         double[][] columns = new double[2][bars];
         int first = bars;
         for (int i = 0; i < bars; i++) {

@@ -28,13 +28,13 @@ class ChartPane extends Region {
     }
 
     /** Applies the theme's colours and font. */
-    final void dress(ChartTheme theme) {
+    final void applyTheme(ChartTheme theme) {
         // FXGraphics2D forgets font and fill whenever it restores a clip, and then believes that they are still set
         canvas.getGraphicsContext2D().setFont(theme.canvasFont());
         canvas.getGraphicsContext2D().setFill(theme.canvasFill());
         // drawn once for all changes
         chart.setNotify(false);
-        theme.dress(chart);
+        theme.applyTo(chart);
         chart.setNotify(true);
     }
 

@@ -25,7 +25,7 @@ final class ChartTheme {
         this.palette = palette;
     }
 
-    void dress(JFreeChart chart) {
+    void applyTo(JFreeChart chart) {
         chart.setBackgroundPaint(colour(Token.SURFACE));
         // half a line above, for the uppermost figure of the axis
         chart.setPadding(new RectangleInsets(palette.em() / 2, 0, 0, 4));
@@ -36,11 +36,11 @@ final class ChartTheme {
         plot.setRangeGridlinePaint(colour(Token.CHART_GRID));
         plot.setRangeGridlineStroke(new BasicStroke(1));
         plot.setAxisOffset(new RectangleInsets(0, 0, 0, 0));
-        dress(plot.getDomainAxis());
-        dress(plot.getRangeAxis());
+        applyTo(plot.getDomainAxis());
+        applyTo(plot.getRangeAxis());
     }
 
-    private void dress(ValueAxis axis) {
+    private void applyTo(ValueAxis axis) {
         axis.setTickLabelFont(font());
         axis.setTickLabelPaint(colour(Token.MUTED));
         axis.setAxisLineVisible(axis instanceof DateAxis);

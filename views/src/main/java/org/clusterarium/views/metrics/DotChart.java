@@ -65,10 +65,10 @@ public final class DotChart extends ChartPane {
                 .filter(at -> distance(dots.get(at), event) < palette.em())
                 .min(Comparator.comparingDouble(at -> distance(dots.get(at), event)))
                 .ifPresent(onDot::accept));
-        palette.revision().subscribe(revision -> dress());
+        palette.revision().subscribe(revision -> applyTheme());
     }
 
-    private void dress() {
+    private void applyTheme() {
         ChartTheme theme = new ChartTheme(palette);
         List<Token> colours = List.of(Token.FAINT, Token.ACCENT, Token.TEXT);
         for (int kind = PLAIN; kind <= RING; kind++) {
@@ -78,7 +78,7 @@ public final class DotChart extends ChartPane {
         }
         renderer.setSeriesOutlineStroke(RING, theme.marker(), false);
         renderer.setSeriesShapesFilled(RING, false);
-        dress(theme);
+        applyTheme(theme);
     }
 
     /** Shows other dots, and none of them is selected. */

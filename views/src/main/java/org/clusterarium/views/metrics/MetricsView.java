@@ -58,7 +58,7 @@ public final class MetricsView extends StackPane {
         HBox upper = row(column("ops", opsNow, ops), column("memory", memoryNow, memory));
         getChildren().setAll(palette, Parts.column("metrics-row", upper, row(busColumn, column("lag", lagNow, lag))));
         updates = Subscription.combine(
-                viewModel.data().subscribe(this::show), palette.revision().subscribe(value -> dress()));
+                viewModel.data().subscribe(this::show), palette.revision().subscribe(value -> applyTheme()));
     }
 
     /** Called once per frame with the wall time since the last frame; does nothing while the charts are hidden. */
@@ -96,9 +96,9 @@ public final class MetricsView extends StackPane {
         return column;
     }
 
-    private void dress() {
-        List.of(ops, memory, bus, lag).forEach(chart -> chart.dress(theme));
-        legend.dress();
+    private void applyTheme() {
+        List.of(ops, memory, bus, lag).forEach(chart -> chart.applyTheme(theme));
+        legend.applyTheme();
         show(viewModel.data().get());
     }
 
@@ -158,12 +158,12 @@ public final class MetricsView extends StackPane {
         void show(Collection<BusMessageType> types) {
             if (!shown.equals(List.copyOf(types))) {
                 shown = List.copyOf(types);
-                dress();
+                applyTheme();
             }
         }
 
         /** Rebuilds the legend in the theme's current colours. */
-        void dress() {
+        void applyTheme() {
             getChildren().setAll(shown.stream().map(this::entry).toList());
         }
 

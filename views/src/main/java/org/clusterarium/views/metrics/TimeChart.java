@@ -41,7 +41,7 @@ final class TimeChart extends ChartPane {
         values.setRangeType(RangeType.POSITIVE);
         renderer.setDrawSeriesLineAsPath(true);
         plot(lines, time, values, renderer);
-        dress(theme);
+        applyTheme(theme);
     }
 
     void show(ChartData data, List<Line> wanted) {

@@ -19,7 +19,7 @@ import org.clusterarium.model.migration.MigrationRecord;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 
 /** The first step: source and target, or a migration that has begun. */
 final class ChoicePane extends VBox {
@@ -55,7 +55,7 @@ final class ChoicePane extends VBox {
     private Node side(String name, SideChoice choice) {
         List<ConnectionSettings> saved = model.connections();
         ChoiceBox<String> connection = named(name, new ChoiceBox<>());
-        Spoken.name(connection, parts.texts.get(name));
+        ScreenReaderText.name(connection, parts.texts.get(name));
         connection
                 .getItems()
                 .setAll(saved.stream().map(ConnectionSettings::name).toList());
@@ -106,7 +106,7 @@ final class ChoicePane extends VBox {
             list.getChildren().setAll(records.stream().map(this::offer).toList());
             Parts.show(panel, !records.isEmpty());
         }));
-        parts.keep(model.awaited().work().subscribe(work -> list.setDisable(work != Awaited.Work.NONE)));
+        parts.keep(model.awaited().work().subscribe(work -> list.setDisable(work != PendingTask.Work.NONE)));
         return panel;
     }
 

@@ -24,14 +24,14 @@ import org.clusterarium.model.migration.Notice;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill.Tone;
-import org.clusterarium.views.control.Spoken;
-import org.clusterarium.views.migration.Awaited.Work;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.migration.MigrationViewModel.Choice;
 import org.clusterarium.views.migration.MigrationViewModel.Finished;
 import org.clusterarium.views.migration.MigrationViewModel.Finishing;
 import org.clusterarium.views.migration.MigrationViewModel.Preview;
 import org.clusterarium.views.migration.MigrationViewModel.Running;
 import org.clusterarium.views.migration.MigrationViewModel.Step;
+import org.clusterarium.views.migration.PendingTask.Work;
 import org.clusterarium.views.page.CopyableText;
 
 /** The page of a migration. The migration goes on while the window shows another page. Esc goes one step back. */
@@ -95,11 +95,11 @@ public final class MigrationView extends ScrollPane {
     /** Builds the progress row: what the page waits for, or why that failed. */
     private Node activity() {
         ProgressIndicator spinner = new ProgressIndicator();
-        Spoken.name(spinner, parts.texts.get("work"));
+        ScreenReaderText.name(spinner, parts.texts.get("work"));
         Label doing = new Label();
         Button cancel = parts.button("cancel", model::back);
         Node waiting = row(spinner, doing, cancel);
-        Label problem = named("problem", PageParts.signed("", Tone.DANGER));
+        Label problem = named("problem", PageParts.withIcon("", Tone.DANGER));
         VBox activity = Parts.column("migration-lines", waiting, problem);
         Runnable update = () -> {
             Work work = model.awaited().work().get();
@@ -139,7 +139,7 @@ public final class MigrationView extends ScrollPane {
         VBox pane = new VBox(headline(parts.texts.get("finished.title")), paragraph(parts.texts.get("finished.text")));
         done.notes().forEach(note -> {
             CopyableText text = new CopyableText(parts.words.of(note));
-            Spoken.name(text, parts.texts.get("notes"));
+            ScreenReaderText.name(text, parts.texts.get("notes"));
             pane.getChildren().add(parts.panel("notes", text));
         });
         pane.getChildren().add(row(parts.button("leave", model::back)));

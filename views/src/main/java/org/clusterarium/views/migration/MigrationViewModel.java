@@ -22,7 +22,7 @@ import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.UnusableSideException;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.views.migration.Awaited.Work;
+import org.clusterarium.views.migration.PendingTask.Work;
 
 /** The steps of a migration: choice, preview, run, finish. It outlives its page and a change of language. Belongs to the window's thread. */
 public final class MigrationViewModel {
@@ -51,7 +51,7 @@ public final class MigrationViewModel {
     record Finished(List<Notice> notes) implements Step {}
 
     private final Migrations port;
-    private final Awaited awaited;
+    private final PendingTask awaited;
     private final SideChoice source = new SideChoice();
     private final SideChoice target = new SideChoice();
     private final ReadOnlyObjectWrapper<Step> step = new ReadOnlyObjectWrapper<>(new Choice());
@@ -66,7 +66,7 @@ public final class MigrationViewModel {
     /** @param windowThread runs a task later on the thread of the window */
     public MigrationViewModel(Migrations port, Executor windowThread) {
         this.port = port;
-        awaited = new Awaited(windowThread);
+        awaited = new PendingTask(windowThread);
         pace.subscribe(now -> running.get().ifPresent(migration -> migration.limit(now)));
     }
 
@@ -86,7 +86,7 @@ public final class MigrationViewModel {
         return step.getReadOnlyProperty();
     }
 
-    Awaited awaited() {
+    PendingTask awaited() {
         return awaited;
     }
 
@@ -164,7 +164,7 @@ public final class MigrationViewModel {
         if (canPreview()) {
             sides = Optional.of(
                     port.open(source.end().orElseThrow(), target.end().orElseThrow()));
-            look(Optional.empty());
+            loadPreview(Optional.empty());
         }
     }
 
@@ -172,23 +172,25 @@ public final class MigrationViewModel {
     void resume() {
         running.get()
                 .filter(migration -> migration.hasEnded() && awaited.isIdle())
-                .ifPresent(migration -> look(migration.status().get().trouble()));
+                .ifPresent(migration -> loadPreview(migration.status().get().trouble()));
     }
 
-    private void look(Optional<Notice> trouble) {
-        awaited.await(Work.LOOK, sides.orElseThrow().look(), outlook -> show(outlook, trouble), this::notLooked);
+    private void loadPreview(Optional<Notice> trouble) {
+        awaited.await(Work.LOOK, sides.orElseThrow().inspect(), outlook -> show(outlook, trouble), this::previewFailed);
     }
 
     private void show(Migrations.Outlook outlook, Optional<Notice> trouble) {
-        Set<Notice.Kind> forGood =
+        Set<Notice.Kind> acceptedEarlier =
                 outlook.earlier().map(MigrationRecord::accepted).orElse(Set.of());
-        List<Notice> told = outlook.preview().notices();
+        List<Notice> allNotices = outlook.preview().notices();
         accepted.clear();
         step.set(new Preview(
                 outlook,
-                told.stream().filter(notice -> !forGood.contains(notice.kind())).toList(),
+                allNotices.stream()
+                        .filter(notice -> !acceptedEarlier.contains(notice.kind()))
+                        .toList(),
                 trouble.filter(MigrationViewModel::isRisk)
-                        .filter(risk -> told.stream()
+                        .filter(risk -> allNotices.stream()
                                 .noneMatch(
                                         notice -> notice.kind() == risk.kind().acceptedAs()))));
     }
@@ -197,7 +199,7 @@ public final class MigrationViewModel {
         return notice.kind().level() == Notice.Level.RISK;
     }
 
-    private void notLooked(Throwable failure) {
+    private void previewFailed(Throwable failure) {
         if (failure instanceof UnusableSideException side && !side.masters().isEmpty()) {
             SideChoice asked = side.connection().equals(source.name()) ? source : target;
             asked.master.set("");

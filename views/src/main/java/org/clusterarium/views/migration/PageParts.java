@@ -98,7 +98,7 @@ final class PageParts {
         return box;
     }
 
-    static Label signed(String text, Tone tone) {
+    static Label withIcon(String text, Tone tone) {
         FontIcon sign = new FontIcon(
                 switch (tone) {
                     case DANGER -> "mdi2c-close-octagon-outline";
@@ -113,11 +113,13 @@ final class PageParts {
     }
 
     Label notice(Notice notice) {
-        return signed(
+        return withIcon(
                 words.of(notice),
                 switch (notice.kind().level()) {
                     case NOTE ->
-                        notice.kind().isDoubt() || notice.kind() == Notice.Kind.WRITES_REFUSED ? Tone.WARN : Tone.INFO;
+                        notice.kind().meansUnverified() || notice.kind() == Notice.Kind.WRITES_REFUSED
+                                ? Tone.WARN
+                                : Tone.INFO;
                     case WAIT, RISK -> Tone.WARN;
                     case REFUSAL -> Tone.DANGER;
                 });
@@ -148,7 +150,7 @@ final class PageParts {
         return side.troubles().isEmpty()
                 ? Failures.message(side)
                 : side.troubles().stream()
-                        .map(new TroubleWords(texts.locale())::whole)
+                        .map(new TroubleWords(texts.locale())::full)
                         .collect(Collectors.joining("\n"));
     }
 }

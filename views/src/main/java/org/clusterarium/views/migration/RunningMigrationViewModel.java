@@ -48,10 +48,10 @@ final class RunningMigrationViewModel {
     private final Migration migration;
     private final Migrations.Sides sides;
     private final List<Inventory> inventories;
-    private final Awaited awaited;
+    private final PendingTask awaited;
     private final ReadOnlyObjectWrapper<MigrationStatus> status;
     private final ObjectProperty<Figures> figures = new SimpleObjectProperty<>(new Figures(0, 0, 0));
-    private final ObjectProperty<Action> wish = new SimpleObjectProperty<>(Action.NONE);
+    private final ObjectProperty<Action> requestedAction = new SimpleObjectProperty<>(Action.NONE);
     private final ReadOnlyObjectWrapper<Optional<MigrationPreview>> plan =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final StringProperty redirect = new SimpleStringProperty("");
@@ -63,7 +63,8 @@ final class RunningMigrationViewModel {
     private long sinceRateMicros;
     private long bytesBefore;
 
-    RunningMigrationViewModel(Migration migration, Migrations.Sides sides, MigrationPreview preview, Awaited awaited) {
+    RunningMigrationViewModel(
+            Migration migration, Migrations.Sides sides, MigrationPreview preview, PendingTask awaited) {
         this.migration = migration;
         this.sides = sides;
         this.inventories = List.of(preview.from(), preview.to());
@@ -101,7 +102,7 @@ final class RunningMigrationViewModel {
                     case STOPPED, FAILED -> new Figures(before.copied(), before.compared(), 0);
                 });
         if (hasEnded()) {
-            wish.set(Action.NONE);
+            requestedAction.set(Action.NONE);
             plan.set(Optional.empty());
         }
     }
@@ -112,7 +113,7 @@ final class RunningMigrationViewModel {
 
     /** Calls back at once, and after each change. */
     Subscription subscribe(Runnable changed) {
-        return Changes.follow(changed, status, figures, wish, plan, awaited.work());
+        return Changes.follow(changed, status, figures, requestedAction, plan, awaited.work());
     }
 
     ReadOnlyObjectProperty<MigrationStatus> status() {
@@ -123,8 +124,8 @@ final class RunningMigrationViewModel {
         return figures.get();
     }
 
-    Action wish() {
-        return wish.get();
+    Action requestedAction() {
+        return requestedAction.get();
     }
 
     /** Both sides as they were at the start. They keep their order after a switch. */
@@ -142,16 +143,16 @@ final class RunningMigrationViewModel {
 
     /** Whether a switch is asked for or under way. */
     boolean isSwitching() {
-        return wish.get() == Action.SWITCH || status.get().phase() == Phase.SWITCHING;
+        return requestedAction.get() == Action.SWITCH || status.get().phase() == Phase.SWITCHING;
     }
 
     /** Whether the next switch leads to where the applications were at first. */
-    boolean isWayBack() {
+    boolean isSwitchBack() {
         return status.get().switches() % 2 == 1;
     }
 
     boolean canPause() {
-        return !hasEnded() && wish.get() == Action.NONE;
+        return !hasEnded() && requestedAction.get() == Action.NONE;
     }
 
     void togglePause() {
@@ -166,7 +167,7 @@ final class RunningMigrationViewModel {
     }
 
     boolean canCompare() {
-        return status.get().phase() == Phase.FOLLOWING && wish.get() == Action.NONE;
+        return status.get().phase() == Phase.FOLLOWING && requestedAction.get() == Action.NONE;
     }
 
     void compare() {
@@ -175,7 +176,7 @@ final class RunningMigrationViewModel {
     }
 
     void stop() {
-        wish.set(Action.STOP);
+        requestedAction.set(Action.STOP);
         plan.set(Optional.empty());
         migration.stop();
         read();
@@ -189,8 +190,8 @@ final class RunningMigrationViewModel {
     void planSwitch() {
         if (canPlanSwitch()) {
             awaited.await(
-                    Awaited.Work.LOOK,
-                    sides.look(),
+                    PendingTask.Work.LOOK,
+                    sides.inspect(),
                     outlook -> {
                         redirect.set(
                                 redirects.getOrDefault(outlook.preview().to().name(), ""));
@@ -232,7 +233,7 @@ final class RunningMigrationViewModel {
         }
         String command = redirect.get().strip();
         redirects.put(plan.get().orElseThrow().to().name(), command);
-        wish.set(Action.SWITCH);
+        requestedAction.set(Action.SWITCH);
         plan.set(Optional.empty());
         awaited.whenDone(migration.switchOver(command, areWritesStopped.get()), done -> switched(), failure -> {
             switched();
@@ -245,8 +246,8 @@ final class RunningMigrationViewModel {
 
     private void switched() {
         read();
-        if (wish.get() == Action.SWITCH) {
-            wish.set(Action.NONE);
+        if (requestedAction.get() == Action.SWITCH) {
+            requestedAction.set(Action.NONE);
         }
     }
 }

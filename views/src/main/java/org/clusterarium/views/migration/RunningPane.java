@@ -22,7 +22,7 @@ import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.migration.RunningMigrationViewModel.Action;
 import org.clusterarium.views.migration.RunningMigrationViewModel.Figures;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -77,9 +77,9 @@ final class RunningPane extends VBox {
             pause.setText(parts.texts.get(model.isPaused() ? "button.continue" : "button.pause"));
             pause.setDisable(!model.canPause());
             compare.setDisable(!model.canCompare());
-            toSwitch.setText(parts.texts.get(model.isWayBack() ? "button.plan-switch.back" : "button.plan-switch"));
+            toSwitch.setText(parts.texts.get(model.isSwitchBack() ? "button.plan-switch.back" : "button.plan-switch"));
             toSwitch.setDisable(!model.canPlanSwitch() || model.plan().get().isPresent());
-            stop.setDisable(model.wish() == Action.STOP);
+            stop.setDisable(model.requestedAction() == Action.STOP);
             finish.setDisable(model.isSwitching() || !page.awaited().isIdle());
         }));
         return PageParts.row(pause, compare, toSwitch, stop, resume, finish, leave, pace);
@@ -87,16 +87,18 @@ final class RunningPane extends VBox {
 
     /** Builds the status lines: what the migration waits for, why it has failed, and the last switch. */
     private Node news() {
-        Label wish = named("wish", PageParts.signed("", Tone.INFO));
-        Label switched = named("switched", PageParts.signed("", Tone.OK));
+        Label requested = named("wish", PageParts.withIcon("", Tone.INFO));
+        Label switched = named("switched", PageParts.withIcon("", Tone.OK));
         VBox trouble = named("trouble", Parts.column("migration-lines"));
-        VBox news = Parts.column("migration-lines", trouble, wish, switched);
+        VBox news = Parts.column("migration-lines", trouble, requested, switched);
         parts.keep(model.status()
                 .map(MigrationStatus::trouble)
                 .subscribe(now -> trouble.getChildren()
                         .setAll(now.map(parts::notice).stream().toList())));
         parts.keep(model.subscribe(() -> {
-            Parts.showText(wish, model.wish() == Action.NONE ? "" : parts.texts.get("wish." + model.wish()));
+            Parts.showText(
+                    requested,
+                    model.requestedAction() == Action.NONE ? "" : parts.texts.get("wish." + model.requestedAction()));
             Parts.showText(switched, status().pauseMillis().isPresent() ? parts.words.switched(status()) : "");
             Parts.show(trouble, status().trouble().isPresent());
             Parts.show(news, news.getChildren().stream().anyMatch(Node::isVisible));
@@ -165,7 +167,7 @@ final class RunningPane extends VBox {
     private Node bar(String name, ToDoubleFunction<Figures> share, Function<MigrationStatus, Long> keys) {
         ProgressBar bar = new ProgressBar(0);
         bar.setMaxWidth(Double.MAX_VALUE);
-        Spoken.name(bar, parts.texts.get(name));
+        ScreenReaderText.name(bar, parts.texts.get(name));
         parts.keep(model.subscribe(() -> bar.setProgress(share.applyAsDouble(model.figures()))));
         return figure(name, now -> parts.texts.get("keys", keys.apply(now)), bar);
     }
@@ -185,7 +187,7 @@ final class RunningPane extends VBox {
     private Node differences() {
         Label sum = paragraph("");
         ListView<String> list = named("difference-list", new ListView<>());
-        Spoken.name(list, parts.texts.get("differences"));
+        ScreenReaderText.name(list, parts.texts.get("differences"));
         parts.keep(model.status().map(MigrationStatus::comparison).subscribe(now -> {
             sum.setText(parts.texts.get(
                     now.differences() > now.examples().size() ? "differences.first" : "differences.all",

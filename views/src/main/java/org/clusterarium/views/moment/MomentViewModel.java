@@ -128,7 +128,7 @@ public final class MomentViewModel {
 
     /** The step at which playback is paused, so that the user can read its explanation. */
     public Optional<StepPace.Step> explainedStep() {
-        return explained.flatMap(any -> pace.resting());
+        return explained.flatMap(any -> pace.pausedStep());
     }
 
     /** Whether the moment is behind the messages of an election now. */
@@ -310,7 +310,7 @@ public final class MomentViewModel {
 
     /** Shows a moment of a replay whose time the caller keeps. Unlike {@link #showAt}, it waits for the messages of an election. */
     public void playAt(long micros) {
-        timeline().ifPresent(timeline -> pass(timeline, micros));
+        timeline().ifPresent(timeline -> showPlayback(timeline, micros));
     }
 
     /** Shows a past moment and pauses there; it is clamped to the start and end of the timeline. */
@@ -363,7 +363,7 @@ public final class MomentViewModel {
             if (explained.isPresent() && playing.get()) {
                 explain(current, explained.get(), elapsedWallMicros);
             } else if (live.get() && explainedStep().isEmpty()) {
-                pass(current.timeline(), present(current, elapsedWallMicros));
+                showPlayback(current.timeline(), present(current, elapsedWallMicros));
             } else if (playing.get()) {
                 advance(current, elapsedWallMicros);
             }
@@ -373,11 +373,11 @@ public final class MomentViewModel {
     private void explain(Deployment current, StepTimes steps, long elapsedWallMicros) {
         Timeline timeline = current.timeline();
         long reach = Math.min(current.nowMicros(), live.get() ? Long.MAX_VALUE : timeMicros.get() + elapsedWallMicros);
-        long shown = pace.advance(() -> steps.since(timeline, pace.toldMicros()), reach, elapsedWallMicros);
-        show(timeline, shown, pace.resting().isPresent() ? SlowMotion.messageTime(timeline, shown) : shown);
+        long shown = pace.advance(() -> steps.since(timeline, pace.lastStepMicros()), reach, elapsedWallMicros);
+        show(timeline, shown, pace.pausedStep().isPresent() ? SlowMotion.messageTime(timeline, shown) : shown);
         if (live.get()) {
-            current.clock().ifPresent(time -> time.run(pace.resting().isPresent() ? CRAWL : 1));
-        } else if (shown >= current.nowMicros() && pace.resting().isEmpty()) {
+            current.clock().ifPresent(time -> time.run(pace.pausedStep().isPresent() ? CRAWL : 1));
+        } else if (shown >= current.nowMicros() && pace.pausedStep().isEmpty()) {
             advance(current, 0);
         }
     }
@@ -394,7 +394,7 @@ public final class MomentViewModel {
     private void advance(Deployment current, long elapsedWallMicros) {
         double next = messageMicros + elapsedWallMicros * speed.get();
         if (next < current.nowMicros()) {
-            pass(current.timeline(), Math.round(next));
+            showPlayback(current.timeline(), Math.round(next));
         } else if (current.clock().isPresent()) {
             follow(speed.get());
         } else if (isRecording()) {
@@ -405,7 +405,7 @@ public final class MomentViewModel {
     }
 
     /** Shows a moment reached by playback, slowed during elections. A simulation that is paused in an election keeps its picture. */
-    private void pass(Timeline timeline, long micros) {
+    private void showPlayback(Timeline timeline, long micros) {
         boolean goesOn = playing.get() ? speed.get() <= 1 : waiting.get() && micros == messageMicros;
         if (goesOn && isSlowed()) {
             show(timeline, SlowMotion.moment(timeline, micros), micros);

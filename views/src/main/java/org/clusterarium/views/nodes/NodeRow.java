@@ -11,8 +11,8 @@ import org.clusterarium.model.watch.NodeVitals;
  * @param shard from 0; -1 for none
  * @param isMaster otherwise a replica
  * @param lagBytes behind its master; empty for masters
- * @param answer 95th percentile of the latency of its recent replies, in microseconds; empty where it is not measured
- * @param worstAnswer highest latency of its recent replies
+ * @param p95Latency 95th percentile of the latency of its recent replies, in microseconds; empty where it is not measured
+ * @param maxLatency highest latency of its recent replies
  * @param isSlow whether many of its replies take much longer than those of other nodes
  * @param vitals empty until the node has reported them
  */
@@ -27,8 +27,8 @@ public record NodeRow(
         long memoryBytes,
         double commandsPerSecond,
         OptionalLong lagBytes,
-        OptionalLong answer,
-        OptionalLong worstAnswer,
+        OptionalLong p95Latency,
+        OptionalLong maxLatency,
         boolean isSlow,
         String version,
         Optional<NodeVitals> vitals) {

@@ -25,7 +25,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.NodeVitals;
 import org.clusterarium.views.control.NodeGlyph;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
@@ -39,7 +39,7 @@ public final class NodesView extends StackPane {
     private static final long MILLIS_PER_SECOND = 1_000;
 
     /** The ids of the text columns; all other columns are numeric. */
-    private static final Set<String> WORDS = Set.of("shard", "name", "role", "version");
+    private static final Set<String> TEXT_COLUMNS = Set.of("shard", "name", "role", "version");
 
     private final NodesViewModel viewModel;
     private final Messages texts;
@@ -59,7 +59,7 @@ public final class NodesView extends StackPane {
         Quantities quantities = new Quantities(texts.locale());
         Parts.style(this, NodesView.class, "Nodes.css");
         table.setId("nodes-table");
-        Spoken.name(table, texts.get("title"));
+        ScreenReaderText.name(table, texts.get("title"));
         table.getStyleClass().add("nodes-table");
         table.setPlaceholder(new Label(texts.get("none")));
         add("shard", NodeRow::shard, row -> row.shard() < 0 ? "" : Integer.toString(row.shard() + 1));
@@ -81,9 +81,9 @@ public final class NodesView extends StackPane {
         add("lag", row -> row.lagBytes().orElse(-1), row -> text(row.lagBytes(), quantities::bytes));
         add(
                 "answer",
-                row -> row.answers() ? row.answer().orElse(-1) : Long.MAX_VALUE,
-                row -> text(row.answer(), quantities::millis));
-        add("worst", row -> row.worstAnswer().orElse(-1), row -> text(row.worstAnswer(), quantities::millis));
+                row -> row.answers() ? row.p95Latency().orElse(-1) : Long.MAX_VALUE,
+                row -> text(row.p95Latency(), quantities::millis));
+        add("worst", row -> row.maxLatency().orElse(-1), row -> text(row.maxLatency(), quantities::millis));
         add("version", NodeRow::version, NodeRow::version);
         addVitals(quantities);
         table.setTableMenuButtonVisible(true);
@@ -136,11 +136,11 @@ public final class NodesView extends StackPane {
         TableColumn<NodeRow, NodeRow> column = new TableColumn<>(texts.get("column." + id));
         // the last figures of a node that does not reply are stale
         Function<NodeRow, String> shown =
-                row -> row.answers() || WORDS.contains(id) || id.equals("slots") ? text.apply(row) : "";
+                row -> row.answers() || TEXT_COLUMNS.contains(id) || id.equals("slots") ? text.apply(row) : "";
         column.setId("nodes-" + id);
         column.setCellValueFactory(line -> new ReadOnlyObjectWrapper<>(line.getValue()));
         column.setComparator(Comparator.comparing(value));
-        if (!WORDS.contains(id)) {
+        if (!TEXT_COLUMNS.contains(id)) {
             column.getStyleClass().add("align-right");
         }
         column.setCellFactory(all -> new TableCell<>() {

@@ -16,8 +16,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NodeGauge;
 import org.clusterarium.model.watch.NodeVitals;
-import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.ReplyLatencies;
 import org.clusterarium.views.words.NodeNames;
 
 /** All nodes of the deployment in figures, so that the odd one out is seen. Needs no toolkit. */
@@ -25,11 +25,11 @@ public final class NodesViewModel {
     private static final long REFRESH_MICROS = 500_000;
 
     private final MomentViewModel moment;
-    private final AnswerTimes answers;
+    private final ReplyLatencies answers;
     private final ReadOnlyObjectWrapper<List<NodeRow>> rows = new ReadOnlyObjectWrapper<>(List.of());
-    private long restMicros;
+    private long untilRefreshMicros;
 
-    public NodesViewModel(MomentViewModel moment, AnswerTimes answers) {
+    public NodesViewModel(MomentViewModel moment, ReplyLatencies answers) {
         this.moment = moment;
         this.answers = answers;
     }
@@ -41,21 +41,21 @@ public final class NodesViewModel {
 
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
-        restMicros -= elapsedWallMicros;
-        if (restMicros <= 0) {
-            restMicros = REFRESH_MICROS;
-            look();
+        untilRefreshMicros -= elapsedWallMicros;
+        if (untilRefreshMicros <= 0) {
+            untilRefreshMicros = REFRESH_MICROS;
+            refresh();
         }
     }
 
-    private void look() {
+    private void refresh() {
         DeploymentSnapshot snapshot = moment.snapshot().get();
         NodeNames names = NodeNames.of(snapshot);
         Map<NodeId, NodeVitals> vitals = moment.live().get()
                 ? moment.deployment()
                         .get()
                         .flatMap(Deployment::nodeGauge)
-                        .map(NodeGauge::look)
+                        .map(NodeGauge::poll)
                         .orElse(Map.of())
                 : Map.of();
         List<NodeRow> made = new ArrayList<>();
@@ -84,7 +84,7 @@ public final class NodesViewModel {
                 status.hasFigures() ? status.usedMemoryBytes() : NodeRow.UNKNOWN,
                 status.opsPerSecond(),
                 node.isMaster() ? OptionalLong.empty() : status.lagBytes(),
-                answer == null ? OptionalLong.empty() : OptionalLong.of(answer.most()),
+                answer == null ? OptionalLong.empty() : OptionalLong.of(answer.p95()),
                 answer == null ? OptionalLong.empty() : OptionalLong.of(answer.worst()),
                 answers.slow().get().contains(node.id()),
                 status.version(),

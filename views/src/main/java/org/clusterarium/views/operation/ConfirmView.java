@@ -47,7 +47,7 @@ public final class ConfirmView extends StackPane {
         Dialogs.onEscape(this, model::decline);
         Dialogs.onEnter(this, name::equals, model::confirm);
         subscription = Subscription.combine(
-                model.asking().subscribe(this::show),
+                model.confirmation().subscribe(this::show),
                 model.typed().subscribe(text -> confirm.setDisable(!model.canConfirm())));
     }
 

@@ -25,7 +25,7 @@ import org.clusterarium.views.words.NodeNames;
 public final class DragGhost extends Pane {
     private static final double BESIDE = 14;
     /** The reason for a refused drop disappears when the pointer has moved this far, in pixels. */
-    private static final double LEFT_BEHIND = 80;
+    private static final double HIDE_DISTANCE = 80;
 
     private final DragViewModel model;
     private final MomentViewModel moment;
@@ -77,7 +77,7 @@ public final class DragGhost extends Pane {
     private void leave(MouseEvent event) {
         if (ghost.isVisible()
                 && Math.hypot(event.getSceneX() - ghost.getLayoutX(), event.getSceneY() - ghost.getLayoutY())
-                        > LEFT_BEHIND) {
+                        > HIDE_DISTANCE) {
             ghost.setVisible(false);
         }
     }

@@ -61,13 +61,14 @@ public final class DragViewModel {
     }
 
     public void begin(DragContent dragged) {
-        drag.set(Optional.of(new Drag(dragged, Optional.empty(), general())));
+        drag.set(Optional.of(new Drag(dragged, Optional.empty(), deploymentRefusal())));
     }
 
     /** The pointer is over a node, or over none. */
     public void over(Optional<NodeId> target) {
         drag.get().filter(now -> !now.target().equals(target)).ifPresent(now -> {
-            Optional<Refusal> refusal = general().or(() -> target.flatMap(node -> refusal(now.dragged(), node)));
+            Optional<Refusal> refusal =
+                    deploymentRefusal().or(() -> target.flatMap(node -> refusal(now.dragged(), node)));
             drag.set(Optional.of(new Drag(now.dragged(), target, refusal)));
         });
     }
@@ -86,7 +87,7 @@ public final class DragViewModel {
 
     /** Why slots or a replica cannot be dropped on a node; empty if they can. */
     public Optional<Refusal> refusalOf(DragContent dragged, NodeId target) {
-        return general().or(() -> refusal(dragged, target));
+        return deploymentRefusal().or(() -> refusal(dragged, target));
     }
 
     /** Stages the change without a drag, as from a menu; does nothing if it is refused. */
@@ -116,7 +117,7 @@ public final class DragViewModel {
         };
     }
 
-    private Optional<Refusal> general() {
+    private Optional<Refusal> deploymentRefusal() {
         return Obstacle.toPlan(moment).map(why -> why == Obstacle.NOT_LIVE ? Refusal.NOT_LIVE : Refusal.NO_OPERATIONS);
     }
 

@@ -23,7 +23,7 @@ import org.clusterarium.views.plan.PlanPreviewView;
 public final class OperationStrip extends VBox {
 
     /** A shorter survey is not shown: the window would only flicker. */
-    private static final long TIMEOUT_MICROS = 300_000;
+    private static final long PROGRESS_DELAY_MICROS = 300_000;
 
     private final StripContext context;
     private final OperationsViewModel model;
@@ -31,7 +31,7 @@ public final class OperationStrip extends VBox {
     private final ReadOnlyBooleanWrapper filling = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper operating = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper finished = new ReadOnlyBooleanWrapper();
-    private final UnfinishedBar left;
+    private final UnfinishedBar unfinished;
     private final RunningView running;
     private final StagedView staged;
     private final ReadOnlyBooleanWrapper needed = new ReadOnlyBooleanWrapper();
@@ -41,7 +41,7 @@ public final class OperationStrip extends VBox {
     public OperationStrip(StripContext context) {
         this.context = context;
         model = context.model();
-        left = new UnfinishedBar(context);
+        unfinished = new UnfinishedBar(context);
         running = new RunningView(context, folded);
         staged = new StagedView(context, folded);
         VBox.setVgrow(staged, Priority.ALWAYS);
@@ -62,10 +62,10 @@ public final class OperationStrip extends VBox {
                 }),
                 Changes.follow(
                         this::arrange,
-                        model.left().left(),
+                        model.unfinished().pending(),
                         model.running().shown(),
                         plan.staged(),
-                        plan.looking(),
+                        plan.surveying(),
                         plan.problem()));
     }
 
@@ -103,30 +103,30 @@ public final class OperationStrip extends VBox {
 
     /** Called once per frame. */
     public void pulse(long elapsedWallMicros) {
-        boolean wasShort = waitedMicros < TIMEOUT_MICROS;
-        waitedMicros = model.staged().looking().get() ? waitedMicros + elapsedWallMicros : 0;
-        if (wasShort && waitedMicros >= TIMEOUT_MICROS) {
+        boolean wasShort = waitedMicros < PROGRESS_DELAY_MICROS;
+        waitedMicros = model.staged().surveying().get() ? waitedMicros + elapsedWallMicros : 0;
+        if (wasShort && waitedMicros >= PROGRESS_DELAY_MICROS) {
             arrange();
         }
         model.running().pulse(elapsedWallMicros);
         staged.update();
-        left.update();
+        unfinished.update();
     }
 
     public void dispose() {
         subscription.unsubscribe();
-        left.dispose();
+        unfinished.dispose();
         running.dispose();
         staged.dispose();
     }
 
     private void arrange() {
         List<Node> parts = new ArrayList<>();
-        if (!model.left().left().get().isEmpty()) {
-            parts.add(left);
+        if (!model.unfinished().pending().get().isEmpty()) {
+            parts.add(unfinished);
         }
         boolean hasPlan = model.staged().staged().get().isPresent()
-                || model.staged().looking().get() && waitedMicros >= TIMEOUT_MICROS;
+                || model.staged().surveying().get() && waitedMicros >= PROGRESS_DELAY_MICROS;
         boolean isRunning = model.running().shown().get().isPresent();
         if (isRunning) {
             parts.add(running);

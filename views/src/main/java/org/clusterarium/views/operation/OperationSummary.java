@@ -122,7 +122,7 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
     }
 
     /** Whether it has ended and can be undone. Undoing a new cluster would leave its slots without an owner, and a removed Sentinel is gone. */
-    public boolean canBeTakenBack() {
+    public boolean canBeUndone() {
         return (isOver() || isStopped() && phase() != OperationPhase.PAUSED)
                 && progress.state().operation().plan().kind() != PlanKind.CREATE
                 && !(phase() == OperationPhase.DONE && isFinal(progress.state().operation()));

@@ -68,10 +68,11 @@ final class OperationWords {
     }
 
     /** Lists the first ranges up to a limit, and how many more there are. */
-    String slots(SlotSet slots, int most) {
+    String slots(SlotSet slots, int maxRanges) {
         List<SlotRange> ranges = slots.ranges();
-        String first = ranges.stream().limit(most).map(OperationWords::range).collect(Collectors.joining(", "));
-        return ranges.size() <= most ? first : get("ranges.more", first, ranges.size() - most);
+        String first =
+                ranges.stream().limit(maxRanges).map(OperationWords::range).collect(Collectors.joining(", "));
+        return ranges.size() <= maxRanges ? first : get("ranges.more", first, ranges.size() - maxRanges);
     }
 
     private static String range(SlotRange range) {

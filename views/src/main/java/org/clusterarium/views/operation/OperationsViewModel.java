@@ -36,9 +36,10 @@ public final class OperationsViewModel {
     private final StagedPlanViewModel staged;
     private final DragViewModel drag;
     private final RunningOperationViewModel running;
-    private final UnfinishedOperationsViewModel left;
+    private final UnfinishedOperationsViewModel unfinished;
     private final ObjectProperty<OperationPace> pace = new SimpleObjectProperty<>(OperationPace.FULL);
-    private final ReadOnlyObjectWrapper<Optional<Confirmation>> asking = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<Confirmation>> confirmation =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
     private final StringProperty typed = new SimpleStringProperty("");
     private final ReadOnlyBooleanWrapper starting = new ReadOnlyBooleanWrapper();
     private final Set<Harm> accepted = EnumSet.noneOf(Harm.class);
@@ -50,11 +51,11 @@ public final class OperationsViewModel {
         staged = new StagedPlanViewModel(moment, windowThread);
         drag = new DragViewModel(moment, selection, staged);
         running = new RunningOperationViewModel(moment, staged, windowThread);
-        left = new UnfinishedOperationsViewModel(moment, windowThread, running::refresh);
+        unfinished = new UnfinishedOperationsViewModel(moment, windowThread, running::refresh);
         moment.deployment().subscribe((before, after) -> {
             start.cancel();
             starting.set(false);
-            asking.set(Optional.empty());
+            confirmation.set(Optional.empty());
             typedUntilMicros = 0;
             drag.cancel();
         });
@@ -76,8 +77,8 @@ public final class OperationsViewModel {
         return running;
     }
 
-    public UnfinishedOperationsViewModel left() {
-        return left;
+    public UnfinishedOperationsViewModel unfinished() {
+        return unfinished;
     }
 
     /** The rate limit of the next operation; the running one has its own. */
@@ -86,8 +87,8 @@ public final class OperationsViewModel {
     }
 
     /** The confirmation that the user must answer; empty if there is none. */
-    public ReadOnlyObjectProperty<Optional<Confirmation>> asking() {
-        return asking.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Optional<Confirmation>> confirmation() {
+        return confirmation.getReadOnlyProperty();
     }
 
     /** The deployment name that the user has typed as confirmation. */
@@ -101,29 +102,29 @@ public final class OperationsViewModel {
     }
 
     /** Why nothing can be planned for the deployment; empty if it can. Observing is enough. */
-    public Optional<Obstacle> toPlan() {
+    public Optional<Obstacle> obstacleToPlan() {
         return Obstacle.toPlan(moment);
     }
 
     /** Why the deployment cannot be changed at all; empty if it can. */
-    public Optional<Obstacle> toChange() {
-        return toPlan().or(() ->
-                moment.mode() == ConnectionMode.OBSERVE ? Optional.of(Obstacle.OBSERVE) : Optional.empty());
+    public Optional<Obstacle> obstacleToChange() {
+        return obstacleToPlan()
+                .or(() -> moment.mode() == ConnectionMode.OBSERVE ? Optional.of(Obstacle.OBSERVE) : Optional.empty());
     }
 
     /** Why what is staged cannot be applied; empty if it can. */
-    public Optional<Obstacle> toApply() {
+    public Optional<Obstacle> obstacleToApply() {
         if (staged.staged().get().isEmpty()) {
             return Optional.of(Obstacle.NOTHING_STAGED);
         }
-        return toChange().or(() -> {
+        return obstacleToChange().or(() -> {
             if (running.isUnderWay()) {
                 return Optional.of(Obstacle.UNDER_WAY);
             }
-            if (!left.left().get().isEmpty()) {
+            if (!unfinished.pending().get().isEmpty()) {
                 return Optional.of(Obstacle.LEFT_BEHIND);
             }
-            if (staged.looking().get()) {
+            if (staged.surveying().get()) {
                 return Optional.of(Obstacle.LOOKING);
             }
             StagedPlan plan = staged.staged().get().orElseThrow();
@@ -149,7 +150,7 @@ public final class OperationsViewModel {
 
     /** Begins the staged plan; asks first where it is production, or data could be lost. */
     public void apply() {
-        if (toApply().isPresent() || starting.get()) {
+        if (obstacleToApply().isPresent() || starting.get()) {
             return;
         }
         StagedPlan plan = staged.staged().get().orElseThrow();
@@ -158,20 +159,23 @@ public final class OperationsViewModel {
 
     /** Resumes an unfinished operation of an earlier session. */
     public void resume(UnfinishedOperation operation) {
-        if (toChange().isEmpty()) {
+        if (obstacleToChange().isEmpty()) {
             confirmed(
-                    Verb.RESUME, operation.state().operation().plan(), false, () -> left.resume(operation, pace.get()));
+                    Verb.RESUME,
+                    operation.state().operation().plan(),
+                    false,
+                    () -> unfinished.resume(operation, pace.get()));
         }
     }
 
     /** Rolls back an unfinished operation of an earlier session. */
     public void rollBack(UnfinishedOperation operation) {
-        if (toChange().isEmpty()) {
+        if (obstacleToChange().isEmpty()) {
             confirmed(
                     Verb.ROLL_BACK,
                     operation.state().operation().plan(),
                     false,
-                    () -> left.rollBack(operation, pace.get()));
+                    () -> unfinished.rollBack(operation, pace.get()));
         }
     }
 
@@ -183,7 +187,7 @@ public final class OperationsViewModel {
             boolean isUndo = verb == Verb.ROLL_BACK || plan.kind() == Plan.PlanKind.UNDO;
             boolean needsName = dangerous || (!isUndo && deployment.nowMicros() >= typedUntilMicros);
             typed.set("");
-            asking.set(Optional.of(
+            confirmation.set(Optional.of(
                     new Confirmation(verb, plan, deployment.name(), production, dangerous, needsName, action)));
         } else {
             action.run();
@@ -197,7 +201,8 @@ public final class OperationsViewModel {
 
     /** Whether the name was typed as asked, or need not be. */
     public boolean canConfirm() {
-        return asking.get()
+        return confirmation
+                .get()
                 .filter(question -> !question.needsName()
                         || question.deployment().equals(typed.get().strip()))
                 .isPresent();
@@ -206,22 +211,22 @@ public final class OperationsViewModel {
     /** Runs the action that awaits confirmation, if {@link #canConfirm()}. */
     public void confirm() {
         if (canConfirm()) {
-            Confirmation question = asking.get().orElseThrow();
+            Confirmation question = confirmation.get().orElseThrow();
             if (question.needsName()) {
                 nameWasTyped();
             }
-            asking.set(Optional.empty());
+            confirmation.set(Optional.empty());
             question.action().run();
         }
     }
 
     /** Cancels the pending confirmation. */
     public void decline() {
-        asking.set(Optional.empty());
+        confirmation.set(Optional.empty());
     }
 
     private void begin() {
-        if (toApply().isPresent()) {
+        if (obstacleToApply().isPresent()) {
             return;
         }
         starting.set(true);
@@ -230,7 +235,8 @@ public final class OperationsViewModel {
         start.await(
                 moment.operations().orElseThrow().start(plan.plan(), pace.get()),
                 begun -> answered(staged::begun),
-                failure -> answered(() -> staged.tell(StagingProblem.of(StagingProblem.Kind.NOT_STARTED, failure))));
+                failure -> answered(
+                        () -> staged.showProblem(StagingProblem.of(StagingProblem.Kind.NOT_STARTED, failure))));
     }
 
     private void answered(Runnable result) {

@@ -29,7 +29,7 @@ public final class RunningOperationViewModel {
     private final Executor windowThread;
     private final ReadOnlyObjectWrapper<Optional<OperationSummary>> shown =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<List<Finding>> keysLeft = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<Finding>> strayKeys = new ReadOnlyObjectWrapper<>(List.of());
     private final Set<String> dismissed = new TreeSet<>();
     private Optional<OperationProgress> seen = Optional.empty();
     private String movedByServers = "";
@@ -49,8 +49,8 @@ public final class RunningOperationViewModel {
     }
 
     /** Stray keys that the repair shown has left where clients do not find them; empty until they were counted. */
-    public ReadOnlyObjectProperty<List<Finding>> keysLeft() {
-        return keysLeft.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<Finding>> strayKeys() {
+        return strayKeys.getReadOnlyProperty();
     }
 
     /** Whether an operation has begun and has neither ended nor failed, even if it is paused. */
@@ -94,7 +94,7 @@ public final class RunningOperationViewModel {
                     .ifPresent(progress ->
                             movedByServers = progress.state().operation().id());
             shown.set(now.map(OperationSummary::of));
-            lookForKeysLeft(now.map(OperationProgress::state)
+            findStrayKeys(now.map(OperationProgress::state)
                     .filter(state -> state.phase() == OperationPhase.DONE)
                     .map(OperationState::operation)
                     .filter(operation -> operation.plan().mayLeaveStrayKeys())
@@ -102,18 +102,18 @@ public final class RunningOperationViewModel {
         }
     }
 
-    private void lookForKeysLeft(Optional<String> done) {
+    private void findStrayKeys(Optional<String> done) {
         if (done.equals(repaired)) {
             return;
         }
         repaired = done;
-        keysLeft.set(List.of());
+        strayKeys.set(List.of());
         if (done.isPresent()) {
             moment.inspection()
                     .ifPresent(port -> port.survey(Set.of(Measure.KEYS))
                             .thenAccept(survey -> windowThread.execute(() -> {
                                 if (done.equals(repaired)) {
-                                    keysLeft.set(FixPlanner.strayKeys(survey.observation(), survey.holdings()));
+                                    strayKeys.set(FixPlanner.strayKeys(survey.observation(), survey.holdings()));
                                 }
                             })));
         }
@@ -126,7 +126,7 @@ public final class RunningOperationViewModel {
                 .filter(progress -> progress.state().phase() == OperationPhase.FAILED
                         || !dismissed.contains(progress.state().operation().id()))
                 .map(progress -> moment.live().get() && progress.state().phase() == OperationPhase.FAILED
-                        ? progress.seenIn(moment.snapshot().get().topology())
+                        ? progress.reconciledWith(moment.snapshot().get().topology())
                         : progress);
     }
 
@@ -154,13 +154,13 @@ public final class RunningOperationViewModel {
     }
 
     /** Stages the rollback; a stopped operation is cancelled first. */
-    public void takeBack() {
+    public void stageUndo() {
         Optional<OperationSummary> operation = shown.get();
         if (operation.filter(OperationSummary::isStopped).isPresent()) {
             cancel();
         }
         operation.ifPresent(known -> {
-            staged.stageWayBack(known.progress().state());
+            staged.stageRollback(known.progress().state());
             if (!isUnderWay()) {
                 dismiss();
             }

@@ -71,7 +71,7 @@ final class RunningView extends VBox {
                 Changes.follow(this::arrange, folded),
                 model.shown().subscribe(operation -> operation.ifPresent(this::show)),
                 model.shown().map(any -> List.of(hasEndedWell(), hasFailed())).subscribe(end -> arrange()),
-                model.keysLeft().subscribe(left -> model.shown().get().ifPresent(this::show)));
+                model.strayKeys().subscribe(left -> model.shown().get().ifPresent(this::show)));
     }
 
     /** Sets whether only title and buttons are shown, to leave room for the next plan. */
@@ -178,12 +178,12 @@ final class RunningView extends VBox {
         Button pause = context.button("running.pause", "mdi2p-pause", model::pause);
         Button resume = context.button("running.resume", "mdi2p-play", model::resume, "accent");
         Button retry = context.button("running.retry", "", model::resume, "accent");
-        Button cancel = context.helped("running.cancel", "mdi2s-stop", model::cancel);
-        Button back = context.helped("running.back", "mdi2u-undo-variant", model::takeBack);
-        Button undo = context.helped("running.undo", "mdi2u-undo-variant", model::takeBack);
+        Button cancel = context.buttonWithHelp("running.cancel", "mdi2s-stop", model::cancel);
+        Button back = context.buttonWithHelp("running.back", "mdi2u-undo-variant", model::stageUndo);
+        Button undo = context.buttonWithHelp("running.undo", "mdi2u-undo-variant", model::stageUndo);
         Button close = context.button("running.close", "", model::dismiss);
-        Button end = context.helped("running.end", "", model::end);
-        boolean hasWayBack = operation.canBeTakenBack();
+        Button end = context.buttonWithHelp("running.end", "", model::end);
+        boolean canUndo = operation.canBeUndone();
         pause.setDisable(operation.phase() == OperationPhase.PAUSING);
         cancel.setDisable(operation.phase() == OperationPhase.CANCELLING);
         buttons.getChildren()
@@ -192,9 +192,9 @@ final class RunningView extends VBox {
                             case READY, RUNNING, PAUSING -> List.of(pause, cancel);
                             case PAUSED -> List.of(resume, cancel);
                             case CANCELLING, FAILING -> List.of(cancel);
-                            case FAILED -> hasWayBack ? List.of(retry, back, end) : List.of(retry, end);
-                            case INTERRUPTED -> List.of(resume, hasWayBack ? back : cancel);
-                            case DONE, CANCELLED -> hasWayBack ? List.of(undo, close) : List.of(close);
+                            case FAILED -> canUndo ? List.of(retry, back, end) : List.of(retry, end);
+                            case INTERRUPTED -> List.of(resume, canUndo ? back : cancel);
+                            case DONE, CANCELLED -> canUndo ? List.of(undo, close) : List.of(close);
                         });
     }
 
@@ -208,7 +208,7 @@ final class RunningView extends VBox {
         boolean interrupted = operation.phase() == OperationPhase.INTERRUPTED;
         String awaited = operation.progress().awaited().map(words::reason).orElse("");
         String problem = operation.progress().problem().map(words::failure).orElse("");
-        List<Finding> keysLeft = model.keysLeft().get();
+        List<Finding> keysLeft = model.strayKeys().get();
         Optional<NodeAddress> sentinel = operation.sentinelToRestart();
         OperationState state = operation.progress().state();
         boolean isDone = state.phase() == OperationPhase.DONE;
@@ -233,7 +233,7 @@ final class RunningView extends VBox {
         }
         if (!keysLeft.isEmpty()) {
             FindingWords findings = new FindingWords(context.messages().locale(), words::name, MAX_SLOTS);
-            String left = String.join("\n", findings.together(keysLeft).values());
+            String left = String.join("\n", findings.describeGrouped(keysLeft).values());
             shown.add(note(Tone.WARN, "mdi2a-alert", left, words.get("running.keysLeft.help")));
         }
         if (!awaited.isEmpty()) {
@@ -247,11 +247,11 @@ final class RunningView extends VBox {
 
     private List<HBox> verification(OperationWords words, OperationState state) {
         List<HBox> all = new ArrayList<>();
-        state.doubts().stream()
+        state.unverifiedReasons().stream()
                 .limit(1)
                 .forEach(doubt -> all.add(warning(words.get("running.unverified", words.reason(doubt)))));
         state.unsaved().forEach(unsaved -> all.add(warning(words.get("running.unsaved", words.reason(unsaved)))));
-        if (state.doubts().isEmpty()) {
+        if (state.unverifiedReasons().isEmpty()) {
             // green would hide that a restart brings the old value back
             Tone tone = state.unsaved().isEmpty() ? Tone.OK : Tone.MUTED;
             all.add(note(

@@ -7,7 +7,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.TextFormatter;
 import javafx.util.Duration;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 
 /** The number of slots of a staged move. The plan follows as soon as the user stops typing, so that Apply applies what the user sees. */
 final class SlotCountField extends TextField {
@@ -25,7 +25,7 @@ final class SlotCountField extends TextField {
         setMinWidth(USE_PREF_SIZE);
         setTextFormatter(
                 new TextFormatter<String>(edit -> edit.getControlNewText().matches("[0-9]{0,5}") ? edit : null));
-        Spoken.name(this, name);
+        ScreenReaderText.name(this, name);
         textProperty().subscribe(pause::playFromStart);
         pause.setOnFinished(event -> commit());
         setOnAction(event -> commit());

@@ -45,7 +45,7 @@ final class StagedBody {
                 .retainAll(plan.plan().moves().stream().map(StagedBody::ends).collect(Collectors.toSet()));
         words = context.words(plan.plan());
         PlanPreviewView preview = new PlanPreviewView(context.messages().locale());
-        PlanStory story = context.teller().tell(plan.plan(), plan.preview());
+        PlanStory story = context.storyBuilder().build(plan.plan(), plan.preview());
         steps = steps(plan);
         nodes = preview.nodes(story);
         risks = risks(plan, preview, story);

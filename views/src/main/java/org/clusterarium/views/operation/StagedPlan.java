@@ -34,8 +34,9 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
 
     /** Returns a copy whose preview includes the scanned contents of the slots that move. */
     StagedPlan with(MoveContents found, MoveRates rates) {
-        PlanPreview closer = PlanPreview.of(plan, found.in(picture), rates).with(found);
-        return new StagedPlan(plan, picture, closer, staleness);
+        PlanPreview refined =
+                PlanPreview.of(plan, found.applyTo(picture), rates).with(found);
+        return new StagedPlan(plan, picture, refined, staleness);
     }
 
     /** The plan as an editable draft; empty if changes cannot be added to it or removed one by one. */

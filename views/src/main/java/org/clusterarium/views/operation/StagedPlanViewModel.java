@@ -60,18 +60,18 @@ public final class StagedPlanViewModel {
     private final ReadOnlyObjectWrapper<Optional<StagedPlan>> staged = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<Optional<StagingProblem>> problem =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyBooleanWrapper looking = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper surveying = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper undoable = new ReadOnlyBooleanWrapper();
     private final Deque<Optional<Plan>> history = new ArrayDeque<>();
-    private final List<PlanEdit> wishes = new ArrayList<>();
+    private final List<PlanEdit> pendingEdits = new ArrayList<>();
     private Optional<ClusterSurvey> survey = Optional.empty();
     private Optional<Plan> movedByServers = Optional.empty();
     private boolean outdated;
-    private final ReadOnlyBooleanWrapper lookingAtKeys = new ReadOnlyBooleanWrapper();
-    private final AwaitedLook awaitedKeys;
+    private final ReadOnlyBooleanWrapper scanningKeys = new ReadOnlyBooleanWrapper();
+    private final SurveyTracker awaitedKeys;
     private ClusterTopology compared = ClusterTopology.EMPTY;
-    private final LatestRequest look;
-    private final AwaitedLook awaited;
+    private final LatestRequest surveyRequest;
+    private final SurveyTracker awaited;
 
     /** A change to the plan, applied once a fresh survey is available. */
     private interface PlanEdit {
@@ -82,9 +82,9 @@ public final class StagedPlanViewModel {
     public StagedPlanViewModel(MomentViewModel moment, Executor windowThread) {
         this.moment = moment;
         this.windowThread = windowThread;
-        look = new LatestRequest(windowThread);
-        awaited = new AwaitedLook(windowThread);
-        awaitedKeys = new AwaitedLook(windowThread);
+        surveyRequest = new LatestRequest(windowThread);
+        awaited = new SurveyTracker(windowThread);
+        awaitedKeys = new SurveyTracker(windowThread);
         moment.deployment().subscribe((before, after) -> forget());
         moment.snapshot().subscribe(this::compare);
     }
@@ -95,8 +95,8 @@ public final class StagedPlanViewModel {
     }
 
     /** Whether the cluster is being surveyed before something is staged. */
-    public ReadOnlyBooleanProperty looking() {
-        return looking.getReadOnlyProperty();
+    public ReadOnlyBooleanProperty surveying() {
+        return surveying.getReadOnlyProperty();
     }
 
     /** The progress of the survey. */
@@ -105,8 +105,8 @@ public final class StagedPlanViewModel {
     }
 
     /** Whether the keys that would move are being scanned. */
-    public ReadOnlyBooleanProperty lookingAtKeys() {
-        return lookingAtKeys.getReadOnlyProperty();
+    public ReadOnlyBooleanProperty scanningKeys() {
+        return scanningKeys.getReadOnlyProperty();
     }
 
     /** The progress of the key scan; {@code questions} counts keys. */
@@ -115,9 +115,9 @@ public final class StagedPlanViewModel {
     }
 
     /** Stops the key scan; the plan stays, without the scan's results. */
-    public void stopLookingAtKeys() {
+    public void stopKeyScan() {
         awaitedKeys.cancel();
-        lookingAtKeys.set(false);
+        scanningKeys.set(false);
     }
 
     /** Why the latest change could not be staged; empty if it was staged. */
@@ -156,7 +156,7 @@ public final class StagedPlanViewModel {
     }
 
     /** Replaces the staged plan with the rollback of an ended or stopped operation. It is based on the cluster's actual state, not on the operation's plan. */
-    public void stageWayBack(OperationState operation) {
+    public void stageRollback(OperationState operation) {
         outdated = true;
         edit((now, seen) -> {
             Plan back = RecoveryAdvisor.advise(operation, seen.observation().views())
@@ -218,8 +218,8 @@ public final class StagedPlanViewModel {
 
     /** Discards the staged plan and cancels the survey. A lab also ends the node that the plan would have added; the discard then cannot be undone. */
     public void clear() {
-        stopLooking();
-        stopLookingAtKeys();
+        stopSurvey();
+        stopKeyScan();
         problem.set(Optional.empty());
         staged.get().ifPresent(discarded -> {
             remember();
@@ -258,7 +258,7 @@ public final class StagedPlanViewModel {
     }
 
     /** Surveys the cluster again. A staged plan that is an editable draft is replanned for the current state. */
-    public void lookAgain() {
+    public void resurvey() {
         outdated = true;
         edit((now, seen) -> {
             Optional<PlanDraft> draft = now.flatMap(PlanDraft::of);
@@ -267,11 +267,11 @@ public final class StagedPlanViewModel {
     }
 
     /** Cancels the survey, and drops the changes that were waiting for it. */
-    public void stopLooking() {
-        look.cancel();
+    public void stopSurvey() {
+        surveyRequest.cancel();
         awaited.cancel();
-        wishes.clear();
-        looking.set(false);
+        pendingEdits.clear();
+        surveying.set(false);
     }
 
     public void dismissProblem() {
@@ -279,7 +279,7 @@ public final class StagedPlanViewModel {
     }
 
     /** Shows a problem with a plan that occurred elsewhere, for example with its file. */
-    public void tell(StagingProblem trouble) {
+    public void showProblem(StagingProblem trouble) {
         problem.set(Optional.of(trouble));
     }
 
@@ -294,7 +294,7 @@ public final class StagedPlanViewModel {
         undoable.set(false);
         survey = Optional.empty();
         problem.set(Optional.empty());
-        stopLookingAtKeys();
+        stopKeyScan();
         staged.set(Optional.empty());
     }
 
@@ -304,7 +304,7 @@ public final class StagedPlanViewModel {
     }
 
     private void forget() {
-        stopLooking();
+        stopSurvey();
         begun();
     }
 
@@ -332,43 +332,43 @@ public final class StagedPlanViewModel {
             problem.set(Optional.of(new StagingProblem(StagingProblem.Kind.NO_OPERATIONS, Optional.empty())));
             return;
         }
-        wishes.add(edit);
-        if (looking.get()) {
+        pendingEdits.add(edit);
+        if (surveying.get()) {
             return;
         }
         if (survey.filter(this::isFresh).isPresent()) {
             apply();
         } else {
-            looking.set(true);
-            look.await(port.get().survey(Set.of(), awaited.begin()), this::looked, this::notLooked);
+            surveying.set(true);
+            surveyRequest.await(port.get().survey(Set.of(), awaited.begin()), this::surveyed, this::surveyFailed);
         }
     }
 
-    private void looked(ClusterSurvey seen) {
-        looking.set(false);
+    private void surveyed(ClusterSurvey seen) {
+        surveying.set(false);
         survey = Optional.of(seen);
         outdated = false;
         apply();
     }
 
-    private void notLooked(Throwable failure) {
-        looking.set(false);
-        wishes.clear();
-        tell(StagingProblem.of(StagingProblem.Kind.SURVEY_FAILED, failure));
+    private void surveyFailed(Throwable failure) {
+        surveying.set(false);
+        pendingEdits.clear();
+        showProblem(StagingProblem.of(StagingProblem.Kind.SURVEY_FAILED, failure));
     }
 
     private void apply() {
         ClusterSurvey seen = survey.orElseThrow();
         Optional<Plan> before = staged.get().map(StagedPlan::plan);
         Optional<Plan> now = before;
-        for (PlanEdit edit : List.copyOf(wishes)) {
+        for (PlanEdit edit : List.copyOf(pendingEdits)) {
             try {
                 now = edit.apply(now, seen).filter(plan -> !plan.isEmpty());
             } catch (RefusedException e) {
                 problem.set(Optional.of(StagingProblem.of(StagingProblem.Kind.IMPOSSIBLE, e)));
             }
         }
-        wishes.clear();
+        pendingEdits.clear();
         if (!now.equals(before)) {
             remember();
         }
@@ -379,12 +379,12 @@ public final class StagedPlanViewModel {
         compared = ClusterTopology.EMPTY;
         staged.set(plan);
         compare(moment.snapshot().get());
-        lookAtKeys();
+        scanKeys();
     }
 
     /** Scans the slots that move in the background. The preview is shown at once, and gets the results when they arrive. */
-    private void lookAtKeys() {
-        stopLookingAtKeys();
+    private void scanKeys() {
+        stopKeyScan();
         Optional<Plan> plan = staged.get()
                 .map(StagedPlan::plan)
                 .filter(shown -> !shown.moves().isEmpty());
@@ -393,12 +393,12 @@ public final class StagedPlanViewModel {
             return;
         }
         SurveyProgress following = awaitedKeys.begin();
-        lookingAtKeys.set(true);
+        scanningKeys.set(true);
         port.get()
                 .contents(plan.get(), following)
                 .whenComplete((found, failure) -> windowThread.execute(() -> {
                     if (following.isWanted()) {
-                        stopLookingAtKeys();
+                        stopKeyScan();
                         if (found != null) {
                             staged.set(staged.get().map(one -> one.with(found, moment.moveRates())));
                         }
@@ -424,12 +424,12 @@ public final class StagedPlanViewModel {
                         seen.picture().topology(),
                         ClusterObservation.mergedTopology(moment.snapshot().get()))
                 && seen.picture().facts().entrySet().stream()
-                        .allMatch(node ->
-                                holdsAsMuch(node.getKey(), node.getValue().keys()));
+                        .allMatch(node -> hasSimilarKeyCount(
+                                node.getKey(), node.getValue().keys()));
     }
 
     /** Whether a node's key count is still close enough to the surveyed one for the figures of a preview. */
-    private boolean holdsAsMuch(NodeId node, long keysThen) {
+    private boolean hasSimilarKeyCount(NodeId node, long keysThen) {
         NodeStatus now = moment.snapshot().get().nodes().get(node);
         return now == null || !now.reachable() || Math.abs(now.keys() - keysThen) <= keysThen * TYPICAL_GROWTH;
     }

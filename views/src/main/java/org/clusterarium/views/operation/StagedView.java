@@ -35,7 +35,7 @@ final class StagedView extends VBox {
     private final Button operate;
     private final PaceControl pace;
     private final Label summary = Parts.paragraph("", "operation-summary");
-    private Label looked = new Label();
+    private Label surveyProgress = new Label();
     private Pill keysSeen = new Pill("", Tone.INFO);
     private final Subscription subscription;
     private final Map<List<NodeId>, SlotCountField> counts = new HashMap<>();
@@ -57,10 +57,10 @@ final class StagedView extends VBox {
         operate.setMaxWidth(Double.MAX_VALUE);
         subscription = Subscription.combine(
                 model.staged().staged().subscribe(value -> build()),
-                model.staged().looking().subscribe(value -> build()),
-                model.staged().counts().subscribe(this::tell),
-                model.staged().lookingAtKeys().subscribe((before, after) -> build()),
-                model.staged().keysSeen().subscribe(this::tellKeys),
+                model.staged().surveying().subscribe(value -> build()),
+                model.staged().counts().subscribe(this::showSurveyProgress),
+                model.staged().scanningKeys().subscribe((before, after) -> build()),
+                model.staged().keysSeen().subscribe(this::showKeyProgress),
                 folded.subscribe((before, after) -> build()),
                 model.starting().subscribe(value -> update()),
                 model.pace().subscribe(chosen -> {
@@ -75,10 +75,10 @@ final class StagedView extends VBox {
 
     private void build() {
         Optional<StagedPlan> plan = model.staged().staged().get();
-        boolean looking = model.staged().looking().get();
+        boolean isSurveying = model.staged().surveying().get();
         if (plan.isPresent()) {
             Parts.show(pace, plan.get().hasPace());
-            List<Node> parts = new ArrayList<>(header(plan.get(), looking));
+            List<Node> parts = new ArrayList<>(header(plan.get(), isSurveying));
             if (folded.get()) {
                 parts.add(StripContext.filler());
             } else {
@@ -95,8 +95,8 @@ final class StagedView extends VBox {
                 applyCss();
             }
             update();
-        } else if (looking) {
-            getChildren().setAll(lookingLine());
+        } else if (isSurveying) {
+            getChildren().setAll(surveyLine());
         } else {
             getChildren().clear();
         }
@@ -111,32 +111,32 @@ final class StagedView extends VBox {
         return box;
     }
 
-    private void tell(SurveyProgress.Counts counts) {
-        looked.setText(
+    private void showSurveyProgress(SurveyProgress.Counts counts) {
+        surveyProgress.setText(
                 counts.nodes() == 0
                         ? words.get("staged.looking")
                         : words.get("staged.looked", counts.nodesDone(), counts.nodes(), counts.questions()));
     }
 
-    private void tellKeys(SurveyProgress.Counts counts) {
+    private void showKeyProgress(SurveyProgress.Counts counts) {
         keysSeen.setText(words.get("staged.keys", words.count(counts.questions())));
     }
 
-    private HBox lookingLine() {
+    private HBox surveyLine() {
         ProgressIndicator wheel = new ProgressIndicator();
         wheel.getStyleClass().add("operation-wheel");
-        looked = Parts.paragraph("");
-        tell(model.staged().counts().get());
+        surveyProgress = Parts.paragraph("");
+        showSurveyProgress(model.staged().counts().get());
         HBox line = StripContext.row(
-                wheel, looked, Parts.gap(), context.button("staged.stop", "", model.staged()::stopLooking));
+                wheel, surveyProgress, Parts.gap(), context.button("staged.stop", "", model.staged()::stopSurvey));
         line.setId("staged-looking");
         return line;
     }
 
-    private List<Node> header(StagedPlan plan, boolean looking) {
+    private List<Node> header(StagedPlan plan, boolean isSurveying) {
         Label title = Parts.paragraph(words.get("staged.title", words.kind(plan.plan())), "operation-title");
         summarize();
-        FlowPane pills = Parts.flow(pills(plan, looking).toArray(Node[]::new));
+        FlowPane pills = Parts.flow(pills(plan, isSurveying).toArray(Node[]::new));
         Parts.show(pills, !pills.getChildren().isEmpty());
         return List.of(StripContext.row(title, Parts.gap(), context.fold(folded)), summary, pills);
     }
@@ -154,7 +154,7 @@ final class StagedView extends VBox {
                 .ifPresent(rehearse ->
                         tools.getChildren().add(context.icon("staged.rehearse", "mdi2t-test-tube", rehearse)));
         HBox row = StripContext.row(
-                context.helped("staged.discard", "", model.staged()::clear), tools, Parts.gap(), applyHolder);
+                context.buttonWithHelp("staged.discard", "", model.staged()::clear), tools, Parts.gap(), applyHolder);
         row.getStyleClass().add("operation-buttons");
         return row;
     }
@@ -167,7 +167,7 @@ final class StagedView extends VBox {
                         plan -> summary.setText(words.summary(plan, model.pace().get())));
     }
 
-    private List<Node> pills(StagedPlan plan, boolean looking) {
+    private List<Node> pills(StagedPlan plan, boolean isSurveying) {
         List<Node> pills = new ArrayList<>();
         long serious = plan.risks(Risk.Level.HIGH);
         long others = plan.risks(Risk.Level.MEDIUM);
@@ -179,23 +179,23 @@ final class StagedView extends VBox {
         }
         if (!plan.staleness().differences().isEmpty()) {
             pills.add(new Pill(words.get("staged.stale"), plan.staleness().isBlocking() ? Tone.DANGER : Tone.WARN));
-            pills.add(context.button("staged.again", "mdi2r-refresh", model.staged()::lookAgain));
+            pills.add(context.button("staged.again", "mdi2r-refresh", model.staged()::resurvey));
         }
-        if (looking) {
+        if (isSurveying) {
             pills.add(new Pill(words.get("staged.lookingAgain"), Tone.INFO));
         }
-        if (model.staged().lookingAtKeys().get()) {
+        if (model.staged().scanningKeys().get()) {
             keysSeen = new Pill("", Tone.INFO);
-            tellKeys(model.staged().keysSeen().get());
+            showKeyProgress(model.staged().keysSeen().get());
             pills.add(keysSeen);
-            pills.add(context.button("staged.keys.stop", "", model.staged()::stopLookingAtKeys));
+            pills.add(context.button("staged.keys.stop", "", model.staged()::stopKeyScan));
         }
         return pills;
     }
 
     /** Updates the Apply button. Called once per frame, because its state depends on more than the plan. */
     void update() {
-        Optional<Obstacle> obstacle = model.toApply();
+        Optional<Obstacle> obstacle = model.obstacleToApply();
         boolean starting = model.starting().get();
         String text = words.get(starting ? "staged.starting" : "staged.apply");
         boolean observing = obstacle.equals(Optional.of(Obstacle.OBSERVE));

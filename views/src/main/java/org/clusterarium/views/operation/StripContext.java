@@ -15,9 +15,9 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.control.DisabledHints;
 import org.clusterarium.views.control.NodeGlyph;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.plan.PlanStoryBuilder;
 import org.clusterarium.views.words.Messages;
@@ -45,10 +45,10 @@ public record StripContext(
 
     /** As {@link #words()}, with the newcomers of a plan by their address. */
     OperationWords words(Plan plan) {
-        return new OperationWords(messages, teller().names(plan));
+        return new OperationWords(messages, storyBuilder().names(plan));
     }
 
-    PlanStoryBuilder teller() {
+    PlanStoryBuilder storyBuilder() {
         return new PlanStoryBuilder(NodeNames.of(moment.snapshot().get()), moment.shards(), messages.locale());
     }
 
@@ -83,7 +83,7 @@ public record StripContext(
     }
 
     /** A button whose tooltip is the text {@code <id>.help}. */
-    Button helped(String id, String icon, Runnable action) {
+    Button buttonWithHelp(String id, String icon, Runnable action) {
         Button button = button(id, icon, action);
         button.setTooltip(new Tooltip(messages.get(id + ".help")));
         return button;
@@ -116,7 +116,7 @@ public record StripContext(
     /** Disables a button if there is an obstacle, and shows the reason as a tooltip. The holder has it too, because disabled controls show none. */
     static void allow(HBox holder, Button button, Optional<String> obstacle, String help) {
         button.setDisable(obstacle.isPresent());
-        Reasons.explain(holder, button, obstacle.orElse(help));
+        DisabledHints.explain(holder, button, obstacle.orElse(help));
     }
 
     static HBox row(Node... parts) {

@@ -38,9 +38,9 @@ final class UnfinishedBar extends VBox {
                 .withZone(ZoneId.systemDefault());
         subscription = Changes.follow(
                 this::build,
-                model.left().left(),
-                model.left().problem(),
-                model.left().busy());
+                model.unfinished().pending(),
+                model.unfinished().problem(),
+                model.unfinished().busy());
     }
 
     void dispose() {
@@ -49,7 +49,7 @@ final class UnfinishedBar extends VBox {
 
     private void build() {
         getChildren().clear();
-        List<UnfinishedOperation> left = model.left().left().get();
+        List<UnfinishedOperation> left = model.unfinished().pending().get();
         if (left.isEmpty()) {
             return;
         }
@@ -58,12 +58,13 @@ final class UnfinishedBar extends VBox {
         String more = left.size() > 1 ? " · " + words.get("left.more", left.size() - 1) : "";
         HBox note = RunningView.note(
                 Tone.WARN, "mdi2a-alert", title(words, operation) + more, found(words, operation.recovery()));
-        boolean busy = model.left().busy().get();
+        boolean busy = model.unfinished().busy().get();
         Button resume = context.button("left.resume", "mdi2p-play", () -> model.resume(operation), "accent");
         Button back = context.button("left.back", "mdi2u-undo-variant", () -> model.rollBack(operation));
-        Button leave = context.helped("left.leave", "", () -> model.left().leave(operation));
+        Button leave = context.buttonWithHelp(
+                "left.leave", "", () -> model.unfinished().leave(operation));
         leave.setDisable(busy);
-        shown = model.toChange();
+        shown = model.obstacleToChange();
         Optional<String> obstacle = busy ? Optional.of(words.get("left.busy")) : shown.map(words::obstacle);
         HBox resumeHolder = StripContext.holder(resume);
         HBox backHolder = StripContext.holder(back);
@@ -76,7 +77,7 @@ final class UnfinishedBar extends VBox {
         }
         RunningView.addButtons(note, buttons.toArray(Node[]::new));
         getChildren().add(note);
-        model.left()
+        model.unfinished()
                 .problem()
                 .get()
                 .ifPresent(problem -> getChildren()
@@ -85,7 +86,7 @@ final class UnfinishedBar extends VBox {
 
     /** Rebuilds the bar if the connection's mode has changed. Called once per frame. */
     void update() {
-        if (!getChildren().isEmpty() && !model.toChange().equals(shown)) {
+        if (!getChildren().isEmpty() && !model.obstacleToChange().equals(shown)) {
             build();
         }
     }

@@ -18,9 +18,9 @@ import org.clusterarium.views.moment.MomentViewModel;
 /** Operations that an earlier session left unfinished: asked for when a deployment is opened. Needs no toolkit. */
 public final class UnfinishedOperationsViewModel {
     private final MomentViewModel moment;
-    private final LatestRequest question;
+    private final LatestRequest request;
     private final Runnable onBegun;
-    private final ReadOnlyObjectWrapper<List<UnfinishedOperation>> left = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<List<UnfinishedOperation>> pending = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<StagingProblem>> problem =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
@@ -28,18 +28,18 @@ public final class UnfinishedOperationsViewModel {
     /** @param onBegun called when an operation is resumed or rolled back */
     UnfinishedOperationsViewModel(MomentViewModel moment, Executor windowThread, Runnable onBegun) {
         this.moment = moment;
-        question = new LatestRequest(windowThread);
+        request = new LatestRequest(windowThread);
         this.onBegun = onBegun;
         moment.deployment().subscribe((before, after) -> {
-            left.set(List.of());
+            pending.set(List.of());
             problem.set(Optional.empty());
-            ask();
+            reload();
         });
     }
 
     /** The operations that wait for a decision, the newest first. */
-    public ReadOnlyObjectProperty<List<UnfinishedOperation>> left() {
-        return left.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<UnfinishedOperation>> pending() {
+        return pending.getReadOnlyProperty();
     }
 
     /** Why the latest decision could not be carried out; empty if it was. */
@@ -62,14 +62,14 @@ public final class UnfinishedOperationsViewModel {
 
     /** Leaves the cluster as it is. */
     public void leave(UnfinishedOperation operation) {
-        decide(port -> port.leave(operation.id()));
+        decide(port -> port.abandon(operation.id()));
     }
 
     /** Reloads the unfinished operations. A failure is ignored, as if there were none. */
-    void ask() {
-        question.cancel();
+    void reload() {
+        request.cancel();
         busy.set(false);
-        moment.operations().ifPresent(port -> question.await(port.unfinished(), left::set));
+        moment.operations().ifPresent(port -> request.await(port.unfinished(), pending::set));
     }
 
     private void decide(Function<Operations, CompletionStage<?>> decision) {
@@ -79,7 +79,7 @@ public final class UnfinishedOperationsViewModel {
         moment.operations().ifPresent(port -> {
             busy.set(true);
             problem.set(Optional.empty());
-            question.await(decision.apply(port), done -> decided(), this::failed);
+            request.await(decision.apply(port), done -> decided(), this::failed);
         });
     }
 
@@ -87,7 +87,7 @@ public final class UnfinishedOperationsViewModel {
         busy.set(false);
         problem.set(Optional.empty());
         onBegun.run();
-        ask();
+        reload();
     }
 
     private void failed(Throwable failure) {

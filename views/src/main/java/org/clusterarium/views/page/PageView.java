@@ -71,7 +71,7 @@ public final class PageView extends VBox {
      *
      * @param next what it means and what to do; may be empty
      */
-    public void say(String sentence, String next) {
+    public void setHeadline(String sentence, String next) {
         answer.setText(sentence);
         Parts.showText(detail, next);
     }

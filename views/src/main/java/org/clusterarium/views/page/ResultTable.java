@@ -32,7 +32,7 @@ import org.clusterarium.model.investigate.Table.Column;
 import org.clusterarium.model.investigate.Table.Unit;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.words.InvestigationWords;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +75,7 @@ public final class ResultTable extends TableView<List<Object>> {
     public ResultTable(InvestigationWords words) {
         this.words = words;
         setId("result-table");
-        Spoken.name(this, words.tableName());
+        ScreenReaderText.name(this, words.tableName());
         getStyleClass().add("result-table");
         setPlaceholder(new Label(""));
         Parts.show(ruler, false);

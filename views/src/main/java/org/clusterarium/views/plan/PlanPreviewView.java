@@ -106,7 +106,7 @@ public final class PlanPreviewView extends VBox {
     public Region nodes(PlanStory story) {
         GridPane grid = new GridPane();
         grid.getStyleClass().add("plan-nodes");
-        int most = story.nodes().stream()
+        int maxSlots = story.nodes().stream()
                 .mapToInt(node -> Math.max(node.before(), node.after()))
                 .max()
                 .orElse(0);
@@ -123,7 +123,7 @@ public final class PlanPreviewView extends VBox {
             glyph.show(node.master(), false, node.shard());
             Label name = Parts.fixedLabel(node.name());
             name.getStyleClass().add(node.changed() ? "strong" : "muted");
-            SlotBar bar = new SlotBar(node.before(), node.after(), Math.max(1, most), node.shard());
+            SlotBar bar = new SlotBar(node.before(), node.after(), Math.max(1, maxSlots), node.shard());
             GridPane.setHgrow(bar, Priority.ALWAYS);
             Label change = Parts.paragraph(node.change());
             if (!node.changed()) {
@@ -160,9 +160,9 @@ public final class PlanPreviewView extends VBox {
         int number = 1;
         for (PlanStory.Step step : steps.stream().limit(MAX_STEPS).toList()) {
             Label count = Parts.label(number++ + ".", "plan-number");
-            VBox told = new VBox(Parts.paragraph(step.text()));
-            step.why().ifPresent(why -> told.getChildren().add(reason(why)));
-            list.getChildren().add(line(count, told));
+            VBox description = new VBox(Parts.paragraph(step.text()));
+            step.why().ifPresent(why -> description.getChildren().add(reason(why)));
+            list.getChildren().add(line(count, description));
         }
         if (steps.size() > MAX_STEPS) {
             list.getChildren()
@@ -195,11 +195,11 @@ public final class PlanPreviewView extends VBox {
         private final int slotsBefore;
         private final int slotsAfter;
 
-        /** @param most slots that fill the whole width, 1 … 16384 */
-        SlotBar(int slotsBefore, int slotsAfter, int most, int shard) {
+        /** @param maxSlots slots that fill the whole width, 1 … 16384 */
+        SlotBar(int slotsBefore, int slotsAfter, int maxSlots, int shard) {
             this.slotsBefore = slotsBefore;
             this.slotsAfter = slotsAfter;
-            scale = 1.0 / Math.clamp(most, 1, HashSlot.COUNT);
+            scale = 1.0 / Math.clamp(maxSlots, 1, HashSlot.COUNT);
             getStyleClass().addAll("slot-bar", ShardStyle.of(shard));
             before.getStyleClass().add("slot-bar-before");
             after.getStyleClass().add("slot-bar-after");

@@ -62,13 +62,13 @@ public final class PlanStoryBuilder {
                 : plan.node(id).map(node -> names.at(node.address())).orElseGet(() -> names.of(id));
     }
 
-    public PlanStory tell(Plan plan, PlanPreview preview) {
-        Function<NodeId, String> called = names(plan);
-        PlanWords words = new PlanWords(language, called);
+    public PlanStory build(Plan plan, PlanPreview preview) {
+        Function<NodeId, String> nameOf = names(plan);
+        PlanWords words = new PlanWords(language, nameOf);
         Map<NodeId, String> hosts = hosts(plan);
         ShardNumbering numbers = hosts.isEmpty() ? shards : shards.next(Projection.after(ClusterTopology.EMPTY, plan));
         List<NodeLine> all = preview.nodes().stream()
-                .map(change -> line(change, called, numbers, words.load(plan, change.node())))
+                .map(change -> line(change, nameOf, numbers, words.load(plan, change.node())))
                 .toList();
         boolean changes = all.stream().anyMatch(NodeLine::changed);
         List<NodeLine> shown = all.stream()
@@ -121,18 +121,18 @@ public final class PlanStoryBuilder {
     }
 
     private NodeLine line(
-            NodeChange change, Function<NodeId, String> called, ShardNumbering numbers, Optional<String> load) {
+            NodeChange change, Function<NodeId, String> nameOf, ShardNumbering numbers, Optional<String> load) {
         Optional<NodeState> shape = change.after().or(change::before);
         boolean master = shape.filter(known -> known.master().isEmpty()).isPresent();
         NodeId leader = shape.flatMap(NodeState::master).orElse(change.node());
         return new NodeLine(
                 change.node(),
-                called.apply(change.node()),
+                nameOf.apply(change.node()),
                 master,
                 numbers.of(leader),
                 slots(change.before()),
                 slots(change.after()),
-                words(change, called),
+                words(change, nameOf),
                 load,
                 change.isChanged());
     }
@@ -141,7 +141,7 @@ public final class PlanStoryBuilder {
         return shape.map(NodeState::slots).map(SlotSet::size).orElse(0);
     }
 
-    private String words(NodeChange change, Function<NodeId, String> called) {
+    private String words(NodeChange change, Function<NodeId, String> nameOf) {
         if (!change.isChanged()) {
             return texts.get("change.same");
         }
@@ -151,18 +151,18 @@ public final class PlanStoryBuilder {
             return texts.get("change.leaves");
         }
         if (change.before().isEmpty()) {
-            return after.map(master -> texts.get("change.newReplica", called.apply(master)))
+            return after.map(master -> texts.get("change.newReplica", nameOf.apply(master)))
                     .orElseGet(() -> slots(change.after()) == 0
                             ? texts.get("change.joins")
                             : texts.get("change.joinsWith", quantities.count(slots(change.after()))));
         }
         if (before.isPresent() && after.isPresent() && !before.equals(after)) {
-            return texts.get("change.follows", called.apply(before.get()), called.apply(after.get()));
+            return texts.get("change.follows", nameOf.apply(before.get()), nameOf.apply(after.get()));
         }
         if (before.isPresent() && after.isEmpty()) {
             return texts.get("change.promoted");
         }
-        return after.map(master -> texts.get("change.demoted", called.apply(master)))
+        return after.map(master -> texts.get("change.demoted", nameOf.apply(master)))
                 .orElseGet(() -> texts.get(
                         "change.slots",
                         quantities.count(slots(change.before())),

@@ -64,8 +64,8 @@ public final class ReportAuthor {
         Review review = facts.review();
         blocks.add(new Block.Heading(1, texts.get("title", facts.name())));
         blocks.add(new Block.Answer(words.answer(review)));
-        say(words.detail(review));
-        say(texts.get(
+        addParagraph(words.detail(review));
+        addParagraph(texts.get(
                 "period",
                 words.exact(review.period().fromMicros()),
                 words.exact(review.period().toMicros()),
@@ -90,12 +90,13 @@ public final class ReportAuthor {
             case ReportFacts.Replay.None none -> {}
             case ReportFacts.Replay.Impossible impossible -> {
                 section("replay");
-                say(texts.get("replay.impossible", impossible.reason()));
+                addParagraph(texts.get("replay.impossible", impossible.reason()));
             }
             case ReportFacts.Replay.Simulated simulated -> {
                 section("replay");
-                say(texts.get("replay.what", words.second(simulated.incident().startMicros())));
-                simulated.assumedMillis().ifPresent(millis -> say(texts.get("replay.assumed", millis)));
+                addParagraph(texts.get(
+                        "replay.what", words.second(simulated.incident().startMicros())));
+                simulated.assumedMillis().ifPresent(millis -> addParagraph(texts.get("replay.assumed", millis)));
                 blocks.add(new Block.Page(texts.get("section.replay"), simulated.html()));
             }
         }
@@ -105,11 +106,12 @@ public final class ReportAuthor {
         DeploymentSnapshot state = facts.state();
         section("state");
         if (state.topology().nodes().isEmpty()) {
-            say(texts.get("state.unknown"));
+            addParagraph(texts.get("state.unknown"));
             return;
         }
         HealthState health = facts.health().state();
-        say(texts.get("state", words.exact(state.timeMicros()), findings.name(health), findings.meaning(health)));
+        addParagraph(
+                texts.get("state", words.exact(state.timeMicros()), findings.name(health), findings.meaning(health)));
         ShardNumbering shards = ShardNumbering.EMPTY.next(state.topology());
         blocks.add(grid(
                 "node",
@@ -118,17 +120,20 @@ public final class ReportAuthor {
                                 .thenComparing(ClusterNode::isReplica))
                         .map(this::row)));
         section("findings");
-        Map<List<Finding>, String> found = findings.together(facts.health().findings());
+        Map<List<Finding>, String> found =
+                findings.describeGrouped(facts.health().findings());
         if (found.isEmpty()) {
-            say(texts.get("findings.none"));
+            addParagraph(texts.get("findings.none"));
         }
         found.forEach((alike, what) -> {
             blocks.add(new Block.Heading(
                     3, texts.get("finding", findings.severity(alike.getFirst().severity()), what)));
-            say(findings.why(alike.getFirst()));
-            say(findings.help(alike.getFirst()));
+            addParagraph(findings.why(alike.getFirst()));
+            addParagraph(findings.help(alike.getFirst()));
         });
-        findings.together(facts.health().accepted()).values().forEach(what -> say(texts.get("finding.accepted", what)));
+        findings.describeGrouped(facts.health().accepted())
+                .values()
+                .forEach(what -> addParagraph(texts.get("finding.accepted", what)));
     }
 
     private List<String> row(ClusterNode node) {
@@ -151,7 +156,7 @@ public final class ReportAuthor {
 
     private void configuration() {
         section("configuration");
-        say(facts.configuration()
+        addParagraph(facts.configuration()
                 .map(known -> texts.get(
                         known.options().isEmpty() ? "configuration.same" : "configuration.differs", known.asked()))
                 .orElse(texts.get("configuration.unknown")));
@@ -199,7 +204,7 @@ public final class ReportAuthor {
                         facts.forecast(),
                         facts.state().topology(),
                         facts.review().nowMicros())
-                .forEach(this::say);
+                .forEach(this::addParagraph);
     }
 
     private Block.Grid grid(String key, Stream<List<String>> rows) {
@@ -210,7 +215,7 @@ public final class ReportAuthor {
         blocks.add(new Block.Heading(2, texts.get("section." + key)));
     }
 
-    private void say(String text) {
+    private void addParagraph(String text) {
         if (!text.isEmpty()) {
             blocks.add(new Block.Paragraph(text));
         }

@@ -48,9 +48,9 @@ final class SvgChart {
     }
 
     private void mark(Incident incident) {
-        double from = x(chart.period().part(incident.startMicros()));
-        double to =
-                x(chart.period().part(incident.endMicros().orElse(chart.period().toMicros())));
+        double from = x(chart.period().fraction(incident.startMicros()));
+        double to = x(chart.period()
+                .fraction(incident.endMicros().orElse(chart.period().toMicros())));
         box(from, TOP, to - from, BOTTOM - TOP, Axes.bandColour(incident), 0.13);
         box(from, TOP, 1.5, BOTTOM - TOP, Axes.colour(incident), 1);
     }
@@ -72,7 +72,7 @@ final class SvgChart {
     }
 
     private void point(long micros, double part) {
-        add("%.1f,%.0f ", x(chart.period().part(micros)), y(part));
+        add("%.1f,%.0f ", x(chart.period().fraction(micros)), y(part));
     }
 
     private static double x(double part) {

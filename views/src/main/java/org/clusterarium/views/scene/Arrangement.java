@@ -13,7 +13,7 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Columns.Column;
 import org.clusterarium.views.scene.Layout.Grouping;
 
@@ -41,7 +41,7 @@ final class Arrangement {
     }
 
     Layout in(Box area, Focus focus) {
-        if (actors.size() > Layout.MAX_IN_FULL) {
+        if (actors.size() > Layout.MAX_FULL_SIZE) {
             return cells(area, focus);
         }
         boolean isByHost = actors.size() <= Layout.MAX_BY_HOST || focus.byHost();

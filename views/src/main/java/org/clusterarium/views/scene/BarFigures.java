@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.SlotReadings;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Actor.Phrase;
 import org.clusterarium.views.scene.Figure.Face;
 import org.clusterarium.views.scene.Figure.Hatch;
@@ -98,14 +98,14 @@ final class BarFigures {
         figures.add(new Rect(box, CORNER, Style.line(Ink.of(Token.DANGER), 1).on(Ink.of(Token.DANGER_SURFACE))));
         figures.add(new Hatch(box, new Ink(Token.DANGER, 0.35)));
         // the reason matters more than the numbers
-        Optional<Figure.Words> why = words.fit(reason, Face.BOLD, inside(box), 1);
+        Optional<Figure.Text> why = words.fit(reason, Face.BOLD, inside(box), 1);
         why.ifPresent(figures::add);
         double taken = why.map(text -> text.box().width() + PADDING).orElse(0.0);
         label(range, new Box(box.left(), box.top(), box.width() - taken, box.height()), Token.TEXT)
                 .ifPresent(figures::add);
     }
 
-    private Optional<Figure.Words> label(SlotRange range, Box box, Token ink) {
+    private Optional<Figure.Text> label(SlotRange range, Box box, Token ink) {
         String text = range.size() == 1 ? Integer.toString(range.first()) : range.first() + "–" + range.last();
         return box.width() < MIN_LABELLED
                 ? Optional.empty()
@@ -140,11 +140,11 @@ final class BarFigures {
             sums[i * count / bar.shown().size()] +=
                     Math.max(0, readings.value(bar.shown().first() + i));
         }
-        long most = Arrays.stream(sums).max().orElse(0);
+        long max = Arrays.stream(sums).max().orElse(0);
         double step = bar.box().width() / count;
         for (int i = 0; i < count; i++) {
             if (sums[i] > 0) {
-                double height = Math.max(1, (HEAT_HEIGHT - 6) * sums[i] / most);
+                double height = Math.max(1, (HEAT_HEIGHT - 6) * sums[i] / max);
                 Box box = new Box(bar.box().left() + i * step + 1, bar.box().top() - 4 - height, step - 2, height);
                 figures.add(new Rect(box, 0, Style.filled(Ink.of(Token.FAINT))));
             }

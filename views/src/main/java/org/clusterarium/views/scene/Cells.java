@@ -3,7 +3,7 @@ package org.clusterarium.views.scene;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Figure.Face;
 import org.clusterarium.views.scene.Layout.Group;
 import org.clusterarium.views.scene.Layout.Spot;

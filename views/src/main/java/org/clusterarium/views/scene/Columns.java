@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Figure.Face;
 import org.clusterarium.views.scene.Layout.Group;
 import org.clusterarium.views.scene.Layout.Spot;
@@ -76,29 +76,29 @@ final class Columns {
     }
 
     private Choice best() {
-        int most = columns.stream()
+        int maxServers = columns.stream()
                 .mapToInt(column -> column.servers().size())
                 .max()
                 .orElse(1);
         List<Choice> choices = new ArrayList<>();
         for (int tiers = 1; tiers <= Math.min(MAX_TIERS, columns.size()); tiers++) {
-            for (int rows = 1; rows <= Math.clamp(most, 1, MAX_ROWS); rows++) {
-                choices.add(choose(grid(tiers, rows), preference(tiers, rows, most)));
+            for (int rows = 1; rows <= Math.clamp(maxServers, 1, MAX_ROWS); rows++) {
+                choices.add(choose(grid(tiers, rows), preference(tiers, rows, maxServers)));
             }
         }
         return choices.stream().max(Comparator.comparingDouble(Choice::score)).orElseThrow();
     }
 
     /** A score bonus, in pixels of radius, for readable grids: masters above replicas, and the nodes of a box in one column. */
-    private double preference(int tiers, int rows, int most) {
+    private double preference(int tiers, int rows, int maxServers) {
         if (columns.getFirst().host().isEmpty()) {
             // a shard must stand below its slots
-            boolean isWanted = rows == (columns.size() == 1 ? 1 : Math.min(most, MAX_ROWS));
+            boolean isWanted = rows == (columns.size() == 1 ? 1 : Math.min(maxServers, MAX_ROWS));
             return (isWanted ? 0 : -8 * MAX_RADIUS)
                     - (columns.size() * MIN_SHARD_WIDTH <= area.width() ? 8 * MAX_RADIUS : 4) * (tiers - 1);
         }
         boolean hasTwoRows = tiers * rows == 2 && (tiers == 1 || columns.size() > 3 && !hasSentinels);
-        return (hasTwoRows ? 10 : -10.0 * (tiers - 1)) + (rows == most && columns.size() > 1 ? 22 : 0);
+        return (hasTwoRows ? 10 : -10.0 * (tiers - 1)) + (rows == maxServers && columns.size() > 1 ? 22 : 0);
     }
 
     private Grid grid(int tiers, int rows) {

@@ -35,8 +35,8 @@ public record Curve(double fromX, double fromY, double controlX, double controlY
 
     /** The part of the curve that is outside the discs at its ends. */
     Curve between(double fromRadius, double toRadius) {
-        double start = leaves(fromRadius);
-        double end = 1 - reversed().leaves(toRadius);
+        double start = exitParameter(fromRadius);
+        double end = 1 - reversed().exitParameter(toRadius);
         double middle = (start + end) / 2;
         double x = 2 * xAt(middle) - (xAt(start) + xAt(end)) / 2;
         double y = 2 * yAt(middle) - (yAt(start) + yAt(end)) / 2;
@@ -44,7 +44,7 @@ public record Curve(double fromX, double fromY, double controlX, double controlY
     }
 
     /** The parameter t (0 to 0.45) at which the curve exits a disc around its start. A bent curve exits sooner than a straight one. */
-    private double leaves(double radius) {
+    private double exitParameter(double radius) {
         double inside = 0;
         double outside = 0.45;
         for (int halving = 0; halving < 10; halving++) {

@@ -2,7 +2,7 @@ package org.clusterarium.views.scene;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.theme.Token;
 
 /** One thing to paint. All sizes are pixels at 100 % zoom, and y grows downwards. */
@@ -107,23 +107,23 @@ public sealed interface Figure {
         private static final double HEAD_WIDTHS = 2.6;
 
         /** The distance from the centre of the arrowhead to its tip; 0 without a head. */
-        public double head() {
+        public double headLength() {
             return hasHead ? HEAD_WIDTHS * Math.max(2, style.width()) : 0;
         }
 
         /** The x at which the line ends: the centre of the arrowhead, so that the tip stays sharp. */
         public double endX() {
-            return curve.toX() - head() * Math.cos(curve.endAngle());
+            return curve.toX() - headLength() * Math.cos(curve.endAngle());
         }
 
         /** The y at which the line ends; see {@link #endX}. */
         public double endY() {
-            return curve.toY() - head() * Math.sin(curve.endAngle());
+            return curve.toY() - headLength() * Math.sin(curve.endAngle());
         }
     }
 
     /** A line of text that fills its box. */
-    record Words(String text, Box box, Face face, Ink ink) implements Figure {}
+    record Text(String text, Box box, Face face, Ink ink) implements Figure {}
 
     /** Where a {@link Band} begins and ends at one height. */
     record Section(double left, double right, double y) {

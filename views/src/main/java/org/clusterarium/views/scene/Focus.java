@@ -53,7 +53,7 @@ public record Focus(
         return plan.map(Plan::moves).orElse(List.of());
     }
 
-    Optional<NodeId> pointed() {
+    Optional<NodeId> hoveredOrSelected() {
         return hovered.or(() -> selected);
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.ProcessState;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Actor.Phrase;
 import org.clusterarium.views.scene.Figure.Face;
 import org.clusterarium.views.scene.Figure.Ink;
@@ -27,7 +27,7 @@ final class HostFigures {
     private static final double POWER_WIDTH = 72;
     private static final double PADDING = 14;
     /** A host needs this width for its name and the word on its power button. */
-    private static final double ROOMY = 205;
+    private static final double WIDE_FOOTER_WIDTH = 205;
 
     private static final double MIN_NAME_WIDTH = 44;
     private static final double ZIGZAG = 10;
@@ -37,9 +37,9 @@ final class HostFigures {
     private final boolean hasButtons;
     private final boolean addsNodes;
     private final List<Figure> figures = new ArrayList<>();
-    private final List<Figure.Words> labels = new ArrayList<>();
+    private final List<Figure.Text> labels = new ArrayList<>();
     private final List<Switch> switches = new ArrayList<>();
-    private boolean isCounting;
+    private boolean showsStopwatch;
 
     HostFigures(Moment moment, Layout layout, Focus focus, SceneWords words, Viewport viewport) {
         this.moment = moment;
@@ -67,7 +67,7 @@ final class HostFigures {
         return figures;
     }
 
-    List<Figure.Words> labels() {
+    List<Figure.Text> labels() {
         return labels;
     }
 
@@ -76,8 +76,8 @@ final class HostFigures {
     }
 
     /** Whether a host's label shows a running time in seconds. */
-    boolean isCounting() {
-        return isCounting;
+    boolean showsStopwatch() {
+        return showsStopwatch;
     }
 
     private void draw(Group group, Focus focus) {
@@ -97,12 +97,12 @@ final class HostFigures {
     }
 
     private void footer(HostStatus host, Box footer) {
-        double padding = footer.width() >= ROOMY ? PADDING : 5;
+        double padding = footer.width() >= WIDE_FOOTER_WIDTH ? PADDING : 5;
         double left = footer.left() + padding;
         double right = buttons(host, footer);
         Phrase name = SceneWords.host(Token.TEXT, host.host().name());
         Box room = new Box(left, footer.top(), right - left, footer.height());
-        Optional<Figure.Words> written = Optional.of(room)
+        Optional<Figure.Text> written = Optional.of(room)
                 .filter(any -> footer.height() > BUTTON + 6)
                 .flatMap(any -> words.fit(Phrase.of(Token.TEXT, name.text()), Face.TITLE, room, 0))
                 .or(() -> words.fit(name, Face.BOLD, room, 0));
@@ -114,7 +114,7 @@ final class HostFigures {
 
     private Phrase state(HostStatus host) {
         if (host.state() == ProcessState.KILLED || host.state() == ProcessState.PAUSED) {
-            isCounting = true;
+            showsStopwatch = true;
             String time = words.age(moment.nowMicros() - host.sinceMicros());
             return host.state() == ProcessState.KILLED
                     ? words.phrase(Token.DANGER, "host.off", time)
@@ -142,7 +142,7 @@ final class HostFigures {
                 : List.of(Switch.Kind.MENU);
         for (Switch.Kind kind : kinds) {
             boolean isPower = kind == Switch.Kind.KILL || kind == Switch.Kind.BOOT;
-            double width = isPower && footer.width() >= ROOMY ? POWER_WIDTH : BUTTON;
+            double width = isPower && footer.width() >= WIDE_FOOTER_WIDTH ? POWER_WIDTH : BUTTON;
             // a host that is off needs the room for its stopwatch
             if (right - width - footer.left() >= MIN_NAME_WIDTH
                     && (kind != Switch.Kind.ADD_NODE || addsNodes && !isOff)) {
@@ -189,12 +189,12 @@ final class HostFigures {
                     isCut ? Switch.Kind.CONNECT : Switch.Kind.CUT,
                     names.get(right - 1),
                     gap,
-                    Optional.of(turning(names, right, cut)));
+                    Optional.of(toggleCut(names, right, cut)));
         }
     }
 
     /** The fault that toggles the cut at one gap and keeps the other gaps. A lab's partition has only two sides, so all hosts on the left change sides. */
-    static Fault turning(List<String> names, int right, Set<String> cut) {
+    static Fault toggleCut(List<String> names, int right, Set<String> cut) {
         List<String> one = names.stream()
                 .filter(name -> cut.contains(name) != (names.indexOf(name) < right))
                 .toList();

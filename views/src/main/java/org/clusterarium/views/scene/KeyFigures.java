@@ -9,7 +9,7 @@ import org.clusterarium.model.trace.KeyJourney;
 import org.clusterarium.model.trace.KeyTrail;
 import org.clusterarium.model.trace.TraceEvent.KeyCommand;
 import org.clusterarium.model.trace.TraceEvent.KeyReply;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Figure.Band;
 import org.clusterarium.views.scene.Figure.Face;
 import org.clusterarium.views.scene.Figure.Ink;
@@ -33,8 +33,8 @@ final class KeyFigures {
     private final List<Sprite> sprites = new ArrayList<>();
 
     private record Point(double x, double y) {
-        Point towards(Point other, long leavesMicros, long nowMicros) {
-            double part = Band.ease((nowMicros - leavesMicros) / (double) KeyJourney.LEG_MICROS);
+        Point towards(Point other, long departureMicros, long nowMicros) {
+            double part = Band.ease((nowMicros - departureMicros) / (double) KeyJourney.LEG_MICROS);
             return new Point(x + (other.x - x) * part, y + (other.y - y) * part);
         }
     }
@@ -81,7 +81,7 @@ final class KeyFigures {
     private Optional<Point> tagOf(NodeId node) {
         return scene.layout()
                 .spot(node)
-                .filter(spot -> scene.layout().isInFull(node))
+                .filter(spot -> scene.layout().isFullSize(node))
                 .map(spot -> new Point(spot.x(), spot.y() + Math.max(spot.radius() - 2, HEIGHT - 2)));
     }
 
@@ -99,12 +99,12 @@ final class KeyFigures {
             Style style = isDown || isStale ? outlined(isDown ? Token.MUTED : Token.WARN) : solid();
             add(node, assignment(value), place.get(), style);
         });
-        long leavesMicros = arrivalMicros - KeyJourney.LEG_MICROS;
-        if (!hasArrived && nowMicros >= leavesMicros) {
-            Optional<Curve> way = copy.source().flatMap(source -> arrow(source, node));
-            if (way.isPresent() && copy.value().isPresent()) {
-                double part = Band.ease((nowMicros - leavesMicros) / (double) KeyJourney.LEG_MICROS);
-                Point at = new Point(way.get().xAt(part), way.get().yAt(part));
+        long departureMicros = arrivalMicros - KeyJourney.LEG_MICROS;
+        if (!hasArrived && nowMicros >= departureMicros) {
+            Optional<Curve> route = copy.source().flatMap(source -> arrow(source, node));
+            if (route.isPresent() && copy.value().isPresent()) {
+                double part = Band.ease((nowMicros - departureMicros) / (double) KeyJourney.LEG_MICROS);
+                Point at = new Point(route.get().xAt(part), route.get().yAt(part));
                 add(List.of("copy", node), assignment(copy.value().get()), at, solid());
             }
         }
@@ -121,7 +121,7 @@ final class KeyFigures {
         String write = trail.write()
                 .flatMap(KeyTrail.Write::value)
                 .map(this::assignment)
-                .orElse("DEL " + cut(trail.key()));
+                .orElse("DEL " + truncate(trail.key()));
         add(master, scene.words().text("key.lost", write), place, Style.filled(Ink.of(Token.DANGER)));
     }
 
@@ -133,7 +133,7 @@ final class KeyFigures {
             case TO_CLIENT -> node.towards(start(), leg.leavesMicros(), nowMicros);
         };
         if (leg.way() == KeyJourney.Direction.TO_CLIENT) {
-            add("leg", answer(leg.hop()), place, outlined(colour(leg.hop().reply())));
+            add("leg", replyText(leg.hop()), place, outlined(colour(leg.hop().reply())));
         } else {
             add("leg", command(leg.hop()), place, solid());
         }
@@ -158,13 +158,13 @@ final class KeyFigures {
     }
 
     private static String command(KeyCommand hop) {
-        return hop.words().stream().map(KeyFigures::cut).collect(Collectors.joining(" "));
+        return hop.words().stream().map(KeyFigures::truncate).collect(Collectors.joining(" "));
     }
 
-    private String answer(KeyCommand hop) {
+    private String replyText(KeyCommand hop) {
         return switch (hop.reply()) {
             case DONE -> "OK";
-            case VALUE -> '"' + cut(hop.text()) + '"';
+            case VALUE -> '"' + truncate(hop.text()) + '"';
             case NIL -> "(nil)";
             case MOVED, ASK -> hop.reply() + " → " + scene.words().names().ofRedirection(hop.text());
             case REFUSED -> hop.text().split(" ", -1)[0];
@@ -181,10 +181,10 @@ final class KeyFigures {
     }
 
     private String assignment(String value) {
-        return cut(trail.key()) + " = " + cut(value);
+        return truncate(trail.key()) + " = " + truncate(value);
     }
 
-    private static String cut(String word) {
+    private static String truncate(String word) {
         return word.length() > MAX_LETTERS ? word.substring(0, MAX_LETTERS - 1) + "…" : word;
     }
 
@@ -207,6 +207,6 @@ final class KeyFigures {
                 Box.around(x, centre.y(), width + 2, HEIGHT + 2),
                 List.of(
                         new Rect(Box.around(0, 0, width, HEIGHT), 4, style),
-                        new Figure.Words(text, Box.around(0, 0, letters, Face.BOLD.lineHeight()), Face.BOLD, ink))));
+                        new Figure.Text(text, Box.around(0, 0, letters, Face.BOLD.lineHeight()), Face.BOLD, ink))));
     }
 }

@@ -9,7 +9,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 
 /**
  * The positions of the boxes and nodes of a scene.
@@ -22,9 +22,9 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
     /** Above this number, nodes are grouped by shard, unless the user chooses grouping by host. */
     public static final int MAX_BY_HOST = 12;
     /** Above this number, nodes are drawn as small cells. */
-    public static final int MAX_IN_FULL = 60;
+    public static final int MAX_FULL_SIZE = 60;
 
-    private static final double TYPICAL_WORDS = 84;
+    private static final double TYPICAL_LABEL_WIDTH = 84;
 
     /** How nodes are grouped into boxes. */
     public enum Grouping {
@@ -42,7 +42,7 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
      */
     public record Group(Optional<HostStatus> host, List<NodeId> members, Box box, Box footer) {
         private Box usualName() {
-            return new Box(footer.left(), footer.top(), Math.min(TYPICAL_WORDS, footer.width()), footer.height());
+            return new Box(footer.left(), footer.top(), Math.min(TYPICAL_LABEL_WIDTH, footer.width()), footer.height());
         }
     }
 
@@ -62,7 +62,7 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
         }
 
         private Box usualCaption() {
-            double width = Math.min(TYPICAL_WORDS, caption.width());
+            double width = Math.min(TYPICAL_LABEL_WIDTH, caption.width());
             return new Box(caption.left() + (caption.width() - width) * align, caption.top(), width, caption.height());
         }
     }
@@ -79,7 +79,7 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
     }
 
     /** Whether the node is drawn at full size, not only as a cell. */
-    boolean isInFull(NodeId node) {
+    boolean isFullSize(NodeId node) {
         return grouping == Grouping.CELLS ? groups.getLast().members().contains(node) : byId.containsKey(node);
     }
 
@@ -89,9 +89,9 @@ public record Layout(Grouping grouping, List<Group> groups, List<Spot> spots, Ma
     }
 
     /** The areas that captions and box names typically cover. They do not depend on the text, so that arrows stay still when it changes. */
-    List<Box> wordRooms() {
+    List<Box> labelAreas() {
         Stream<Box> captions =
-                byId.values().stream().filter(spot -> isInFull(spot.id())).map(Spot::usualCaption);
+                byId.values().stream().filter(spot -> isFullSize(spot.id())).map(Spot::usualCaption);
         return Stream.concat(captions, groups.stream().map(Group::usualName))
                 .filter(box -> box.height() > 0)
                 .toList();

@@ -40,17 +40,17 @@ final class LinkFigures {
 
     List<Figure> draw(Focus focus) {
         if (actors.size() <= Layout.MAX_BY_HOST) {
-            acquaintances();
+            drawKnownNodeLinks();
             moment.snapshot().sentinels().all().stream()
                     .filter(SentinelReport::answers)
-                    .forEach(this::watching);
+                    .forEach(this::drawSentinelLinks);
         }
         boolean showsAll = layout.grouping() != Layout.Grouping.HOSTS || actors.size() <= MAX_ALL_ARROWS;
         for (ClusterNode replica : moment.snapshot().topology().nodes()) {
             replica.masterId()
-                    .filter(master -> layout.isInFull(master) && layout.isInFull(replica.id()))
+                    .filter(master -> layout.isFullSize(master) && layout.isFullSize(replica.id()))
                     .filter(master -> showsAll
-                            || focus.pointed()
+                            || focus.hoveredOrSelected()
                                     .filter(List.of(master, replica.id())::contains)
                                     .isPresent())
                     .map(actors::get)
@@ -74,9 +74,9 @@ final class LinkFigures {
     }
 
     /** Draws a line from a Sentinel to each master it reports. Sentinels that disagree thus point to different servers. */
-    private void watching(SentinelReport sentinel) {
+    private void drawSentinelLinks(SentinelReport sentinel) {
         for (MasterReport master : sentinel.masters()) {
-            Style line = events.verdict(sentinel, master.instance()) == InstanceReport.DownState.UP
+            Style line = events.downState(sentinel, master.instance()) == InstanceReport.DownState.UP
                     ? Style.line(Ink.of(Token.LINE_STRONG), 1.2)
                     : Style.line(Ink.of(Token.DANGER), 1.4).dashed(2);
             between(
@@ -87,7 +87,7 @@ final class LinkFigures {
     }
 
     /** Draws a line from each node to every node it knows, but only while some nodes do not know each other yet. */
-    private void acquaintances() {
+    private void drawKnownNodeLinks() {
         Map<NodeId, ClusterTopology> views = moment.snapshot().views();
         if (!moment.snapshot().topology().has(Capability.BUS)
                 || views.values().stream().allMatch(view -> view.byId().keySet().containsAll(views.keySet()))) {

@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Figure.Band;
 import org.clusterarium.views.scene.Layout.Spot;
 import org.clusterarium.views.scene.Ribbons.Ribbon;
@@ -41,7 +41,7 @@ public final class LiveScene {
     private final HostFigures hosts;
     private final List<Ribbon> ribbons = new ArrayList<>();
     private final List<Figure> figures = new ArrayList<>();
-    private final List<Figure.Words> labels = new ArrayList<>();
+    private final List<Figure.Text> labels = new ArrayList<>();
     private boolean isSwinging;
 
     /** Builds the scene of a moment for a viewport. */
@@ -69,7 +69,7 @@ public final class LiveScene {
         layout.byId().values().forEach(spot -> caption(spot, nodes));
         routes = new Routes(
                 layout,
-                layout.wordRooms(),
+                layout.labelAreas(),
                 new Box(area.left(), area.top(), area.width(), area.height() - layout.footerHeight()));
 
         figures.addAll(hosts.figures());
@@ -94,7 +94,7 @@ public final class LiveScene {
                 .orElse(bounds.top());
         boolean addsHosts = moment.isLab()
                 && viewport.addsNodes()
-                && actors.size() <= (focus.byHost() ? Layout.MAX_IN_FULL : Layout.MAX_BY_HOST);
+                && actors.size() <= (focus.byHost() ? Layout.MAX_FULL_SIZE : Layout.MAX_BY_HOST);
         return new Box(
                 bounds.left(),
                 top,
@@ -104,7 +104,7 @@ public final class LiveScene {
 
     /** Adds a node's caption. Unless nodes are grouped by host, it shows the host instead of the role, which the shape already shows. */
     private void caption(Spot spot, NodeFigures nodes) {
-        actor(spot.id()).filter(any -> layout.isInFull(spot.id())).ifPresent(actor -> {
+        actor(spot.id()).filter(any -> layout.isFullSize(spot.id())).ifPresent(actor -> {
             Actor.Phrase first = layout.grouping() == Layout.Grouping.HOSTS
                     ? actor.role()
                     : SceneWords.host(
@@ -113,7 +113,7 @@ public final class LiveScene {
                                     .hostAt(actor.address())
                                     .map(Host::name)
                                     .orElse(actor.address().host()));
-            labels.addAll(nodes.captions(nodes.named(first, actor, spot), actor.note(), spot));
+            labels.addAll(nodes.captions(nodes.withNameIfNeeded(first, actor, spot), actor.note(), spot));
         });
     }
 
@@ -131,7 +131,7 @@ public final class LiveScene {
             ribbons.add(swinging.orElse(ribbon));
         }
         ribbons.forEach(ribbon -> figures.add(ribbon.band()));
-        Stream.of(focus.planned(), moment.moving(), moment.opened())
+        Stream.of(focus.planned(), moment.moving(), moment.manualMigrations())
                 .flatMap(List::stream)
                 .forEach(move -> band(move.slots(), move.target()).ifPresent(figures::add));
     }
@@ -153,7 +153,7 @@ public final class LiveScene {
     }
 
     /** What to paint above the figures: the texts that change often. */
-    public List<Figure.Words> labels() {
+    public List<Figure.Text> labels() {
         return labels;
     }
 
@@ -188,7 +188,7 @@ public final class LiveScene {
      * The node whose messages are shown in a large scene: an election's candidate or recent winner, or else the first running node. If nodes are drawn as cells,
      * only an election selects a node.
      */
-    public Optional<NodeId> protagonist() {
+    public Optional<NodeId> featuredNode() {
         return actors.keySet().stream()
                 .filter(events::isElecting)
                 .findFirst()
@@ -206,8 +206,8 @@ public final class LiveScene {
     }
 
     /** Whether a label shows a running time in seconds. */
-    public boolean isCounting() {
-        return hosts.isCounting() || servers.isCounting();
+    public boolean showsStopwatch() {
+        return hosts.showsStopwatch() || servers.showsStopwatch();
     }
 
     /** Whether a ribbon is swinging to a promoted replica, so that the next frame needs a new scene. */

@@ -25,7 +25,7 @@ public final class MessageSource {
 
     private static final long SECOND = 1_000_000;
 
-    private final NodeTraffic ofObserved = new NodeTraffic();
+    private final NodeTraffic nodeTraffic = new NodeTraffic();
 
     /**
      * The user's display options for messages.
@@ -34,7 +34,7 @@ public final class MessageSource {
      * @param hidden the kinds that are switched off in the legend
      * @param asFlows whether lines replace the messages
      */
-    public record Wishes(Optional<NodeId> pointed, Set<MessageKind> hidden, boolean asFlows) {}
+    public record DisplayOptions(Optional<NodeId> pointed, Set<MessageKind> hidden, boolean asFlows) {}
 
     /** The message that was sent or delivered in this very microsecond. */
     public static Optional<Particle> step(Timeline timeline, long nowMicros) {
@@ -46,22 +46,23 @@ public final class MessageSource {
     }
 
     /** @param messageMicros the time at which labelled messages are drawn; see {@link SlowMotion} */
-    public void addTo(Motion motion, Timeline timeline, long messageMicros, Wishes wishes) {
+    public void addTo(Motion motion, Timeline timeline, long messageMicros, DisplayOptions options) {
         long now = motion.nowMicros();
-        List<BusTraffic> sent = sent(timeline, motion, messageMicros, wishes.pointed()).stream()
-                .filter(message -> !wishes.hidden().contains(MessageKind.of(message.type())))
+        List<BusTraffic> sent = sent(timeline, motion, messageMicros, options.pointed()).stream()
+                .filter(message -> !options.hidden().contains(MessageKind.of(message.type())))
                 .toList();
-        List<Particle> ofSentinels = SentinelMessages.at(timeline, now, messageMicros).stream()
-                .filter(message -> !wishes.hidden().contains(message.kind()))
+        List<Particle> sentinelMessages = SentinelMessages.at(timeline, now, messageMicros).stream()
+                .filter(message -> !options.hidden().contains(message.kind()))
                 .toList();
-        if (wishes.asFlows() || sent.size() > MAX_PARTICLES) {
+        if (options.asFlows() || sent.size() > MAX_PARTICLES) {
             addFlows(motion, sent, now);
-            ofSentinels.stream()
+            sentinelMessages.stream()
                     .filter(message -> !message.kind().isGossip())
                     .forEach(message -> motion.addMessage(message.at(0.5)));
         } else {
-            inTurn(particles(sent, motion.scene().moment(), now, messageMicros)).forEach(motion::addMessage);
-            ofSentinels.forEach(motion::addMessage);
+            sequenceVotes(particles(sent, motion.scene().moment(), now, messageMicros))
+                    .forEach(motion::addMessage);
+            sentinelMessages.forEach(motion::addMessage);
         }
     }
 
@@ -70,8 +71,8 @@ public final class MessageSource {
         if (motion.scene().actors().size() <= MANY_NODES) {
             return timeline.traffic(motion.nowMicros() - ParticlePositions.MAX_SHOWN_MICROS, messageMicros + 1);
         }
-        return pointed.or(motion.scene()::protagonist)
-                .map(node -> ofObserved.until(timeline, node, messageMicros))
+        return pointed.or(motion.scene()::featuredNode)
+                .map(node -> nodeTraffic.until(timeline, node, messageMicros))
                 .orElse(List.of());
     }
 
@@ -91,8 +92,8 @@ public final class MessageSource {
         for (BusTraffic message : sent) {
             boolean isSlow = slowed.contains(message.from()) || slowed.contains(message.to());
             MessageKind kind = MessageKind.of(message.type());
-            long least = isSlow ? ParticlePositions.SLOW_FLIGHT_MICROS : flightMicros(kind);
-            ParticlePositions.at(message, kind.isGossip() ? now : messageMicros, least)
+            long minFlightMicros = isSlow ? ParticlePositions.SLOW_FLIGHT_MICROS : flightMicros(kind);
+            ParticlePositions.at(message, kind.isGossip() ? now : messageMicros, minFlightMicros)
                     .map(one -> one.about(failed(message, counted)))
                     .ifPresent(particles::add);
         }
@@ -102,9 +103,9 @@ public final class MessageSource {
     /** The minimum flight time. Labelled messages fly longer so that they can be read; a vote request and its votes share a double time. */
     private static long flightMicros(MessageKind kind) {
         if (kind == MessageKind.AUTH_REQUEST || kind == MessageKind.AUTH_ACK) {
-            return 2 * ParticlePositions.WORDED_FLIGHT_MICROS;
+            return 2 * ParticlePositions.LABELLED_FLIGHT_MICROS;
         }
-        return kind.isGossip() ? ParticlePositions.MIN_FLIGHT_MICROS : ParticlePositions.WORDED_FLIGHT_MICROS;
+        return kind.isGossip() ? ParticlePositions.MIN_FLIGHT_MICROS : ParticlePositions.LABELLED_FLIGHT_MICROS;
     }
 
     /** The subject of a FAIL message: the node that its sender marked as failed within a second of sending it. */
@@ -120,13 +121,13 @@ public final class MessageSource {
     }
 
     /** Animates a vote request first and its vote afterwards. In reality the vote arrives within a millisecond. */
-    private static List<Particle> inTurn(List<Particle> particles) {
+    private static List<Particle> sequenceVotes(List<Particle> particles) {
         List<Particle> votes = particles.stream()
                 .filter(one -> one.kind() == MessageKind.AUTH_ACK)
                 .toList();
         List<Particle> shown = new ArrayList<>();
         for (Particle one : particles) {
-            boolean isAnswered = one.kind() == MessageKind.AUTH_REQUEST && !votes.isEmpty() && one.death() == 0;
+            boolean isAnswered = one.kind() == MessageKind.AUTH_REQUEST && !votes.isEmpty() && one.fadeOut() == 0;
             boolean isAnswer =
                     one.kind() == MessageKind.AUTH_ACK && particles.stream().anyMatch(one::answers);
             double progress = isAnswered ? 2 * one.progress() : isAnswer ? 2 * one.progress() - 1 : one.progress();

@@ -115,7 +115,7 @@ public record Moment(
     }
 
     /** The first slot that each master has in MIGRATING state. Empty while an operation reports its own moves in {@link #moving}. */
-    List<SlotMove> opened() {
+    List<SlotMove> manualMigrations() {
         return snapshot.topology().masters().stream()
                 .filter(any -> moving.isEmpty())
                 .flatMap(master -> master.openSlots().stream()

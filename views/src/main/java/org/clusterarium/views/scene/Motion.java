@@ -13,8 +13,8 @@ import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.views.control.WordPlaces;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Figure.Disc;
 import org.clusterarium.views.scene.Figure.Face;
 import org.clusterarium.views.scene.Figure.Ink;
@@ -33,7 +33,7 @@ public final class Motion {
     private static final double PILL_HEIGHT = 26;
     private static final double PILL_PADDING = 12;
     /** The maximum number of labelled messages. Each draws a trail in the overlay, and more would hide the picture. */
-    private static final int MAX_WORDED = 12;
+    private static final int MAX_LABELLED = 12;
 
     private static final int PILL_STEPS = 200;
     private static final int TIMER_STEPS = 120;
@@ -46,14 +46,14 @@ public final class Motion {
     private final List<Figure> overlay = new ArrayList<>();
     private final List<Sprite> sprites = new ArrayList<>();
     private final Map<Particle, Box> messages = new LinkedHashMap<>();
-    private final WordPlaces pills = new WordPlaces();
+    private final LabelPlacer pills = new LabelPlacer();
 
     /** Begins with the rings of the timers that run at this time, in microseconds of the deployment's clock. */
     public Motion(LiveScene scene, long nowMicros) {
         this.scene = scene;
         this.nowMicros = nowMicros;
         for (Actor actor : scene.actors()) {
-            if (actor.timer().isPresent() && scene.layout().isInFull(actor.id())) {
+            if (actor.timer().isPresent() && scene.layout().isFullSize(actor.id())) {
                 scene.layout()
                         .spot(actor.id())
                         .ifPresent(
@@ -95,9 +95,9 @@ public final class Motion {
     }
 
     /** Whether a message's label covers a point. Labels are painted above the nodes. */
-    public boolean hasWordsAt(double x, double y) {
+    public boolean hasLabelAt(double x, double y) {
         return sprites.stream()
-                .anyMatch(sprite -> sprite.hasWords() && sprite.box().contains(x, y));
+                .anyMatch(sprite -> sprite.hasText() && sprite.box().contains(x, y));
     }
 
     private void timer(Spot spot, double fraction) {
@@ -120,7 +120,7 @@ public final class Motion {
         scene.moment().key().ifPresent(trail -> {
             for (Sprite sprite : new KeyFigures(scene, trail, nowMicros).sprites()) {
                 sprites.add(sprite);
-                pills.take(sprite.box());
+                pills.reserve(sprite.box());
             }
         });
     }
@@ -171,17 +171,19 @@ public final class Motion {
 
     /** Shows a message: with a label if it changes something and there is room, otherwise as a dot. */
     public void addMessage(Particle message) {
-        addMessage(message, overlay.size() < MAX_WORDED ? words(message) : "");
+        addMessage(message, overlay.size() < MAX_LABELLED ? words(message) : "");
     }
 
     /** Shows a message with this label, or as a dot if the text is empty. */
     public void addMessage(Particle message, String text) {
         lane(message.from(), message.to()).ifPresent(lane -> {
-            Optional<Box> pill = text.isEmpty() || message.death() > 0 ? Optional.empty() : pillOn(lane, message, text);
+            Optional<Box> pill =
+                    text.isEmpty() || message.fadeOut() > 0 ? Optional.empty() : pillOn(lane, message, text);
             Box box = pill.orElseGet(() -> Box.around(
                     lane.xAt(message.progress()), lane.yAt(message.progress()), 2 * DOT_REACH, 2 * DOT_REACH));
             messages.put(message, box);
-            sprites.add(new Sprite(message.message(), box, pill.isPresent() ? pill(message, text, box) : dot(message)));
+            sprites.add(
+                    new Sprite(message.identity(), box, pill.isPresent() ? pill(message, text, box) : dot(message)));
             if (!text.isEmpty()) {
                 overlay.add(new Figure.Stroke(
                         lane, Style.line(Ink.of(message.kind().colour()), 1.4).dashed(2), false));
@@ -199,12 +201,12 @@ public final class Motion {
     /** A message's label, or "" for none. Vote requests and FAIL messages go to all nodes, but are labelled only when sent to a node that can vote. */
     private String words(Particle message) {
         boolean isBroadcast = message.kind() == MessageKind.AUTH_REQUEST || message.kind() == MessageKind.FAIL;
-        boolean isHeard = scene.actor(message.to())
+        boolean receiverCanVote = scene.actor(message.to())
                 .filter(actor -> !actor.isDown()
                         && (actor.kind() == Actor.Kind.SENTINEL
                                 || !actor.slots().isEmpty()))
                 .isPresent();
-        if (message.kind().isGossip() || message.kind() == MessageKind.OTHER || isBroadcast && !isHeard) {
+        if (message.kind().isGossip() || message.kind() == MessageKind.OTHER || isBroadcast && !receiverCanVote) {
             return "";
         }
         SceneWords words = scene.words();
@@ -222,7 +224,7 @@ public final class Motion {
                 .flatMap(id -> scene.layout().spot(id).stream())
                 .map(spot -> Box.around(spot.x(), spot.y(), 2 * spot.radius(), 2 * spot.radius()))
                 .toList();
-        List<Box> written = Stream.concat(ends.stream(), scene.labels().stream().map(Figure.Words::box))
+        List<Box> written = Stream.concat(ends.stream(), scene.labels().stream().map(Figure.Text::box))
                 .toList();
         double width = Math.ceil(TextWidths.of(text, Face.BOLD)) + 2 * PILL_PADDING;
         double[] free = freeSteps(lane, width, written);
@@ -258,7 +260,7 @@ public final class Motion {
         Style edge = Style.line(ink, 1.5).dashed(message.inferred() ? 4 : 0).on(Ink.of(Token.SURFACE));
         return List.of(
                 new Rect(Box.around(0, 0, box.width() - 2, PILL_HEIGHT), PILL_HEIGHT / 2, edge),
-                new Figure.Words(
+                new Figure.Text(
                         text,
                         Box.around(0, 0, box.width() - 2 * PILL_PADDING, Face.BOLD.lineHeight()),
                         Face.BOLD,
@@ -268,8 +270,8 @@ public final class Motion {
     /** An estimated message is hollow. A lost one stops, breaks into a cross, and a ring spreads where it was. */
     private static List<Figure> dot(Particle message) {
         Token colour = message.kind().colour();
-        if (message.death() > 0) {
-            double fade = 1 - message.death();
+        if (message.fadeOut() > 0) {
+            double fade = 1 - message.fadeOut();
             Style cross = Style.line(new Ink(Token.DANGER, fade), 1.6);
             return List.of(
                     new Figure.Stroke(Curve.bowed(-DOT, -DOT, DOT, DOT, 0), cross, false),
@@ -277,7 +279,7 @@ public final class Motion {
                     new Disc(
                             0,
                             0,
-                            DOT + (DOT_REACH - DOT - 1) * message.death(),
+                            DOT + (DOT_REACH - DOT - 1) * message.fadeOut(),
                             Style.line(new Ink(colour, fade * 0.8), 1.2)));
         }
         Style style = message.inferred() ? Style.line(Ink.of(colour), 1.8) : Style.filled(Ink.of(colour));

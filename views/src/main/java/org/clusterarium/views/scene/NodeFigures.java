@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Actor.Phrase;
 import org.clusterarium.views.scene.Figure.Disc;
 import org.clusterarium.views.scene.Figure.Face;
@@ -52,12 +52,12 @@ final class NodeFigures {
         return Math.max(1, spot.radius() / 6);
     }
 
-    private static Figure shape(Actor actor, Spot spot, double more, Style style) {
+    private static Figure shape(Actor actor, Spot spot, double extraRadius, Style style) {
         if (actor.kind() == Actor.Kind.SENTINEL) {
-            double side = 1.8 * spot.radius() + 2 * more;
+            double side = 1.8 * spot.radius() + 2 * extraRadius;
             return new Rect(Box.around(spot.x(), spot.y(), side, side), side / 7, style);
         }
-        return new Disc(spot.x(), spot.y(), spot.radius() + more, style);
+        return new Disc(spot.x(), spot.y(), spot.radius() + extraRadius, style);
     }
 
     private static Style style(Actor actor, Spot spot) {
@@ -75,7 +75,7 @@ final class NodeFigures {
         };
     }
 
-    private Optional<Figure.Words> name(Actor actor, Spot spot) {
+    private Optional<Figure.Text> name(Actor actor, Spot spot) {
         Token ink = actor.isDown() ? Token.MUTED : actor.kind() == Actor.Kind.MASTER ? Token.ON_COLOUR : Token.TEXT;
         Box room = Box.around(spot.x(), spot.y(), 1.55 * spot.radius(), 1.55 * spot.radius());
         return LARGEST_FIRST.stream()
@@ -85,18 +85,18 @@ final class NodeFigures {
     }
 
     /** Prefixes the phrase with the node's name if the name does not fit inside the node's shape. */
-    Phrase named(Phrase phrase, Actor actor, Spot spot) {
+    Phrase withNameIfNeeded(Phrase phrase, Actor actor, Spot spot) {
         return name(actor, spot).isPresent()
                 ? phrase
                 : Phrase.of(phrase.ink(), actor.mark() + " " + phrase.wordings().getFirst(), actor.mark());
     }
 
     /** The two caption lines of a node, as far as they fit. If there is room for only one, a problem has priority. */
-    List<Figure.Words> captions(Phrase first, Phrase second, Spot spot) {
+    List<Figure.Text> captions(Phrase first, Phrase second, Spot spot) {
         Box room = spot.caption();
         double line = Face.TEXT.lineHeight();
         if (room.height() < 2 * line) {
-            Optional<Figure.Words> trouble =
+            Optional<Figure.Text> trouble =
                     second.isTrouble() ? words.fit(second, Face.TEXT, room, spot.align()) : Optional.empty();
             return trouble.or(() -> words.fit(first, Face.TEXT, room, spot.align())).stream()
                     .toList();

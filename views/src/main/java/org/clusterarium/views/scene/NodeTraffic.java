@@ -21,19 +21,19 @@ final class NodeTraffic {
     private record Step(Timeline timeline, NodeId node, long fromMicros, int messages) {}
 
     /** The node's messages in each step. Holds indexes, not messages, because the timeline replaces a message when it arrives. */
-    private Map<Step, int[]> places = Map.of();
+    private Map<Step, int[]> indexes = Map.of();
 
     /** The messages from and to the node that a frame at this time can show, in order of sending. */
     List<BusTraffic> until(Timeline timeline, NodeId node, long nowMicros) {
-        Map<Step, int[]> before = places;
-        places = new HashMap<>();
+        Map<Step, int[]> before = indexes;
+        indexes = new HashMap<>();
         List<BusTraffic> own = new ArrayList<>();
         long first = Math.floorDiv(nowMicros - ParticlePositions.MAX_SHOWN_MICROS, STEP_MICROS) * STEP_MICROS;
         for (long from = first; from <= nowMicros; from += STEP_MICROS) {
             List<BusTraffic> all = timeline.traffic(from, from + STEP_MICROS);
             Step step = new Step(timeline, node, from, all.size());
             int[] found = Objects.requireNonNullElseGet(before.get(step), () -> search(all, node));
-            places.put(step, found);
+            indexes.put(step, found);
             Arrays.stream(found)
                     .mapToObj(all::get)
                     .filter(one -> one.timeMicros() <= nowMicros)
@@ -44,8 +44,8 @@ final class NodeTraffic {
 
     private static int[] search(List<BusTraffic> all, NodeId node) {
         return IntStream.range(0, all.size())
-                .filter(place -> all.get(place).from().equals(node)
-                        || all.get(place).to().equals(node))
+                .filter(index -> all.get(index).from().equals(node)
+                        || all.get(index).to().equals(node))
                 .toArray();
     }
 }

@@ -10,7 +10,7 @@ import org.clusterarium.model.trace.BusContent;
  *
  * @param sentMicros when it was sent
  * @param progress 0 at the sender … 1 at the receiver
- * @param death the progress of a lost message's fade-out, up to 1; 0 while the message is moving
+ * @param fadeOut the progress of a lost message's fade-out, up to 1; 0 while the message is moving
  * @param inferred whether it was estimated from polling instead of measured; such messages are drawn hollow
  * @param about the node that the message is about, if known
  * @param content empty if the message was not read
@@ -21,18 +21,18 @@ public record Particle(
         NodeId to,
         long sentMicros,
         double progress,
-        double death,
+        double fadeOut,
         boolean inferred,
         Optional<NodeId> about,
         Optional<BusContent> content) {
     /** Returns a copy with another progress. */
     public Particle at(double other) {
-        return new Particle(kind, from, to, sentMicros, other, death, inferred, about, content);
+        return new Particle(kind, from, to, sentMicros, other, fadeOut, inferred, about, content);
     }
 
     /** Returns a copy with the node that the message is about. */
     public Particle about(Optional<NodeId> node) {
-        return new Particle(kind, from, to, sentMicros, progress, death, inferred, node, content);
+        return new Particle(kind, from, to, sentMicros, progress, fadeOut, inferred, node, content);
     }
 
     /** Whether this is the vote that the other message asked for. */
@@ -46,11 +46,11 @@ public record Particle(
     /** Leaves out the content: every frame hashes hundreds of messages, and each gossips about a tenth of all nodes. */
     @Override
     public int hashCode() {
-        return message().hashCode();
+        return identity().hashCode();
     }
 
     /** The message's identity, which stays the same during its flight. */
-    Object message() {
+    Object identity() {
         return List.of(kind, from, to, sentMicros);
     }
 }

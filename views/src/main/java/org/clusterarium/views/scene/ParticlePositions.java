@@ -15,14 +15,14 @@ public final class ParticlePositions {
     public static final long MIN_FLIGHT_MICROS = 600_000;
 
     /** The shortest flight of a message with a label to read. */
-    public static final long WORDED_FLIGHT_MICROS = 900_000;
+    public static final long LABELLED_FLIGHT_MICROS = 900_000;
     /** The shortest flight on a line that a fault has slowed: its true delay would be too short to see. */
     public static final long SLOW_FLIGHT_MICROS = 3 * MIN_FLIGHT_MICROS;
 
     /** A lost message stops moving after this time. */
     static final long LOSS_MICROS = 330_000;
     /** How long a lost message takes to fade out after it has stopped. */
-    static final long DEATH_MICROS = 650_000;
+    static final long FADE_OUT_MICROS = 650_000;
 
     /** Inferred messages are shown this much later than they happened. They are known only after a poll, so a live view would otherwise miss them. */
     public static final long INFERRED_DELAY_MICROS = 1_000_000;
@@ -33,7 +33,7 @@ public final class ParticlePositions {
     private static final double LOSS_PROGRESS = 0.56;
     private static final double WAIT_PROGRESS = 0.88;
     private static final double JUST_SENT = 0.3;
-    private static final double JUST_THERE = 0.8;
+    private static final double JUST_ARRIVED = 0.8;
 
     private ParticlePositions() {}
 
@@ -43,7 +43,7 @@ public final class ParticlePositions {
     }
 
     /** The particle of a message with a minimum flight time, which must be less than {@link #MAX_SHOWN_MICROS}. */
-    public static Optional<Particle> at(BusTraffic message, long nowMicros, long leastMicros) {
+    public static Optional<Particle> at(BusTraffic message, long nowMicros, long minFlightMicros) {
         long delay = message.evidence() == Evidence.INFERRED ? INFERRED_DELAY_MICROS : 0;
         long age = nowMicros - message.timeMicros() - delay;
         if (age < 0 || age >= MAX_SHOWN_MICROS) {
@@ -53,37 +53,38 @@ public final class ParticlePositions {
             return lost(message, age);
         }
         return message.receivedMicros().isPresent()
-                ? arriving(message, age, message.receivedMicros().getAsLong(), leastMicros)
-                : Optional.of(particle(message, Math.min(WAIT_PROGRESS, ease(age, leastMicros)), 0));
+                ? arriving(message, age, message.receivedMicros().getAsLong(), minFlightMicros)
+                : Optional.of(particle(message, Math.min(WAIT_PROGRESS, ease(age, minFlightMicros)), 0));
     }
 
     /** The particle for single-stepping: near the sender if the message was sent just now, otherwise near the receiver. */
     public static Particle step(BusTraffic message, long nowMicros) {
-        return particle(message, message.timeMicros() == nowMicros ? JUST_SENT : JUST_THERE, 0);
+        return particle(message, message.timeMicros() == nowMicros ? JUST_SENT : JUST_ARRIVED, 0);
     }
 
-    private static Optional<Particle> arriving(BusTraffic message, long age, long receivedMicros, long leastMicros) {
-        long flight = Math.max(leastMicros, receivedMicros - message.timeMicros());
+    private static Optional<Particle> arriving(
+            BusTraffic message, long age, long receivedMicros, long minFlightMicros) {
+        long flight = Math.max(minFlightMicros, receivedMicros - message.timeMicros());
         return age >= flight ? Optional.empty() : Optional.of(particle(message, ease(age, flight), 0));
     }
 
     private static Optional<Particle> lost(BusTraffic message, long age) {
-        if (age >= LOSS_MICROS + DEATH_MICROS) {
+        if (age >= LOSS_MICROS + FADE_OUT_MICROS) {
             return Optional.empty();
         }
-        double death = Math.max(0, age - LOSS_MICROS) / (double) DEATH_MICROS;
+        double fadeOut = Math.max(0, age - LOSS_MICROS) / (double) FADE_OUT_MICROS;
         double progress = LOSS_PROGRESS * Math.sin(Math.PI / 2 * Math.min(1, age / (double) LOSS_MICROS));
-        return Optional.of(particle(message, progress, death));
+        return Optional.of(particle(message, progress, fadeOut));
     }
 
-    private static Particle particle(BusTraffic message, double progress, double death) {
+    private static Particle particle(BusTraffic message, double progress, double fadeOut) {
         return new Particle(
                 MessageKind.of(message.type()),
                 message.from(),
                 message.to(),
                 message.timeMicros(),
                 progress,
-                death,
+                fadeOut,
                 message.evidence() == Evidence.INFERRED,
                 Optional.empty(),
                 message.content());

@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelNews;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TraceEvent.ElectionScheduled;
@@ -30,7 +30,7 @@ final class RecentEvents {
     private static final long MIN_ELECTION_MICROS = 2_000_000;
 
     /** The Sentinel events that change a server's down state. -odown is left out: a Sentinel ends sdown before odown. */
-    private static final Map<String, DownState> VERDICTS =
+    private static final Map<String, DownState> DOWN_STATES =
             Map.of("+sdown", DownState.SDOWN, "+odown", DownState.ODOWN, "-sdown", DownState.UP);
 
     private final long nowMicros;
@@ -42,7 +42,7 @@ final class RecentEvents {
     private final Map<NodeId, Integer> votes = new HashMap<>();
     private final Map<NodeId, NodeId> votedFor = new HashMap<>();
     private final Map<NodeId, Promoted> promotions = new HashMap<>();
-    private final Map<List<NodeId>, TraceEvent.SentinelSaid> verdicts = new HashMap<>();
+    private final Map<List<NodeId>, TraceEvent.SentinelPublished> downStateEvents = new HashMap<>();
     private OptionalLong cutSince = OptionalLong.empty();
 
     RecentEvents(Moment moment) {
@@ -78,11 +78,11 @@ final class RecentEvents {
                 }
             }
             case TraceEvent.BecameReplica it -> endElection(it.node());
-            case TraceEvent.SentinelSaid it
-            when VERDICTS.containsKey(it.event()) ->
-                SentinelNews.of(it.event(), it.text())
+            case TraceEvent.SentinelPublished it
+            when DOWN_STATES.containsKey(it.event()) ->
+                ParsedSentinelEvent.of(it.event(), it.text())
                         .subject()
-                        .ifPresent(server -> verdicts.put(List.of(it.sentinel(), AddressId.of(server)), it));
+                        .ifPresent(server -> downStateEvents.put(List.of(it.sentinel(), AddressId.of(server)), it));
             case Promoted it -> {
                 endElection(it.node());
                 promotions.put(it.node(), it);
@@ -107,11 +107,12 @@ final class RecentEvents {
     }
 
     /** A server's down state according to a Sentinel. The Sentinel's latest event overrides its report if the event is newer. */
-    DownState verdict(SentinelReports.SentinelReport sentinel, InstanceReport server) {
-        TraceEvent.SentinelSaid said = verdicts.get(List.of(sentinel.key(), AddressId.of(server.address())));
-        return said == null || said.timeMicros() < sentinel.asOfMicros()
+    DownState downState(SentinelReports.SentinelReport sentinel, InstanceReport server) {
+        TraceEvent.SentinelPublished latest =
+                downStateEvents.get(List.of(sentinel.key(), AddressId.of(server.address())));
+        return latest == null || latest.timeMicros() < sentinel.asOfMicros()
                 ? server.state()
-                : VERDICTS.getOrDefault(said.event(), server.state());
+                : DOWN_STATES.getOrDefault(latest.event(), server.state());
     }
 
     /** When a lab killed or paused the node, or when its first unanswered request was sent. */

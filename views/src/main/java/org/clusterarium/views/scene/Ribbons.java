@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Figure.Band;
 import org.clusterarium.views.scene.Figure.Ink;
 import org.clusterarium.views.scene.Figure.Section;
@@ -45,14 +45,14 @@ public final class Ribbons {
         List<Ribbon> ribbons = new ArrayList<>();
         for (Actor actor : actors) {
             Spot spot = layout.byId().get(actor.id());
-            if (spot != null && layout.isInFull(actor.id())) {
+            if (spot != null && layout.isFullSize(actor.id())) {
                 List<SlotRange> ranges = largestFirst(actor.slots());
-                boolean showsAll =
-                        ranges.size() <= MAX_RANGES_EACH || focus.pointed().equals(Optional.of(actor.id()));
+                boolean showsAll = ranges.size() <= MAX_RANGES_EACH
+                        || focus.hoveredOrSelected().equals(Optional.of(actor.id()));
                 ranges.stream()
                         .limit(showsAll ? MAX_RIBBONS : 1)
-                        .forEach(range -> ribbons.add(
-                                new Ribbon(actor.id(), range, new Band(course(range, spot), style(actor)))));
+                        .forEach(range ->
+                                ribbons.add(new Ribbon(actor.id(), range, new Band(path(range, spot), style(actor)))));
             }
         }
         return ribbons;
@@ -73,7 +73,7 @@ public final class Ribbons {
 
     /** A ribbon part of the way from the former master to the new one; {@code fraction} is 0 … 1. */
     Ribbon swinging(Ribbon ribbon, Spot former, double fraction) {
-        List<Section> from = course(ribbon.range(), former);
+        List<Section> from = path(ribbon.range(), former);
         List<Section> sections = IntStream.range(0, from.size())
                 .mapToObj(i -> from.get(i).towards(ribbon.band().sections().get(i), Band.ease(fraction)))
                 .toList();
@@ -86,11 +86,11 @@ public final class Ribbons {
     /** The dashed ribbon from the largest range of slots that will go to a master. */
     Optional<Band> planned(SlotSet slots, Spot target, Token colour) {
         Style style = Style.line(Ink.of(Token.TEXT), 1.4).dashed(4).on(new Ink(colour, 0.2));
-        return largestFirst(slots).stream().findFirst().map(range -> new Band(course(range, target), style));
+        return largestFirst(slots).stream().findFirst().map(range -> new Band(path(range, target), style));
     }
 
     /** A ribbon's path: always four sections, so that one path can morph into another. It passes the nodes in higher rows on the side without captions. */
-    private List<Section> course(SlotRange range, Spot to) {
+    private List<Section> path(SlotRange range, Spot to) {
         Box part = bar.part(range, 1.5);
         Section start = new Section(part.left(), part.right(), part.bottom());
         double width = Math.min(to.radius() * 1.5, Math.max(LANE_WIDTH / 2, part.width()));

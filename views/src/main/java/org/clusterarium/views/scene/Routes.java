@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Layout.Spot;
 
 /** The curves between nodes. A curve bends around a node in its way, so that a message never seems to stop at a third node. */
@@ -20,20 +20,20 @@ final class Routes {
     private static final double NODE_WEIGHT = 20;
 
     private final Layout layout;
-    private final List<Box> words;
+    private final List<Box> labelAreas;
     private final Box area;
     private final Map<List<NodeId>, Curve> lanes = new HashMap<>();
 
-    /** @param words the label areas, which arrows avoid if they can */
-    Routes(Layout layout, List<Box> words, Box area) {
+    /** @param labelAreas the label areas, which arrows avoid if they can */
+    Routes(Layout layout, List<Box> labelAreas, Box area) {
         this.layout = layout;
-        this.words = words;
+        this.labelAreas = labelAreas;
         this.area = area;
     }
 
     /** The replication arrow, from the edge of a master to the edge of its replica. */
     Curve arrow(Spot master, Spot replica) {
-        return best(master, replica, words).between(master.radius() + CLEARANCE, replica.radius() + CLEARANCE);
+        return best(master, replica, labelAreas).between(master.radius() + CLEARANCE, replica.radius() + CLEARANCE);
     }
 
     /** The curve along which messages travel from one node to another. */
@@ -48,17 +48,18 @@ final class Routes {
 
     private Curve best(Spot from, Spot to, List<Box> avoided) {
         Curve best = Curve.bowed(from.x(), from.y(), to.x(), to.y(), 0);
-        if (layout.grouping() == Layout.Grouping.CELLS && !(layout.isInFull(from.id()) && layout.isInFull(to.id()))) {
+        if (layout.grouping() == Layout.Grouping.CELLS
+                && !(layout.isFullSize(from.id()) && layout.isFullSize(to.id()))) {
             return best;
         }
-        double least = Double.MAX_VALUE;
-        for (int i = 0; i < BENDS.length && least > 0; i++) {
+        double minCost = Double.MAX_VALUE;
+        for (int i = 0; i < BENDS.length && minCost > 0; i++) {
             Curve curve = Curve.bowed(from.x(), from.y(), to.x(), to.y(), BENDS[i] * from.radius());
             double cost = cost(curve, from, to, avoided);
             // adding i penalizes wider bends
-            if (cost + i < least) {
+            if (cost + i < minCost) {
                 best = curve;
-                least = cost == 0 ? 0 : cost + i;
+                minCost = cost == 0 ? 0 : cost + i;
             }
         }
         return best;

@@ -34,8 +34,8 @@ public final class SceneSvg {
     public static String of(Motion motion) {
         SceneSvg painter = new SceneSvg();
         motion.overlay().forEach(painter::paint);
-        motion.sprites().stream().filter(sprite -> !sprite.hasWords()).forEach(painter::paint);
-        motion.sprites().stream().filter(Sprite::hasWords).forEach(painter::paint);
+        motion.sprites().stream().filter(sprite -> !sprite.hasText()).forEach(painter::paint);
+        motion.sprites().stream().filter(Sprite::hasText).forEach(painter::paint);
         return painter.svg.toString();
     }
 
@@ -55,16 +55,19 @@ public final class SceneSvg {
         switch (figure) {
             case Rect it ->
                 shape(
-                        "rect" + put("x", it.box().left()) + put("y", it.box().top())
-                                + put("width", Math.max(0, it.box().width()))
-                                + put("height", Math.max(0, it.box().height())) + put("rx", Math.max(0, it.corner())),
+                        "rect" + attribute("x", it.box().left())
+                                + attribute("y", it.box().top())
+                                + attribute("width", Math.max(0, it.box().width()))
+                                + attribute("height", Math.max(0, it.box().height()))
+                                + attribute("rx", Math.max(0, it.corner())),
                         it.style());
             case Disc it ->
                 shape(
-                        "circle" + put("cx", it.x()) + put("cy", it.y()) + put("r", Math.max(0, it.radius())),
+                        "circle" + attribute("cx", it.x()) + attribute("cy", it.y())
+                                + attribute("r", Math.max(0, it.radius())),
                         it.style());
             case Figure.Ring it -> ring(it);
-            case Figure.Words it -> words(it);
+            case Figure.Text it -> words(it);
             case Figure.Stroke it -> stroke(it);
             case Hatch it -> it.lines().forEach(this::stroke);
             case Band it -> band(it);
@@ -73,21 +76,23 @@ public final class SceneSvg {
 
     /** Draws a ring as two arcs, because one SVG arc cannot be a whole circle. */
     private void ring(Figure.Ring ring) {
-        StringBuilder way = new StringBuilder("M" + pair(ring.x(), ring.y() - ring.radius()));
+        StringBuilder pathData = new StringBuilder("M" + pair(ring.x(), ring.y() - ring.radius()));
         for (double angle : new double[] {Math.PI * ring.fraction(), 2 * Math.PI * ring.fraction()}) {
-            way.append("A" + pair(ring.radius(), ring.radius()) + " 0 0 1 ")
+            pathData.append("A" + pair(ring.radius(), ring.radius()) + " 0 0 1 ")
                     .append(pair(
                             ring.x() + ring.radius() * Math.sin(angle), ring.y() - ring.radius() * Math.cos(angle)));
         }
-        path(way.toString(), ring.style());
+        path(pathData.toString(), ring.style());
     }
 
     /** Draws a text with an explicit {@code textLength}, so that it fits its box in any font. */
-    private void words(Figure.Words words) {
-        svg.append("<text" + put("x", words.box().middleX())
-                        + put("y", words.box().middleY() + 0.36 * words.face().size()))
-                .append(put("font-size", words.face().size()) + (words.face().isBold() ? " font-weight=\"700\"" : ""))
-                .append(put("textLength", TextWidths.of(words.text(), words.face())))
+    private void words(Figure.Text words) {
+        svg.append("<text" + attribute("x", words.box().middleX())
+                        + attribute(
+                                "y", words.box().middleY() + 0.36 * words.face().size()))
+                .append(attribute("font-size", words.face().size())
+                        + (words.face().isBold() ? " font-weight=\"700\"" : ""))
+                .append(attribute("textLength", TextWidths.of(words.text(), words.face())))
                 .append(" lengthAdjust=\"spacingAndGlyphs\" text-anchor=\"middle\" style=\"" + ink("fill", words.ink())
                         + "\">")
                 .append(words.text().replace("&", "&amp;").replace("<", "&lt;"))
@@ -104,7 +109,8 @@ public final class SceneSvg {
             String corners = IntStream.range(0, 3)
                     .mapToDouble(corner -> curve.endAngle() + corner * 2 * Math.PI / 3)
                     .mapToObj(angle -> pair(
-                            line.endX() + line.head() * Math.cos(angle), line.endY() + line.head() * Math.sin(angle)))
+                            line.endX() + line.headLength() * Math.cos(angle),
+                            line.endY() + line.headLength() * Math.sin(angle)))
                     .collect(Collectors.joining("L"));
             path("M" + corners + "Z", Style.filled(line.style().stroke()));
         }
@@ -121,21 +127,21 @@ public final class SceneSvg {
 
     /** The path data of one side of a band. Its cubic curves match {@link Band#ease} exactly. */
     private static String side(List<Section> sections, ToDoubleFunction<Section> edge) {
-        StringBuilder way = new StringBuilder(pair(
+        StringBuilder pathData = new StringBuilder(pair(
                 edge.applyAsDouble(sections.getFirst()), sections.getFirst().y()));
         for (int i = 1; i < sections.size(); i++) {
             Section from = sections.get(i - 1);
             Section to = sections.get(i);
             double third = (to.y() - from.y()) / 3;
-            way.append("C" + pair(edge.applyAsDouble(from), from.y() + third))
+            pathData.append("C" + pair(edge.applyAsDouble(from), from.y() + third))
                     .append(" " + pair(edge.applyAsDouble(to), to.y() - third))
                     .append(" " + pair(edge.applyAsDouble(to), to.y()));
         }
-        return way.toString();
+        return pathData.toString();
     }
 
-    private void path(String way, Style style) {
-        shape("path d=\"" + way + '"', style);
+    private void path(String pathData, Style style) {
+        shape("path d=\"" + pathData + '"', style);
     }
 
     private void shape(String element, Style style) {
@@ -155,7 +161,7 @@ public final class SceneSvg {
         return part + ':' + colour(ink.token()) + ';' + opacity;
     }
 
-    private static String put(String name, double value) {
+    private static String attribute(String name, double value) {
         return " " + name + "=\"" + number(value) + '"';
     }
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Figure.Face;
 import org.clusterarium.views.scene.Figure.Ink;
 import org.clusterarium.views.theme.Token;
@@ -25,13 +25,13 @@ final class SceneWords {
         names = NodeNames.of(snapshot);
     }
 
-    String text(String key, Object... facts) {
-        return texts.get(key, facts);
+    String text(String key, Object... arguments) {
+        return texts.get(key, arguments);
     }
 
     /** Looks up a phrase. Its text in the bundle lists the wordings from the longest to the shortest, separated by " ¦ ". */
-    Actor.Phrase phrase(Token ink, String key, Object... facts) {
-        return new Actor.Phrase(ink, List.of(texts.get(key, facts).split(" ¦ ", -1)));
+    Actor.Phrase phrase(Token ink, String key, Object... arguments) {
+        return new Actor.Phrase(ink, List.of(texts.get(key, arguments).split(" ¦ ", -1)));
     }
 
     NodeNames names() {
@@ -60,7 +60,7 @@ final class SceneWords {
     /** The name of a host, and shorter forms by which it still differs from its neighbours: the first label of a DNS name, and the last digits. */
     static Actor.Phrase host(Token ink, String name) {
         String label = name.replaceFirst("^([A-Za-z][^.]*)\\..*", "$1");
-        return Actor.Phrase.of(ink, name, label, NodeNames.cut(label), label.replaceFirst("^.*?(\\d+)$", "$1"));
+        return Actor.Phrase.of(ink, name, label, NodeNames.shorten(label), label.replaceFirst("^.*?(\\d+)$", "$1"));
     }
 
     /**
@@ -68,7 +68,7 @@ final class SceneWords {
      *
      * @param align 0 for the left edge of the room, 0.5 for its middle, 1 for its right edge
      */
-    Optional<Figure.Words> fit(Actor.Phrase phrase, Face face, Box room, double align) {
+    Optional<Figure.Text> fit(Actor.Phrase phrase, Face face, Box room, double align) {
         if (room.height() < face.lineHeight()) {
             return Optional.empty();
         }
@@ -80,7 +80,7 @@ final class SceneWords {
                         room.middleY(),
                         width,
                         face.lineHeight());
-                return Optional.of(new Figure.Words(text, box, face, Ink.of(phrase.ink())));
+                return Optional.of(new Figure.Text(text, box, face, Ink.of(phrase.ink())));
             }
         }
         return Optional.empty();

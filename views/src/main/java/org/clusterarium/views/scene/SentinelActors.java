@@ -19,15 +19,15 @@ import org.clusterarium.views.theme.Token;
 final class SentinelActors {
     private static final long VOTED_MICROS = 5_000_000;
     /** The state of a failover before the election is won ({@code sentinel.c}, sentinelFailoverStateStr). */
-    private static final String STANDS_FOR_ELECTION = "wait_start";
+    private static final String WAIT_START = "wait_start";
 
     private final Moment moment;
     private final RecentEvents events;
     private final SceneWords words;
-    private final Map<NodeId, Office> offices = new HashMap<>();
+    private final Map<NodeId, FailoverRole> failoverRoles = new HashMap<>();
     private final Map<NodeId, Vote> votes = new HashMap<>();
 
-    private enum Office {
+    private enum FailoverRole {
         NONE,
         CANDIDATE,
         LEADER
@@ -35,9 +35,9 @@ final class SentinelActors {
 
     /** A {@code +vote-for-leader} event: the candidate's id and the epoch. */
     record Vote(String candidate, String epoch, long timeMicros) {
-        static Vote of(TraceEvent.SentinelSaid said) {
-            String[] words = said.text().split(" ", 2);
-            return new Vote(words[0], words[words.length - 1], said.timeMicros());
+        static Vote of(TraceEvent.SentinelPublished sentinelEvent) {
+            String[] words = sentinelEvent.text().split(" ", 2);
+            return new Vote(words[0], words[words.length - 1], sentinelEvent.timeMicros());
         }
 
         /** The Sentinel that receives this vote, if it is known. */
@@ -54,21 +54,21 @@ final class SentinelActors {
         this.moment = moment;
         this.words = words;
         for (TraceEvent event : moment.events()) {
-            if (event instanceof TraceEvent.SentinelSaid said) {
-                read(said);
+            if (event instanceof TraceEvent.SentinelPublished sentinelEvent) {
+                read(sentinelEvent);
             }
         }
     }
 
-    private void read(TraceEvent.SentinelSaid said) {
-        switch (said.event()) {
-            case "+try-failover" -> offices.put(said.sentinel(), Office.CANDIDATE);
-            case "+elected-leader" -> offices.put(said.sentinel(), Office.LEADER);
-            case "+vote-for-leader" -> votes.put(said.sentinel(), Vote.of(said));
-            case "+failover-end", "+switch-master" -> offices.put(said.sentinel(), Office.NONE);
+    private void read(TraceEvent.SentinelPublished sentinelEvent) {
+        switch (sentinelEvent.event()) {
+            case "+try-failover" -> failoverRoles.put(sentinelEvent.sentinel(), FailoverRole.CANDIDATE);
+            case "+elected-leader" -> failoverRoles.put(sentinelEvent.sentinel(), FailoverRole.LEADER);
+            case "+vote-for-leader" -> votes.put(sentinelEvent.sentinel(), Vote.of(sentinelEvent));
+            case "+failover-end", "+switch-master" -> failoverRoles.put(sentinelEvent.sentinel(), FailoverRole.NONE);
             default -> {
-                if (said.event().startsWith("-failover-abort")) {
-                    offices.put(said.sentinel(), Office.NONE);
+                if (sentinelEvent.event().startsWith("-failover-abort")) {
+                    failoverRoles.put(sentinelEvent.sentinel(), FailoverRole.NONE);
                 }
             }
         }
@@ -79,8 +79,9 @@ final class SentinelActors {
     }
 
     private Actor actor(SentinelReport sentinel) {
-        Office office = sentinel.answers() ? offices.getOrDefault(sentinel.key(), reported(sentinel)) : Office.NONE;
-        Phrase role = switch (office) {
+        FailoverRole failoverRole =
+                sentinel.answers() ? failoverRoles.getOrDefault(sentinel.key(), reported(sentinel)) : FailoverRole.NONE;
+        Phrase role = switch (failoverRole) {
             case NONE -> words.phrase(Token.TEXT, "role.sentinel");
             case CANDIDATE -> words.phrase(Token.WARN, "role.sentinel.candidate");
             case LEADER -> words.phrase(Token.ACCENT, "role.sentinel.leader");
@@ -94,14 +95,14 @@ final class SentinelActors {
                 !sentinel.answers(),
                 SlotSet.EMPTY,
                 role,
-                note(sentinel, office),
+                note(sentinel, failoverRole),
                 Optional.empty());
     }
 
-    private static Office reported(SentinelReport sentinel) {
+    private static FailoverRole reported(SentinelReport sentinel) {
         return failingOver(sentinel)
-                .map(master -> master.failoverState().equals(STANDS_FOR_ELECTION) ? Office.CANDIDATE : Office.LEADER)
-                .orElse(Office.NONE);
+                .map(master -> master.failoverState().equals(WAIT_START) ? FailoverRole.CANDIDATE : FailoverRole.LEADER)
+                .orElse(FailoverRole.NONE);
     }
 
     private static Optional<MasterReport> failingOver(SentinelReport sentinel) {
@@ -110,15 +111,15 @@ final class SentinelActors {
                 .findFirst();
     }
 
-    private Phrase note(SentinelReport sentinel, Office office) {
+    private Phrase note(SentinelReport sentinel, FailoverRole failoverRole) {
         if (!sentinel.answers()) {
             return words.phrase(Token.DANGER, "note.silent");
         } else if (sentinel.inTilt()) {
             return words.phrase(Token.WARN, "note.tilt");
-        } else if (office == Office.LEADER) {
+        } else if (failoverRole == FailoverRole.LEADER) {
             return words.phrase(Token.TEXT, "note.leads");
         }
-        return (office == Office.CANDIDATE ? tally(sentinel) : voteForOther(sentinel))
+        return (failoverRole == FailoverRole.CANDIDATE ? tally(sentinel) : voteForOther(sentinel))
                 .orElseGet(() -> opinion(sentinel));
     }
 
@@ -145,7 +146,7 @@ final class SentinelActors {
 
     private Phrase opinion(SentinelReport sentinel) {
         for (MasterReport master : sentinel.masters()) {
-            DownState state = events.verdict(sentinel, master.instance());
+            DownState state = events.downState(sentinel, master.instance());
             if (state != DownState.UP) {
                 return words.phrase(
                         state == DownState.ODOWN ? Token.DANGER : Token.WARN, "note.holds." + state, nameOf(master));

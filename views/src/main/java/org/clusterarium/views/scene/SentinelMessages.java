@@ -14,12 +14,12 @@ import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelNews;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
-import org.clusterarium.model.trace.TraceEvent.SentinelSaid;
+import org.clusterarium.model.trace.TraceEvent.SentinelPublished;
 
 /**
  * The Sentinel messages in flight at a moment. They are inferred from the Sentinels' events and reports, so they count as estimated. A failover sends most of them
@@ -37,9 +37,9 @@ public final class SentinelMessages {
     private final SentinelReports reports;
     private final long messageMicros;
     private final List<Particle> particles = new ArrayList<>();
-    private final List<SlowMotion.Turn> turns = new ArrayList<>();
+    private final List<SlowMotion.Flight> flights = new ArrayList<>();
     private final Map<NodeId, NodeId> promoted = new HashMap<>();
-    private final Set<NodeId> holdingDown = new LinkedHashSet<>();
+    private final Set<NodeId> sdownSentinels = new LinkedHashSet<>();
     private MessageKind turn = MessageKind.PING;
     private long turnMicros = Long.MIN_VALUE / 2;
 
@@ -53,8 +53,8 @@ public final class SentinelMessages {
                 new SentinelMessages(timeline.snapshotAt(nowMicros).sentinels(), nowMicros);
         if (!messages.reports.isEmpty()) {
             for (TraceEvent event : timeline.events(nowMicros - LOOK_BACK_MICROS, nowMicros + 1)) {
-                if (event instanceof SentinelSaid said) {
-                    messages.read(said);
+                if (event instanceof SentinelPublished sentinelEvent) {
+                    messages.read(sentinelEvent);
                 }
             }
         }
@@ -62,8 +62,8 @@ public final class SentinelMessages {
     }
 
     /** The display intervals of the labelled messages that were sent shortly before a time. */
-    static List<SlowMotion.Turn> turns(Timeline timeline, long nowMicros) {
-        return ofEvents(timeline, nowMicros).turns;
+    static List<SlowMotion.Flight> flights(Timeline timeline, long nowMicros) {
+        return ofEvents(timeline, nowMicros).flights;
     }
 
     /**
@@ -83,41 +83,46 @@ public final class SentinelMessages {
         return messages.particles;
     }
 
-    private void read(SentinelSaid said) {
-        NodeId sender = said.sentinel();
-        SentinelNews news = SentinelNews.of(said.event(), said.text());
+    private void read(SentinelPublished sentinelEvent) {
+        NodeId sender = sentinelEvent.sentinel();
+        ParsedSentinelEvent news = ParsedSentinelEvent.of(sentinelEvent.event(), sentinelEvent.text());
         Optional<NodeId> subject = news.subject().map(AddressId::of);
-        switch (said.event()) {
+        switch (sentinelEvent.event()) {
             case "+sdown" -> {
                 if (news.type().equals("master")) {
-                    holdingDown.add(sender);
-                    others(sender).forEach(other -> send(said, MessageKind.IS_DOWN, sender, other, subject));
+                    sdownSentinels.add(sender);
+                    others(sender).forEach(other -> send(sentinelEvent, MessageKind.IS_DOWN, sender, other, subject));
                 }
             }
             case "+odown" ->
                 others(sender)
-                        .filter(holdingDown::contains)
-                        .forEach(other -> send(said, MessageKind.DOWN, other, sender, subject));
+                        .filter(sdownSentinels::contains)
+                        .forEach(other -> send(sentinelEvent, MessageKind.DOWN, other, sender, subject));
             case "+try-failover" -> {
                 // SENTINEL FAILOVER asks no other Sentinel
-                if (holdingDown.contains(sender)) {
-                    others(sender).forEach(other -> send(said, MessageKind.AUTH_REQUEST, sender, other, subject));
+                if (sdownSentinels.contains(sender)) {
+                    others(sender)
+                            .forEach(other -> send(sentinelEvent, MessageKind.AUTH_REQUEST, sender, other, subject));
                 }
             }
             case "+vote-for-leader" ->
-                SentinelActors.Vote.of(said)
+                SentinelActors.Vote.of(sentinelEvent)
                         .receiver(reports)
                         .filter(candidate -> !candidate.equals(sender))
-                        .ifPresent(candidate -> send(said, MessageKind.AUTH_ACK, sender, candidate, subject));
+                        .ifPresent(candidate -> send(sentinelEvent, MessageKind.AUTH_ACK, sender, candidate, subject));
             case "+failover-state-send-slaveof-noone" ->
                 subject.ifPresent(replica -> {
                     promoted.put(sender, replica);
-                    send(said, MessageKind.PROMOTE, sender, replica, subject);
+                    send(sentinelEvent, MessageKind.PROMOTE, sender, replica, subject);
                 });
             case "+slave-reconf-sent" ->
                 subject.filter(any -> promoted.containsKey(sender))
                         .ifPresent(replica -> send(
-                                said, MessageKind.FOLLOW, sender, replica, Optional.ofNullable(promoted.get(sender))));
+                                sentinelEvent,
+                                MessageKind.FOLLOW,
+                                sender,
+                                replica,
+                                Optional.ofNullable(promoted.get(sender))));
             default -> {}
         }
     }
@@ -130,14 +135,15 @@ public final class SentinelMessages {
     }
 
     /** Schedules a message after those of the previous kind. A kind that was already shown does not delay the later kinds again. */
-    private void send(SentinelSaid said, MessageKind kind, NodeId from, NodeId to, Optional<NodeId> about) {
-        boolean isNext = kind.compareTo(turn) > 0 || said.timeMicros() >= turnMicros + FLIGHT_MICROS;
+    private void send(
+            SentinelPublished sentinelEvent, MessageKind kind, NodeId from, NodeId to, Optional<NodeId> about) {
+        boolean isNext = kind.compareTo(turn) > 0 || sentinelEvent.timeMicros() >= turnMicros + FLIGHT_MICROS;
         if (isNext) {
-            turnMicros = Math.max(said.timeMicros(), turnMicros + FLIGHT_MICROS);
+            turnMicros = Math.max(sentinelEvent.timeMicros(), turnMicros + FLIGHT_MICROS);
             turn = kind;
         }
-        long start = kind == turn ? Math.max(turnMicros, said.timeMicros()) : said.timeMicros();
-        turns.add(new SlowMotion.Turn(said.timeMicros(), start, start + FLIGHT_MICROS));
+        long start = kind == turn ? Math.max(turnMicros, sentinelEvent.timeMicros()) : sentinelEvent.timeMicros();
+        flights.add(new SlowMotion.Flight(sentinelEvent.timeMicros(), start, start + FLIGHT_MICROS));
         double progress = (messageMicros - start) / (double) FLIGHT_MICROS;
         if (progress >= 0 && progress < 1) {
             particles.add(new Particle(kind, from, to, start, progress, 0, true, about, Optional.empty()));

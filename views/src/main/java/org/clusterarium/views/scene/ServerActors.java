@@ -31,7 +31,7 @@ import org.clusterarium.views.theme.Token;
 /** Builds each server's {@link Actor}: its role, and a note with the most important fact about it right now. */
 final class ServerActors {
     /** A smaller lag is shown as up to date, because a busy master is always a few commands ahead. */
-    private static final long MIN_TOLD_LAG_BYTES = 1_024;
+    private static final long MIN_SHOWN_LAG_BYTES = 1_024;
 
     private final Moment moment;
     private final DeploymentSnapshot snapshot;
@@ -41,7 +41,7 @@ final class ServerActors {
     private final Map<NodeId, Refusal> refusals;
     private final Map<NodeId, Integer> plannedGain = new HashMap<>();
     private final Map<NodeId, Integer> movingGain = new HashMap<>();
-    private boolean isCounting;
+    private boolean showsStopwatch;
 
     ServerActors(Moment moment, Focus focus, RecentEvents events, SceneWords words) {
         this.moment = moment;
@@ -110,7 +110,7 @@ final class ServerActors {
                 role(node),
                 trouble(node)
                         .or(() -> election(node))
-                        .orElseGet(() -> node.isReplica() ? ofReplica(node) : ofMaster(node)),
+                        .orElseGet(() -> node.isReplica() ? replicaNote(node) : masterNote(node)),
                 timer(node));
     }
 
@@ -151,7 +151,7 @@ final class ServerActors {
         if (snapshot.isCutOff(node)) {
             return Optional.of(words.phrase(Token.DANGER, "note.cutOff"));
         }
-        return (hasBus() ? verdictOfNodes(node) : verdictOfSentinels(node))
+        return (hasBus() ? clusterFailureNote(node) : sentinelFailureNote(node))
                 .or(() -> Optional.of(node).filter(this::isDown).map(this::silence));
     }
 
@@ -163,7 +163,7 @@ final class ServerActors {
                                 && split.masters().contains(node.id()));
     }
 
-    private Optional<Phrase> verdictOfNodes(ClusterNode node) {
+    private Optional<Phrase> clusterFailureNote(ClusterNode node) {
         if (node.has(NodeFlag.FAIL)) {
             int reports = events.reports(node.id());
             if (!isDown(node)) {
@@ -186,18 +186,18 @@ final class ServerActors {
                 .orElseGet(() -> words.phrase(Token.WARN, "note.suspected")));
     }
 
-    private Optional<Phrase> verdictOfSentinels(ClusterNode node) {
-        List<DownState> verdicts = verdicts(node);
-        int holding = verdicts.size();
-        boolean isAgreed = verdicts.contains(DownState.ODOWN);
-        return holding == 0
+    private Optional<Phrase> sentinelFailureNote(ClusterNode node) {
+        List<DownState> downStates = downStates(node);
+        int downCount = downStates.size();
+        boolean isAgreed = downStates.contains(DownState.ODOWN);
+        return downCount == 0
                 ? Optional.empty()
                 : Optional.of(words.phrase(
-                        isAgreed ? Token.DANGER : Token.WARN, isAgreed ? "note.odown" : "note.sdown", holding));
+                        isAgreed ? Token.DANGER : Token.WARN, isAgreed ? "note.odown" : "note.sdown", downCount));
     }
 
     /** The SDOWN or ODOWN state from each reachable Sentinel that considers the server down. */
-    private List<DownState> verdicts(ClusterNode node) {
+    private List<DownState> downStates(ClusterNode node) {
         return snapshot.sentinels().all().stream()
                 .filter(SentinelReports.SentinelReport::answers)
                 .flatMap(sentinel -> sentinel.masters().stream()
@@ -207,14 +207,14 @@ final class ServerActors {
                         .filter(server -> server.address()
                                 .hostAndPort()
                                 .equals(node.address().hostAndPort()))
-                        .map(server -> events.verdict(sentinel, server))
+                        .map(server -> events.downState(sentinel, server))
                         .limit(1))
                 .filter(state -> state != DownState.UP)
                 .toList();
     }
 
     /** The reports of the reachable Sentinels that consider this server their master. */
-    private Stream<MasterReport> watching(ClusterNode node) {
+    private Stream<MasterReport> masterReports(ClusterNode node) {
         return snapshot.sentinels().all().stream()
                 .filter(SentinelReports.SentinelReport::answers)
                 .flatMap(sentinel -> sentinel.masters().stream())
@@ -234,13 +234,13 @@ final class ServerActors {
     }
 
     private Phrase silentFor(long sinceMicros) {
-        isCounting = true;
+        showsStopwatch = true;
         return words.phrase(Token.WARN, "note.silentFor", words.age(moment.nowMicros() - sinceMicros));
     }
 
     /** Whether a note built by {@link #all} shows a running time in seconds. */
-    boolean isCounting() {
-        return isCounting;
+    boolean showsStopwatch() {
+        return showsStopwatch;
     }
 
     private Optional<Phrase> election(ClusterNode node) {
@@ -260,7 +260,7 @@ final class ServerActors {
                 .or(() -> events.electionDelay(node.id()).map(delay -> words.phrase(Token.WARN, "note.waits")));
     }
 
-    private Phrase ofMaster(ClusterNode node) {
+    private Phrase masterNote(ClusterNode node) {
         Refusal refusal = refusals.get(node.id());
         int slots = node.slots().size();
         int moving = movingGain.getOrDefault(node.id(), 0);
@@ -281,11 +281,11 @@ final class ServerActors {
                 .orElse(Phrase.NONE);
     }
 
-    private Phrase ofReplica(ClusterNode node) {
-        return status(node).map(this::ofLink).orElse(Phrase.NONE);
+    private Phrase replicaNote(ClusterNode node) {
+        return status(node).map(this::replicationLinkNote).orElse(Phrase.NONE);
     }
 
-    private Phrase ofLink(NodeStatus replica) {
+    private Phrase replicationLinkNote(NodeStatus replica) {
         if (replica.copying()) {
             return words.phrase(Token.TEXT, "note.copying");
         } else if (!replica.masterLinkUp()) {
@@ -295,7 +295,7 @@ final class ServerActors {
         }
         long lag = replica.lagBytes().getAsLong();
         Token ink = NodeStatus.isLagging(replica.lagBytes()) ? Token.WARN : Token.MUTED;
-        return lag < MIN_TOLD_LAG_BYTES
+        return lag < MIN_SHOWN_LAG_BYTES
                 ? words.phrase(ink, "note.upToDate")
                 : words.phrase(ink, "note.behind", words.quantities().bytes(lag));
     }
@@ -308,7 +308,7 @@ final class ServerActors {
         boolean isNoticed = node.has(NodeFlag.FAIL)
                 || node.has(NodeFlag.PFAIL)
                 || !events.suspecters(node.id()).isEmpty() && isDown(node)
-                || !verdicts(node).isEmpty();
+                || !downStates(node).isEmpty();
         return isNoticed
                 ? Optional.empty()
                 : silentSince(node)
@@ -328,7 +328,7 @@ final class ServerActors {
     private Optional<Long> timeoutMillis(ClusterNode node) {
         return hasBus()
                 ? moment.nodeTimeoutMillis().stream().boxed().findFirst()
-                : watching(node)
+                : masterReports(node)
                         .map(master -> master.settings().downAfterMillis())
                         .min(Long::compare);
     }

@@ -2,7 +2,7 @@ package org.clusterarium.views.scene;
 
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.SlotRange;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 
 /**
  * The bar of the slots, to scale.

@@ -17,7 +17,7 @@ public final class SlowMotion {
     /** With more nodes than this, elections overlap and messages have no room for labels, so the displayed moment does not wait. */
     public static final int MAX_NODES = 20;
 
-    private static final long FLIGHT_MICROS = ParticlePositions.WORDED_FLIGHT_MICROS;
+    private static final long FLIGHT_MICROS = ParticlePositions.LABELLED_FLIGHT_MICROS;
 
     /** The speed at which the displayed moment catches up after waiting. A jump would skip the result. */
     private static final int CATCH_UP = 2;
@@ -26,21 +26,22 @@ public final class SlowMotion {
     private static final long JUST_SENT_MICROS = 50_000;
 
     /** When a message was really sent, and from when to when the picture shows it. */
-    record Turn(long sentMicros, long leavesMicros, long arrivesMicros) {}
+    record Flight(long sentMicros, long leavesMicros, long arrivesMicros) {}
 
     private SlowMotion() {}
 
     /** The moment to display for a time of the message clock. It is never later than that time. */
     public static long moment(Timeline timeline, long messageMicros) {
-        return turns(timeline, messageMicros).stream()
-                .mapToLong(turn -> turn.sentMicros() + CATCH_UP * Math.max(0, messageMicros - turn.arrivesMicros()))
+        return flights(timeline, messageMicros).stream()
+                .mapToLong(
+                        flight -> flight.sentMicros() + CATCH_UP * Math.max(0, messageMicros - flight.arrivesMicros()))
                 .reduce(messageMicros, Math::min);
     }
 
     /** The message clock's time for a displayed moment: a message just sent is half way, and earlier ones have arrived. Never earlier than the moment. */
     public static long messageTime(Timeline timeline, long momentMicros) {
-        return turns(timeline, momentMicros).stream()
-                .max(Comparator.comparingLong(Turn::arrivesMicros).thenComparingLong(Turn::sentMicros))
+        return flights(timeline, momentMicros).stream()
+                .max(Comparator.comparingLong(Flight::arrivesMicros).thenComparingLong(Flight::sentMicros))
                 .map(last -> momentMicros - last.sentMicros() < JUST_SENT_MICROS
                         ? (last.leavesMicros() + last.arrivesMicros()) / 2
                         : last.arrivesMicros() + (momentMicros - last.sentMicros()) / CATCH_UP)
@@ -48,20 +49,20 @@ public final class SlowMotion {
                 .orElse(momentMicros);
     }
 
-    private static List<Turn> turns(Timeline timeline, long untilMicros) {
-        List<Turn> turns = new ArrayList<>(SentinelMessages.turns(timeline, untilMicros));
+    private static List<Flight> flights(Timeline timeline, long untilMicros) {
+        List<Flight> flights = new ArrayList<>(SentinelMessages.flights(timeline, untilMicros));
         long votedMicros = Long.MIN_VALUE;
         for (TraceEvent event : timeline.events(untilMicros - 4 * FLIGHT_MICROS, untilMicros + 1)) {
             long at = event.timeMicros();
             if (event instanceof TraceEvent.ElectionStarted) {
-                turns.add(new Turn(at, at, at + FLIGHT_MICROS));
+                flights.add(new Flight(at, at, at + FLIGHT_MICROS));
             } else if (event instanceof TraceEvent.VoteGranted) {
                 votedMicros = at + 2 * FLIGHT_MICROS;
-                turns.add(new Turn(at, at + FLIGHT_MICROS, votedMicros));
+                flights.add(new Flight(at, at + FLIGHT_MICROS, votedMicros));
             } else if (event instanceof TraceEvent.Promoted && votedMicros > at) {
-                turns.add(new Turn(at, votedMicros, votedMicros));
+                flights.add(new Flight(at, votedMicros, votedMicros));
             }
         }
-        return turns;
+        return flights;
     }
 }

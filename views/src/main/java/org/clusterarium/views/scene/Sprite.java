@@ -1,7 +1,7 @@
 package org.clusterarium.views.scene;
 
 import java.util.List;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 
 /**
  * A small picture that moves, or changes with every frame.
@@ -12,7 +12,7 @@ import org.clusterarium.views.control.WordPlaces.Box;
  */
 public record Sprite(Object key, Box box, List<Figure> figures) {
     /** Whether it has a text, which no other sprite may cover. */
-    public boolean hasWords() {
-        return figures.getLast() instanceof Figure.Words;
+    public boolean hasText() {
+        return figures.getLast() instanceof Figure.Text;
     }
 }

@@ -2,7 +2,7 @@ package org.clusterarium.views.scene;
 
 import java.util.Optional;
 import org.clusterarium.model.deployment.Fault;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 
 /**
  * A button in the picture, with its position.

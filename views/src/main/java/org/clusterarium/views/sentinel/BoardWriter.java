@@ -126,7 +126,7 @@ final class BoardWriter {
                             new Cell(
                                     names.apply(master.instance().address()),
                                     !text.equals(column.value.apply(leading)));
-                        case HEARD -> heard(Long.parseLong(text));
+                        case HEARD -> lastReplyCell(Long.parseLong(text));
                         case SENTINELS -> new Cell(text, master.usableSentinels() < master.voters());
                         default -> new Cell(text, !text.equals(column.value.apply(leading)));
                     });
@@ -135,7 +135,7 @@ final class BoardWriter {
     }
 
     /** The cell for the age of the master's last reply. Sentinels ping every second, so an age above 2 seconds is highlighted. */
-    private Cell heard(long seconds) {
+    private Cell lastReplyCell(long seconds) {
         return seconds <= LATE_SECONDS
                 ? new Cell(texts.get("heard.now"), false)
                 : new Cell(texts.get("heard.ago", seconds), true);

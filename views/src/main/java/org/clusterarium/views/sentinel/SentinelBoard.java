@@ -36,6 +36,6 @@ public record SentinelBoard(List<MasterCard> masters) {
         }
     }
 
-    /** @param isOdd whether the value differs from the leading Sentinel's, or shows a problem */
-    public record Cell(String text, boolean isOdd) {}
+    /** @param isAbnormal whether the value differs from the leading Sentinel's, or shows a problem */
+    public record Cell(String text, boolean isAbnormal) {}
 }

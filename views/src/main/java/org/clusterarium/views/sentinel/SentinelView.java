@@ -120,7 +120,7 @@ public final class SentinelView extends VBox {
     /** A table cell. An abnormal value is marked by both an icon and a colour. */
     private static Label cell(Cell cell) {
         Label label = Parts.fixedLabel(cell.text());
-        if (cell.isOdd()) {
+        if (cell.isAbnormal()) {
             label.setGraphic(new FontIcon("mdi2a-alert"));
             label.getStyleClass().add("sentinel-odd");
         }

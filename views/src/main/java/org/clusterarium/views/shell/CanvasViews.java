@@ -29,8 +29,8 @@ final class CanvasViews {
     private final OperationsViewModel operations;
     private final MomentViewModel moment;
     private List<SlotMove> moves = List.of();
-    private DeploymentSnapshot movesIn = DeploymentSnapshot.EMPTY;
-    private Optional<OperationSummary> movedBy = Optional.empty();
+    private DeploymentSnapshot movesSnapshot = DeploymentSnapshot.EMPTY;
+    private Optional<OperationSummary> movesOperation = Optional.empty();
     private SlotMarks marks = SlotMarks.NONE;
     private Optional<StagedPlan> markedPlan = Optional.empty();
     private Optional<OperationSummary> markedOperation = Optional.empty();
@@ -47,7 +47,7 @@ final class CanvasViews {
 
         SlotMapViewModel slots = new SlotMapViewModel(window.moment(), window.selection());
         slots.heat().measure().bindBidirectional(window.navigation().slotColour());
-        model.setHeat(slots.heat()::look);
+        model.setHeat(slots.heat()::poll);
         slotMap = new SlotMapView(slots, language);
         slotMap.setMoves(this::moves);
     }
@@ -57,9 +57,9 @@ final class CanvasViews {
         DeploymentSnapshot snapshot = moment.snapshot().get();
         Optional<OperationSummary> operation =
                 moment.live().get() ? operations.running().shown().get() : Optional.empty();
-        if (snapshot != movesIn || !operation.equals(movedBy)) {
-            movesIn = snapshot;
-            movedBy = operation;
+        if (snapshot != movesSnapshot || !operation.equals(movesOperation)) {
+            movesSnapshot = snapshot;
+            movesOperation = operation;
             DeploymentSnapshot earlier = moment.timeline()
                     .map(past -> past.snapshotAt(snapshot.timeMicros() - RECENT_MICROS))
                     .orElse(snapshot);

@@ -20,7 +20,7 @@ import javafx.scene.layout.VBox;
 import javafx.scene.text.TextAlignment;
 import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.words.Messages;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +38,11 @@ final class CommandPaletteView extends StackPane {
         field.setId("palette-field");
         field.setPromptText(messages.get("palette.prompt"));
         field.textProperty().bindBidirectional(viewModel.filter());
-        Spoken.name(field, messages.get("palette.prompt"));
-        Spoken.name(list, messages.get("palette.button"));
+        ScreenReaderText.name(field, messages.get("palette.prompt"));
+        ScreenReaderText.name(list, messages.get("palette.button"));
         Dialogs.announce(this, new Label(messages.get("palette.button")));
         addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
-        list.addEventFilter(KeyEvent.ANY, this::typeOn);
+        list.addEventFilter(KeyEvent.ANY, this::forwardTyping);
         list.setId("palette-list");
         list.setFocusTraversable(false);
         Label none = Parts.label(messages.get("palette.nothing"), "muted");
@@ -87,7 +87,7 @@ final class CommandPaletteView extends StackPane {
     }
 
     /** Forwards typing to the field. The list has the focus while the user chooses, so that screen readers announce each action. */
-    private void typeOn(KeyEvent event) {
+    private void forwardTyping(KeyEvent event) {
         boolean isLetter = event.getEventType() == KeyEvent.KEY_TYPED
                 && event.getCharacter().chars().noneMatch(Character::isISOControl);
         if (isLetter || event.getEventType() == KeyEvent.KEY_PRESSED && event.getCode() == KeyCode.BACK_SPACE) {
@@ -167,7 +167,7 @@ final class CommandPaletteView extends StackPane {
             key.setText(action.obstacle().or(() -> shortcut).orElse(""));
             pseudoClassStateChanged(IMPOSSIBLE, action.obstacle().isPresent());
             setGraphic(line);
-            setAccessibleText(Spoken.words(line));
+            setAccessibleText(ScreenReaderText.words(line));
         }
     }
 }

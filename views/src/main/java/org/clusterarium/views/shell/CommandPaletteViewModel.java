@@ -16,15 +16,15 @@ import javafx.beans.property.StringProperty;
 /** The command palette's model: lists the actions whose name or id contains all typed words, the enabled ones first. */
 public final class CommandPaletteViewModel {
     private final Supplier<List<WindowAction>> source;
-    private final Function<String, Optional<WindowAction>> ofText;
+    private final Function<String, Optional<WindowAction>> actionForText;
     private final StringProperty filter = new SimpleStringProperty("");
     private final ReadOnlyObjectWrapper<List<WindowAction>> matches = new ReadOnlyObjectWrapper<>(List.of());
 
-    /** @param ofText makes an action from the typed text itself; it is listed after all other actions */
+    /** @param actionForText makes an action from the typed text itself; it is listed after all other actions */
     public CommandPaletteViewModel(
-            Supplier<List<WindowAction>> source, Function<String, Optional<WindowAction>> ofText) {
+            Supplier<List<WindowAction>> source, Function<String, Optional<WindowAction>> actionForText) {
         this.source = source;
-        this.ofText = ofText;
+        this.actionForText = actionForText;
         filter.subscribe(value -> update());
     }
 
@@ -55,7 +55,7 @@ public final class CommandPaletteViewModel {
                                         action -> action.obstacle().isPresent())),
                         words.isEmpty()
                                 ? Stream.empty()
-                                : ofText.apply(filter.get().strip()).stream())
+                                : actionForText.apply(filter.get().strip()).stream())
                 .toList());
     }
 

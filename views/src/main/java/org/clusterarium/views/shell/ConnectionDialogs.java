@@ -43,7 +43,7 @@ final class ConnectionDialogs extends StackPane {
         setPickOnBounds(false);
         Subscription problems = modeSwitch
                 .problem()
-                .subscribe(this::tell)
+                .subscribe(this::showProblem)
                 .and(modeSwitch.asking().subscribe(asked -> asked.ifPresent(any -> askForName())));
         subscription = problems.and(window.connections().subscribe(this::offer));
     }
@@ -84,9 +84,9 @@ final class ConnectionDialogs extends StackPane {
         return connect;
     }
 
-    private void tell(String problem) {
+    private void showProblem(String problem) {
         if (!problem.isEmpty() && modeSwitch.asking().get().isEmpty()) {
-            window.tell(new Notice(Notice.Severity.WARNING, problem));
+            window.showNotice(new Notice(Notice.Severity.WARNING, problem));
         }
     }
 

@@ -13,10 +13,10 @@ import org.clusterarium.views.words.Messages;
  * A page about the deployment that is shown.
  *
  * @param id its texts are {@code tab.<id>} and {@code action.show.<id>}
- * @param of the kind of deployment that the page applies to
+ * @param scope the kind of deployment that the page applies to
  */
-record DeploymentPage(String id, Place place, Of of, Function<Context, Content> make) {
-    enum Of {
+record DeploymentPage(String id, Place place, Scope scope, Function<Context, Content> factory) {
+    enum Scope {
         ALL,
         /** Deployments that accept faults: labs on real sockets, and simulations. */
         LABS,

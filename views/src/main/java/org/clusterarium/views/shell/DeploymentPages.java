@@ -34,8 +34,8 @@ import org.clusterarium.views.metrics.MetricsViewModel;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.shell.DeploymentPage.Content;
 import org.clusterarium.views.shell.DeploymentPage.Context;
-import org.clusterarium.views.shell.DeploymentPage.Of;
 import org.clusterarium.views.shell.DeploymentPage.Place;
+import org.clusterarium.views.shell.DeploymentPage.Scope;
 import org.clusterarium.views.timeline.EventsView;
 import org.clusterarium.views.timeline.EventsViewModel;
 import org.clusterarium.views.timeline.MarkWords;
@@ -47,52 +47,52 @@ import org.clusterarium.views.words.Messages;
 /** The pages about a deployment, in the order of their switches. */
 final class DeploymentPages {
     static final List<DeploymentPage> ALL = List.of(
-            new DeploymentPage("chaos", Place.LIVE, Of.LABS, LivePages::chaos),
-            new DeploymentPage("state", Place.LIVE, Of.ALL, LivePages::state),
-            new DeploymentPage("whatif", Place.LIVE, Of.ALL, LivePages::whatIf),
-            new DeploymentPage("experiment", Place.LIVE, Of.LABS, LivePages::experiment),
-            new DeploymentPage("futures", Place.LIVE, Of.SIMULATIONS, LivePages::futures),
-            new DeploymentPage("nodes", Place.TABLES, Of.ALL, LivePages::nodes),
-            new DeploymentPage("beliefs", Place.TABLES, Of.CLUSTERS, LivePages::beliefs),
-            new DeploymentPage("sentinels", Place.TABLES, Of.SENTINELS, LivePages::sentinels),
-            new DeploymentPage("charts", Place.PERFORMANCE, Of.ALL, DeploymentPages::charts),
-            new DeploymentPage("slowlog", Place.PERFORMANCE, Of.SERVERS, DeploymentPages::slowLog),
-            new DeploymentPage("latency", Place.PERFORMANCE, Of.SERVERS, DeploymentPages::latency),
-            new DeploymentPage("clients", Place.PERFORMANCE, Of.SERVERS, DeploymentPages::clients),
-            new DeploymentPage("hotkeys", Place.PERFORMANCE, Of.SERVERS, DeploymentPages::hotKeys),
-            new DeploymentPage("keysearch", Place.DATA, Of.SERVERS, DeploymentPages::keys),
-            new DeploymentPage("keyspace", Place.DATA, Of.SERVERS, DeploymentPages::keySpace),
-            new DeploymentPage("history", Place.HISTORY, Of.RECORDED, DeploymentPages::history),
-            new DeploymentPage("events", Place.HISTORY, Of.ALL, DeploymentPages::events),
-            new DeploymentPage("commands", Place.HISTORY, Of.SERVERS, DeploymentPages::commands),
-            new DeploymentPage("configuration", Place.CONFIGURATION, Of.SERVERS, DeploymentPages::configuration),
-            new DeploymentPage("connection", Place.CONFIGURATION, Of.SERVERS, DeploymentPages::connection),
-            new DeploymentPage("console", Place.DRAWER, Of.SERVERS, DeploymentPages::console));
+            new DeploymentPage("chaos", Place.LIVE, Scope.LABS, LivePages::chaos),
+            new DeploymentPage("state", Place.LIVE, Scope.ALL, LivePages::state),
+            new DeploymentPage("whatif", Place.LIVE, Scope.ALL, LivePages::whatIf),
+            new DeploymentPage("experiment", Place.LIVE, Scope.LABS, LivePages::experiment),
+            new DeploymentPage("futures", Place.LIVE, Scope.SIMULATIONS, LivePages::futures),
+            new DeploymentPage("nodes", Place.TABLES, Scope.ALL, LivePages::nodes),
+            new DeploymentPage("beliefs", Place.TABLES, Scope.CLUSTERS, LivePages::beliefs),
+            new DeploymentPage("sentinels", Place.TABLES, Scope.SENTINELS, LivePages::sentinels),
+            new DeploymentPage("charts", Place.PERFORMANCE, Scope.ALL, DeploymentPages::charts),
+            new DeploymentPage("slowlog", Place.PERFORMANCE, Scope.SERVERS, DeploymentPages::slowLog),
+            new DeploymentPage("latency", Place.PERFORMANCE, Scope.SERVERS, DeploymentPages::latency),
+            new DeploymentPage("clients", Place.PERFORMANCE, Scope.SERVERS, DeploymentPages::clients),
+            new DeploymentPage("hotkeys", Place.PERFORMANCE, Scope.SERVERS, DeploymentPages::hotKeys),
+            new DeploymentPage("keysearch", Place.DATA, Scope.SERVERS, DeploymentPages::keys),
+            new DeploymentPage("keyspace", Place.DATA, Scope.SERVERS, DeploymentPages::keySpace),
+            new DeploymentPage("history", Place.HISTORY, Scope.RECORDED, DeploymentPages::history),
+            new DeploymentPage("events", Place.HISTORY, Scope.ALL, DeploymentPages::events),
+            new DeploymentPage("commands", Place.HISTORY, Scope.SERVERS, DeploymentPages::commands),
+            new DeploymentPage("configuration", Place.CONFIGURATION, Scope.SERVERS, DeploymentPages::configuration),
+            new DeploymentPage("connection", Place.CONFIGURATION, Scope.SERVERS, DeploymentPages::connection),
+            new DeploymentPage("console", Place.DRAWER, Scope.SERVERS, DeploymentPages::console));
 
     private DeploymentPages() {}
 
     /** The pages that apply to the shown deployment. */
     static List<DeploymentPage> of(MomentViewModel moment) {
         Optional<Deployment> shown = moment.deployment().get();
-        Set<Of> kinds = EnumSet.of(Of.ALL);
+        Set<Scope> kinds = EnumSet.of(Scope.ALL);
         if (shown.flatMap(Deployment::history).isPresent()) {
-            kinds.add(Of.RECORDED);
+            kinds.add(Scope.RECORDED);
         }
         if (!moment.snapshot().get().sentinels().isEmpty()) {
-            kinds.add(Of.SENTINELS);
+            kinds.add(Scope.SENTINELS);
         }
         if (shown.flatMap(Deployment::lab).isPresent()) {
-            kinds.add(Of.LABS);
+            kinds.add(Scope.LABS);
         }
         if (moment.snapshot().get().topology().has(Capability.BUS)) {
-            kinds.add(Of.CLUSTERS);
+            kinds.add(Scope.CLUSTERS);
         }
         if (moment.clock().isPresent()) {
-            kinds.add(Of.SIMULATIONS);
+            kinds.add(Scope.SIMULATIONS);
         } else if (shown.flatMap(Deployment::inspection).isPresent()) {
-            kinds.add(Of.SERVERS);
+            kinds.add(Scope.SERVERS);
         }
-        return ALL.stream().filter(page -> kinds.contains(page.of())).toList();
+        return ALL.stream().filter(page -> kinds.contains(page.scope())).toList();
     }
 
     private static LongSupplier now(Context of) {
@@ -107,7 +107,7 @@ final class DeploymentPages {
     private static Content investigation(Context of, String id, Subject subject) {
         InvestigationView view = new InvestigationView(
                 subject,
-                new InvestigationViewModel(of.window().moment(), of.window().windowThread(), subject::ask),
+                new InvestigationViewModel(of.window().moment(), of.window().windowThread(), subject::query),
                 of.language(),
                 id,
                 of.window().saveTable()::get);
@@ -133,7 +133,7 @@ final class DeploymentPages {
                 new ClientsSubject(
                         of.language(),
                         window.moment(),
-                        (worked, outcome) -> window.onWindowThread(() -> window.tell(
+                        (worked, outcome) -> window.onWindowThread(() -> window.showNotice(
                                 new Notice(worked ? Notice.Severity.INFO : Notice.Severity.WARNING, outcome)))));
     }
 
@@ -178,7 +178,7 @@ final class DeploymentPages {
 
     private static RowDetails rowDetails(Context of) {
         return new RowDetails(
-                of.window().keys().newDetails(), new SlotMover(of.window(), of.language())::about, of.language());
+                of.window().keys().newDetails(), new SlotMover(of.window(), of.language())::buttonsFor, of.language());
     }
 
     private static Content events(Context of) {

@@ -63,7 +63,7 @@ final class DeploymentView extends StackPane {
                 window.deployments(),
                 window.compared(),
                 Messages.of(FuturesView.class, "Futures", language));
-        window.timeline().setNotes(futures::partings);
+        window.timeline().setNotes(futures::divergences);
         context = new DeploymentPage.Context(window, lab, futures, language);
         picture = new PictureView(context, wizards);
         strip = strip(operate);
@@ -83,9 +83,9 @@ final class DeploymentView extends StackPane {
         subscriptions.add(navigation.follow(this::arrange));
         subscriptions.add(window.presenting().subscribe(this::arrange));
         subscriptions.add(window.health()
-                .standing()
+                .verdict()
                 .map(now -> now.map(known -> known.health().state()))
-                .subscribe(this::tellStory));
+                .subscribe(this::makeRoomForStory));
         subscriptions.add(window.keySpace().state().subscribe(state -> {
             // files may be dropped onto any page
             if (state.isReading()) {
@@ -95,7 +95,7 @@ final class DeploymentView extends StackPane {
     }
 
     /** Makes room for the failure story when health gets worse. The story has priority over a plan's steps and a node's details. */
-    private void tellStory(Optional<HealthState> before, Optional<HealthState> now) {
+    private void makeRoomForStory(Optional<HealthState> before, Optional<HealthState> now) {
         boolean isOutage = now.equals(Optional.of(HealthState.OUTAGE));
         boolean isNewRisk =
                 before.equals(Optional.of(HealthState.HEALTHY)) && now.equals(Optional.of(HealthState.AT_RISK));
@@ -165,7 +165,7 @@ final class DeploymentView extends StackPane {
         boolean hasFrame = isLive() && !window.presenting().get();
         Parts.show(headline, hasFrame);
         Parts.show(timeline, hasFrame);
-        room.setWanted(hasFrame);
+        room.setMinSizeEnabled(hasFrame);
         Node shown = isLive() ? picture : tab();
         if (!body.getChildren().contains(shown)) {
             body.getChildren().setAll(shown);
@@ -209,7 +209,7 @@ final class DeploymentView extends StackPane {
     }
 
     /** Whether the view is static: it shows real servers live, with no moving messages and no operation. */
-    boolean standsStill() {
+    boolean isStatic() {
         return window.moment().live().get()
                 && window.moment()
                         .deployment()

@@ -10,18 +10,18 @@ import java.util.function.Supplier;
  */
 final class FrameDriver {
     /** The number of initial frames that are painted without a pause, so that a new window is complete sooner. */
-    private static final int FIRST = 4;
+    private static final int INITIAL_FRAMES = 4;
 
     private final FramePace pace;
     private final Supplier<FramePace.Audience> audience;
     private final Clock clock;
-    private final LongConsumer picture;
+    private final LongConsumer paintFrame;
     private long lastNanos;
     private int painted;
     private boolean isAsleep;
     private boolean isStopped;
     /** The number of the latest timer; earlier timers are ignored when they fire. */
-    private int alarm;
+    private int timerGeneration;
 
     /** The time source, which also calls {@link #pulse}. */
     interface Clock extends LongSupplier {
@@ -32,17 +32,17 @@ final class FrameDriver {
         void after(long nanos, Runnable task);
     }
 
-    /** @param picture paints a frame; receives the time since the previous frame, 0 for the first */
-    FrameDriver(FramePace pace, Supplier<FramePace.Audience> audience, Clock clock, LongConsumer picture) {
+    /** @param paintFrame paints a frame; receives the time since the previous frame, 0 for the first */
+    FrameDriver(FramePace pace, Supplier<FramePace.Audience> audience, Clock clock, LongConsumer paintFrame) {
         this.pace = pace;
         this.audience = audience;
         this.clock = clock;
-        this.picture = picture;
+        this.paintFrame = paintFrame;
     }
 
     /** Reports user input or another change in the window, so that the next pulse paints a frame. */
     void wake() {
-        pace.stir();
+        pace.recordActivity();
         if (isAsleep && !isStopped) {
             isAsleep = false;
             clock.pulse(true);
@@ -59,21 +59,21 @@ final class FrameDriver {
     }
 
     /** Whether the user has not touched the window for a while, and nothing has happened in it. */
-    boolean isCalm() {
-        return pace.isCalm(clock.getAsLong(), audience.get());
+    boolean isIdle() {
+        return pace.isIdle(clock.getAsLong(), audience.get());
     }
 
     /** Paints if it is time. */
     void pulse() {
         long now = clock.getAsLong();
         boolean isDue = pace.isDue(lastNanos, now, audience.get());
-        if (isDue || painted < FIRST) {
+        if (isDue || painted < INITIAL_FRAMES) {
             painted++;
             long elapsed = lastNanos == 0 ? 0 : now - lastNanos;
             lastNanos = now;
-            picture.accept(elapsed);
+            paintFrame.accept(elapsed);
         }
-        long rest = pace.rest(lastNanos, clock.getAsLong(), audience.get());
+        long rest = pace.sleepNanos(lastNanos, clock.getAsLong(), audience.get());
         if (rest > 0 && !isStopped) {
             sleep(rest);
         }
@@ -84,9 +84,9 @@ final class FrameDriver {
             isAsleep = true;
             clock.pulse(false);
         }
-        int own = ++alarm;
+        int own = ++timerGeneration;
         clock.after(nanos, () -> {
-            if (own == alarm && isAsleep && !isStopped) {
+            if (own == timerGeneration && isAsleep && !isStopped) {
                 pulse();
             }
         });

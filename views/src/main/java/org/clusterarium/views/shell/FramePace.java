@@ -7,18 +7,18 @@ package org.clusterarium.views.shell;
 final class FramePace {
     private static final long SECOND = 1_000_000_000;
     /** The frame interval of a minimised window. Its time still advances, although its frames are invisible. */
-    private static final long UNSEEN = SECOND;
+    private static final long MINIMISED_INTERVAL = SECOND;
     /** The frame interval of a minimised window that has been idle for a while. Its title still reports new failures. */
-    static final long UNSEEN_CALM = 5 * SECOND;
+    static final long MINIMISED_IDLE_INTERVAL = 5 * SECOND;
 
-    private static final long RESTING = SECOND / 4;
-    private static final long CALM = SECOND / 10;
-    private static final long LIVELY = SECOND / 40;
+    private static final long LONG_IDLE_INTERVAL = SECOND / 4;
+    private static final long IDLE_INTERVAL = SECOND / 10;
+    private static final long ACTIVE_INTERVAL = SECOND / 40;
     /** This long after the last input, its result is usually on the screen, and a static page can slow down. */
     private static final long STILL_AFTER = 5 * SECOND;
 
-    private static final long CALM_AFTER = 60 * SECOND;
-    private static final long RESTING_AFTER = 5 * CALM_AFTER;
+    private static final long IDLE_AFTER = 60 * SECOND;
+    private static final long LONG_IDLE_AFTER = 5 * IDLE_AFTER;
 
     /** The viewing situation, which determines the frame rate. */
     enum Audience {
@@ -32,54 +32,54 @@ final class FramePace {
         CLASS
     }
 
-    private final boolean hasDevice;
-    private boolean isStirred = true;
-    private long stirredNanos;
+    private final boolean hasGpu;
+    private boolean hasNewActivity = true;
+    private long lastActivityNanos;
 
-    FramePace(boolean hasDevice) {
-        this.hasDevice = hasDevice;
+    FramePace(boolean hasGpu) {
+        this.hasGpu = hasGpu;
     }
 
     /** Records user input or another change in the window. */
-    void stir() {
-        isStirred = true;
+    void recordActivity() {
+        hasNewActivity = true;
     }
 
     /** Whether the next frame is due. */
     boolean isDue(long lastNanos, long nowNanos, Audience audience) {
-        if (isStirred) {
-            isStirred = false;
-            stirredNanos = nowNanos;
+        if (hasNewActivity) {
+            hasNewActivity = false;
+            lastActivityNanos = nowNanos;
         }
         return nowNanos - lastNanos >= pause(nowNanos, audience);
     }
 
     /** Whether the window has had no input or change for a minute, and is not presenting to a class. */
-    boolean isCalm(long nowNanos, Audience audience) {
-        return !isStirred && audience != Audience.CLASS && nowNanos - stirredNanos > CALM_AFTER;
+    boolean isIdle(long nowNanos, Audience audience) {
+        return !hasNewActivity && audience != Audience.CLASS && nowNanos - lastActivityNanos > IDLE_AFTER;
     }
 
     /** How long the render loop can sleep until a frame is due; 0 if the next display pulse may paint one. */
-    long rest(long lastNanos, long nowNanos, Audience audience) {
-        long pause = isStirred ? 0 : pause(nowNanos, audience);
-        return pause < CALM ? 0 : Math.max(1, lastNanos + pause - nowNanos);
+    long sleepNanos(long lastNanos, long nowNanos, Audience audience) {
+        long pause = hasNewActivity ? 0 : pause(nowNanos, audience);
+        return pause < IDLE_INTERVAL ? 0 : Math.max(1, lastNanos + pause - nowNanos);
     }
 
     private long pause(long nowNanos, Audience audience) {
-        long untouched = nowNanos - stirredNanos;
+        long untouched = nowNanos - lastActivityNanos;
         if (audience == Audience.NOBODY) {
-            return untouched > CALM_AFTER ? UNSEEN_CALM : UNSEEN;
+            return untouched > IDLE_AFTER ? MINIMISED_IDLE_INTERVAL : MINIMISED_INTERVAL;
         }
         if (audience == Audience.WITHOUT_MOTION && untouched > SECOND
                 || audience == Audience.OPERATOR && untouched > STILL_AFTER) {
             return SECOND;
         }
-        if (hasDevice) {
+        if (hasGpu) {
             return 0;
         }
-        if (audience == Audience.CLASS || untouched <= CALM_AFTER) {
-            return LIVELY;
+        if (audience == Audience.CLASS || untouched <= IDLE_AFTER) {
+            return ACTIVE_INTERVAL;
         }
-        return untouched > RESTING_AFTER ? RESTING : CALM;
+        return untouched > LONG_IDLE_AFTER ? LONG_IDLE_INTERVAL : IDLE_INTERVAL;
     }
 }

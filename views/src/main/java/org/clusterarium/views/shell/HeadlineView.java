@@ -7,8 +7,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.chaos.MomentView;
+import org.clusterarium.views.control.DisabledHints;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.clusterarium.views.words.Messages;
 
@@ -18,7 +18,7 @@ final class HeadlineView extends HBox {
     private final WizardDialogs wizards;
     private final SideColumn column;
     private final MomentView sentence;
-    private final AnswerView answer;
+    private final HealthBannerView answer;
     private final Button add;
     private final HBox addBox;
     private final ToggleButton chaos;
@@ -30,7 +30,7 @@ final class HeadlineView extends HBox {
         this.column = column;
         getStyleClass().add("headline");
         sentence = new MomentView(window.moment(), window.lesson().sentences(texts.locale()), texts.locale());
-        answer = new AnswerView(window, sentence, texts);
+        answer = new HealthBannerView(window, sentence, texts);
         HBox.setHgrow(answer, Priority.ALWAYS);
         add = Parts.button(
                 "add-node",
@@ -38,11 +38,11 @@ final class HeadlineView extends HBox {
                 () -> wizards.action(WizardKind.ADD_NODE).runIfPossible());
         addBox = Parts.row("headline-button", add);
         chaos = Parts.toggle("chaos-toggle", texts.get("chaosPanel"));
-        chaos.setOnAction(event -> turnChaos());
+        chaos.setOnAction(event -> toggleChaos());
         getChildren().setAll(answer, addBox, chaos);
     }
 
-    private void turnChaos() {
+    private void toggleChaos() {
         if (column.showsChaos()) {
             window.navigation().chaos().set(false);
         } else {
@@ -63,7 +63,7 @@ final class HeadlineView extends HBox {
         if (!now.equals(obstacle)) {
             obstacle = now;
             add.setDisable(now.isPresent());
-            Reasons.explain(addBox, add, wizards.gate().label(WizardKind.ADD_NODE));
+            DisabledHints.explain(addBox, add, wizards.gate().label(WizardKind.ADD_NODE));
         }
     }
 

@@ -24,7 +24,7 @@ final class KeyboardAids {
     /** On Windows, JavaFX itself opens context menus from the keyboard. */
     private static final boolean IS_WINDOWS = OperatingSystem.of(System.getProperties()) == OperatingSystem.WINDOWS;
 
-    private final PauseTransition rest = new PauseTransition(TOOLTIP_AFTER);
+    private final PauseTransition tooltipDelay = new PauseTransition(TOOLTIP_AFTER);
     private final Subscription subscription;
     private @Nullable Tooltip shown;
 
@@ -32,9 +32,9 @@ final class KeyboardAids {
         root.addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
         subscription = root.sceneProperty().flatMap(Scene::focusOwnerProperty).subscribe(owner -> {
             hide();
-            if (isKeyboardUsed.getAsBoolean() && owner instanceof ButtonBase button && hasNoWords(button)) {
-                rest.setOnFinished(event -> explain(button));
-                rest.playFromStart();
+            if (isKeyboardUsed.getAsBoolean() && owner instanceof ButtonBase button && hasNoText(button)) {
+                tooltipDelay.setOnFinished(event -> explain(button));
+                tooltipDelay.playFromStart();
             }
         });
     }
@@ -44,7 +44,7 @@ final class KeyboardAids {
         hide();
     }
 
-    private static boolean hasNoWords(ButtonBase button) {
+    private static boolean hasNoText(ButtonBase button) {
         return button.getContentDisplay() == ContentDisplay.GRAPHIC_ONLY
                 || button.getText() == null
                 || button.getText().isEmpty();
@@ -64,7 +64,7 @@ final class KeyboardAids {
     }
 
     private void hide() {
-        rest.stop();
+        tooltipDelay.stop();
         if (shown != null) {
             shown.hide();
             shown = null;

@@ -50,7 +50,7 @@ final class KeyboardFocus {
         root.addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
         root.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> root.pseudoClassStateChanged(KEYBOARD, false));
         ObservableValue<Node> owner = root.sceneProperty().flatMap(Scene::focusOwnerProperty);
-        subscription = owner.subscribe(this::moved)
+        subscription = owner.subscribe(this::onFocusChanged)
                 .and(owner.flatMap(Node::disabledProperty).orElse(false).subscribe(isDisabled -> {
                     // JavaFX would go to the next control, and scroll it under the pointer
                     if (isDisabled && !isKeyboardUsed() && !hasDialog.getAsBoolean()) {
@@ -69,7 +69,7 @@ final class KeyboardFocus {
     }
 
     /** Moves the focus into this part on the next frame, if the user is working with the keyboard. */
-    void follow(Supplier<Node> part) {
+    void focusOnNextFrame(Supplier<Node> part) {
         opened = Optional.of(part).filter(any -> isKeyboardUsed());
     }
 
@@ -151,7 +151,7 @@ final class KeyboardFocus {
     }
 
     /** Corrects the focus after it has moved. For example, arrow keys must not move it out of a dialog, because Escape and Enter would stop working. */
-    private void moved(@Nullable Node before, @Nullable Node after) {
+    private void onFocusChanged(@Nullable Node before, @Nullable Node after) {
         boolean isOnPage = TabStops.isWithin(page, after);
         Optional<Node> vanished = lost.filter(any -> before == null && after != null);
         lost = Optional.ofNullable(before).filter(node -> after == null && node.getScene() == null);

@@ -48,11 +48,11 @@ record LessonMenu(WindowViewModel window, Messages messages) {
     private Stream<WindowAction> general() {
         Stream<WindowAction> own = window.files(FileAction.OPEN_LESSON).get().stream()
                 .map(open -> action("openLesson", messages.get("action.openLesson"), open));
-        return Stream.concat(given(), own);
+        return Stream.concat(openLessonActions(), own);
     }
 
     /** The actions for the open lesson. Their shortcuts are the keys of a presentation remote. */
-    private Stream<WindowAction> given() {
+    private Stream<WindowAction> openLessonActions() {
         if (!window.lesson().isBeside().get()) {
             return Stream.empty();
         }
@@ -61,12 +61,12 @@ record LessonMenu(WindowViewModel window, Messages messages) {
         return Stream.concat(
                 handout,
                 Stream.of(
-                        turn("nextPage", "Page Down", window.lesson()::goOn),
-                        turn("previousPage", "Page Up", window.lesson()::goBack),
-                        turn("startAgain", "Shortcut+R", window.lesson()::startAgain)));
+                        shortcutAction("nextPage", "Page Down", window.lesson()::goForward),
+                        shortcutAction("previousPage", "Page Up", window.lesson()::goBack),
+                        shortcutAction("startAgain", "Shortcut+R", window.lesson()::startAgain)));
     }
 
-    private WindowAction turn(String id, String key, Runnable run) {
+    private WindowAction shortcutAction(String id, String key, Runnable run) {
         return new WindowAction(
                 "lesson." + id,
                 messages.get("action.lesson." + id),

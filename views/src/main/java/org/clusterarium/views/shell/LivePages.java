@@ -29,10 +29,10 @@ final class LivePages {
     private LivePages() {}
 
     /** The chaos panel above the story. Where both do not fit, the panel is scrolled. */
-    static Content chaos(Context of) {
-        WindowViewModel window = of.window();
-        Messages texts = of.texts(ChaosView.class, "Chaos");
-        ChaosViewModel model = new ChaosViewModel(window.moment(), of.lab(), of.language());
+    static Content chaos(Context context) {
+        WindowViewModel window = context.window();
+        Messages texts = context.texts(ChaosView.class, "Chaos");
+        ChaosViewModel model = new ChaosViewModel(window.moment(), context.lab(), context.language());
         ChaosView panel = new ChaosView(model, texts);
         panel.setOnFork(window.simulating()::fork);
         DetailsScroll faults = new DetailsScroll(panel);
@@ -49,44 +49,44 @@ final class LivePages {
                 updates::unsubscribe);
     }
 
-    static Content state(Context of) {
-        StateColumn view = new StateColumn(of);
+    static Content state(Context context) {
+        StateColumn view = new StateColumn(context);
         return new Content(DeploymentPages.scrolling(view), view::pulse, view::dispose);
     }
 
-    static Content whatIf(Context of) {
-        SimulatingViewModel.WhatIf model = of.window().simulating().whatIf(of.language());
-        WhatIfView view = new WhatIfView(model.losses(), model.durations(), of.texts(WhatIfView.class, "WhatIf"));
+    static Content whatIf(Context context) {
+        SimulatingViewModel.WhatIf model = context.window().simulating().whatIf(context.language());
+        WhatIfView view = new WhatIfView(model.losses(), model.durations(), context.texts(WhatIfView.class, "WhatIf"));
         // the letters of a presentation are larger, and push the forecast out of sight
         Subscription presented =
-                of.window().presenting().subscribe(any -> of.window().onWindowThread(view::revealForecast));
+                context.window().presenting().subscribe(any -> context.window().onWindowThread(view::revealForecast));
         return new Content(
                 SteadyScroll.of(DeploymentPages.scrolling(view)),
                 view::pulse,
                 presented.and(view::dispose)::unsubscribe);
     }
 
-    static Content experiment(Context of) {
+    static Content experiment(Context context) {
         ExperimentView view = new ExperimentView(
-                of.window().experiment(),
-                of.texts(ExperimentView.class, "Lesson"),
-                of.window().files(FileAction.OPEN_EXPERIMENT).get(),
-                of.window().files(FileAction.SAVE_EXPERIMENT).get());
+                context.window().experiment(),
+                context.texts(ExperimentView.class, "Lesson"),
+                context.window().files(FileAction.OPEN_EXPERIMENT).get(),
+                context.window().files(FileAction.SAVE_EXPERIMENT).get());
         return new Content(DeploymentPages.scrolling(view), elapsed -> {}, view::dispose);
     }
 
-    static Content futures(Context of) {
+    static Content futures(Context context) {
         FuturesView view = new FuturesView(
-                of.futures(),
-                of.texts(FuturesView.class, "Futures"),
-                of.window()::watch,
-                of.window().simulating()::fork);
+                context.futures(),
+                context.texts(FuturesView.class, "Futures"),
+                context.window()::watch,
+                context.window().simulating()::fork);
         return new Content(DeploymentPages.scrolling(view), view::pulse, view::dispose);
     }
 
-    static Content nodes(Context of) {
-        WindowViewModel window = of.window();
-        Messages texts = of.texts(NodesView.class, "Nodes");
+    static Content nodes(Context context) {
+        WindowViewModel window = context.window();
+        Messages texts = context.texts(NodesView.class, "Nodes");
         NodesView table =
                 new NodesView(new NodesViewModel(window.moment(), window.answers()), window.selection(), texts);
         TotalsView totals = new TotalsView(window.moment(), texts);
@@ -97,15 +97,15 @@ final class LivePages {
         });
     }
 
-    static Content beliefs(Context of) {
+    static Content beliefs(Context context) {
         BeliefsViewModel model =
-                new BeliefsViewModel(of.window().moment(), of.window().selection());
-        return new Content(new BeliefsView(model, of.language()), elapsed -> {}, () -> {});
+                new BeliefsViewModel(context.window().moment(), context.window().selection());
+        return new Content(new BeliefsView(model, context.language()), elapsed -> {}, () -> {});
     }
 
-    static Content sentinels(Context of) {
-        WindowViewModel window = of.window();
-        Messages texts = of.texts(SentinelView.class, "Sentinel");
+    static Content sentinels(Context context) {
+        WindowViewModel window = context.window();
+        Messages texts = context.texts(SentinelView.class, "Sentinel");
         SentinelViewModel model =
                 new SentinelViewModel(window.moment(), texts, ZoneId.systemDefault(), window.windowThread());
         model.setOnPlan(window.staged()::stage);

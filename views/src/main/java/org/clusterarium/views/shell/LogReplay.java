@@ -26,7 +26,7 @@ import org.clusterarium.views.words.Messages;
 public final class LogReplay {
     private static final long LEAD_MICROS = 2_000_000;
     private static final long MIN_SHOWN_MICROS = 30_000_000;
-    private static final int MAX_COMPLAINTS = 2;
+    private static final int MAX_READ_ERRORS = 2;
     private static final int DEFAULT_DOWN_AFTER_MILLIS = 30_000;
 
     private final WindowViewModel window;
@@ -42,9 +42,9 @@ public final class LogReplay {
     /**
      * Starts the replay and shows a notice about it. Call on the window's thread.
      *
-     * @param complaints error messages about files that could not be read
+     * @param readErrors error messages about files that could not be read
      */
-    public void show(List<String> complaints) {
+    public void show(List<String> readErrors) {
         Locale language = window.language().get();
         Messages texts = Messages.of(WindowView.class, "Shell", language);
         Optional<Long> start = FailoverStory.latest(recording.timeline(), recording.nowMicros())
@@ -61,19 +61,19 @@ public final class LogReplay {
         report.gaps().stream()
                 .map(new LogGapWords(language, ZoneId.systemDefault())::of)
                 .forEach(sentences::add);
-        complaints.stream().limit(MAX_COMPLAINTS).forEach(sentences::add);
-        window.tell(new Notice(
-                complaints.isEmpty() ? Notice.Severity.INFO : Notice.Severity.WARNING,
+        readErrors.stream().limit(MAX_READ_ERRORS).forEach(sentences::add);
+        window.showNotice(new Notice(
+                readErrors.isEmpty() ? Notice.Severity.INFO : Notice.Severity.WARNING,
                 String.join("\n", sentences),
                 start.filter(micros -> window.simulations().get().isPresent()
                                 && !failed(micros).isEmpty())
-                        .flatMap(micros -> copied(micros)
+                        .flatMap(micros -> simulationSource(micros)
                                 .map(copy ->
                                         new Notice.Step(texts.get("logs.simulate"), () -> simulate(copy, micros))))));
     }
 
     /** The deployment that a simulation can copy. Empty for a cluster without known slots or a master without known Sentinels: neither would fail over. */
-    private Optional<Deployment> copied(long startMicros) {
+    private Optional<Deployment> simulationSource(long startMicros) {
         Timeline timeline = recording.timeline();
         ClusterTopology topology = timeline.snapshotAt(startMicros - 1).topology();
         if (topology.has(Capability.BUS)) {
@@ -106,8 +106,8 @@ public final class LogReplay {
     }
 
     /** Opens <i>What if</i> on the cluster as it was just before the failover, with the servers that failed selected. */
-    private void simulate(Deployment copied, long startMicros) {
-        window.watch(copied);
+    private void simulate(Deployment simulationSource, long startMicros) {
+        window.watch(simulationSource);
         window.moment().seek(startMicros - 1);
         window.navigation().show("whatif");
         SimulatingViewModel.WhatIf whatIf =
@@ -117,7 +117,7 @@ public final class LogReplay {
         Optional<Integer> estimate = timeoutMillis(startMicros);
         estimate.ifPresent(whatIf.durations().timeoutMillis()::set);
         whatIf.durations().compare();
-        window.tell(new Notice(
+        window.showNotice(new Notice(
                 Notice.Severity.INFO,
                 Messages.of(WindowView.class, "Shell", window.language().get())
                         .get(
@@ -132,7 +132,7 @@ public final class LogReplay {
     private Optional<Integer> timeoutMillis(long startMicros) {
         return recording.timeline().events(startMicros, Long.MAX_VALUE).stream()
                 .filter(event -> event instanceof TraceEvent.Failed down && down.failed()
-                        || event instanceof TraceEvent.SentinelSaid said
+                        || event instanceof TraceEvent.SentinelPublished said
                                 && said.event().equals("+odown"))
                 .findFirst()
                 .map(verdict -> (int) TimeUnit.MICROSECONDS.toSeconds(verdict.timeMicros() - startMicros) * 1_000)

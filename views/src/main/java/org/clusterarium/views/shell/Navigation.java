@@ -36,7 +36,7 @@ final class Navigation {
                 .subscribe(kind -> offer(DeploymentPages.of(moment)));
         moment.deployment().subscribe(shown -> {
             offer(DeploymentPages.of(moment));
-            welcome();
+            selectDefaultPage();
         });
     }
 
@@ -50,7 +50,7 @@ final class Navigation {
     }
 
     /** Selects a new deployment's default page: chaos for a lab, state otherwise. Other pages stay selected, so the user can compare deployments. */
-    private void welcome() {
+    private void selectDefaultPage() {
         chaos.set(true);
         if (isShown("state") || isShown("chaos")) {
             choose(pages(Place.LIVE).getFirst());

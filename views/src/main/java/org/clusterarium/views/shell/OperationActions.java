@@ -37,7 +37,7 @@ final class OperationActions {
         registry.add(
                 "plan.apply",
                 "Shortcut+Enter",
-                () -> model.toApply()
+                () -> model.obstacleToApply()
                         .map(reason -> texts.get("obstacle." + reason.name().toLowerCase(Locale.ROOT))),
                 model::apply);
         registry.add("plan.discard", "", staged, model.staged()::clear);
@@ -46,7 +46,7 @@ final class OperationActions {
                 "Shortcut+Z",
                 () -> obstacle(model.staged().undoable().get(), "obstacle.nothing_staged"),
                 model.staged()::undo);
-        registry.add("plan.again", "", staged, model.staged()::lookAgain);
+        registry.add("plan.again", "", staged, model.staged()::resurvey);
         registry.add("operation.pause", "", () -> underWay(true), model.running()::pause);
         registry.add("operation.resume", "", () -> underWay(false), model.running()::resume);
         registry.add(
@@ -67,10 +67,10 @@ final class OperationActions {
                         model.running()
                                 .shown()
                                 .get()
-                                .filter(OperationSummary::canBeTakenBack)
+                                .filter(OperationSummary::canBeUndone)
                                 .isPresent(),
                         "obstacle.noOperation"),
-                model.running()::takeBack);
+                model.running()::stageUndo);
         registry.addAll(this::files);
         registry.addAll(this::moves);
     }

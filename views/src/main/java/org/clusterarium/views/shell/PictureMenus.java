@@ -14,11 +14,11 @@ import org.clusterarium.views.operation.NodeMenuItems;
 record PictureMenus(
         FaultItems faults, NodeMenuItems moves, WizardDialogs wizards, Function<NodeId, List<MenuItem>> pages) {
     Optional<ContextMenu> ofNode(NodeId node) {
-        return menu(List.of(faults.ofNode(node), moves.ofNode(node), wizards.aboutNode(node), pages.apply(node)));
+        return menu(List.of(faults.ofNode(node), moves.ofNode(node), wizards.nodeMenuItems(node), pages.apply(node)));
     }
 
     Optional<ContextMenu> ofHost(String host) {
-        return menu(List.of(faults.ofHost(host), wizards.aboutHost(host)));
+        return menu(List.of(faults.ofHost(host), wizards.hostMenuItems(host)));
     }
 
     private static Optional<ContextMenu> menu(List<List<MenuItem>> groups) {

@@ -53,21 +53,24 @@ final class PictureView extends StackPane {
     private final Subscription updates;
     private Optional<OtherFutureView> other = Optional.empty();
 
-    PictureView(DeploymentPage.Context of, WizardDialogs wizards) {
-        window = of.window();
+    PictureView(DeploymentPage.Context context, WizardDialogs wizards) {
+        window = context.window();
         navigation = window.navigation();
-        futureTexts = of.texts(FuturesView.class, "Futures");
-        Messages texts = of.texts(WindowView.class, "Shell");
-        CanvasViews views = new CanvasViews(window, of.language());
+        futureTexts = context.texts(FuturesView.class, "Futures");
+        Messages texts = context.texts(WindowView.class, "Shell");
+        CanvasViews views = new CanvasViews(window, context.language());
         DragViewModel drag = window.operations().drag();
         NodeMenuItems moves = new NodeMenuItems(
-                drag, window.moment(), window.selection(), of.texts(OperationStrip.class, "Operation"));
+                drag, window.moment(), window.selection(), context.texts(OperationStrip.class, "Operation"));
         views.enableMoves(
                 drag,
                 new PictureMenus(
-                        new FaultItems(of.lab(), of.language()), moves, wizards, node -> pagesAbout(node, texts)));
+                        new FaultItems(context.lab(), context.language()),
+                        moves,
+                        wizards,
+                        node -> pagesAbout(node, texts)));
         topology = views.topology();
-        topology.setLab(of.lab());
+        topology.setLab(context.lab());
         topology.setOnAddNode(wizards::addNode);
         topology.setOnOpen(
                 node -> navigation.show(navigation.pages(Place.LIVE).getFirst().id()));
@@ -77,7 +80,7 @@ final class PictureView extends StackPane {
         slotMap.prefHeightProperty().bind(heightProperty().multiply(SLOT_MAP_SHARE));
         unfold = Parts.toggle("slot-map-toggle", texts.get("page.slotmap"));
         unfold.selectedProperty().bindBidirectional(navigation.slotMap());
-        Button toTables = turn("tables", "mdi2t-table", texts);
+        Button toTables = viewSwitchButton("tables", "mdi2t-table", texts);
         toTables.contentDisplayProperty()
                 .bind(topology.widthProperty()
                         .map(width -> width.doubleValue() < TERSE_BELOW_EM * window.em()
@@ -85,7 +88,7 @@ final class PictureView extends StackPane {
                                 : ContentDisplay.LEFT));
         Hint.explain(toTables, toTables.getText());
         topology.addAtEnd(unfold, slotMap.keyField(), toTables);
-        tables = new SectionsView(Place.TABLES, of, turn("topology", "mdi2g-graph-outline", texts));
+        tables = new SectionsView(Place.TABLES, context, viewSwitchButton("topology", "mdi2g-graph-outline", texts));
         tables.getStyleClass().addAll("panel", "tables");
         pair = Parts.row("pictures", half(topology));
         pair.setPrefHeight(0);
@@ -115,7 +118,7 @@ final class PictureView extends StackPane {
         return items;
     }
 
-    private Button turn(String to, String icon, Messages texts) {
+    private Button viewSwitchButton(String to, String icon, Messages texts) {
         return Parts.button("turn-" + to, texts.get("page." + to), new FontIcon(icon), () -> {
             navigation.tables().set(to.equals("tables"));
             applyCss();

@@ -18,7 +18,7 @@ final class RoomyPane extends StackPane {
     private final Region page;
     private final ScrollPane scroll = new ScrollPane();
     private final Subscription updates;
-    private boolean isWanted;
+    private boolean isMinSizeEnabled;
 
     RoomyPane(WindowViewModel window, Region page) {
         this.window = window;
@@ -31,8 +31,8 @@ final class RoomyPane extends StackPane {
     }
 
     /** Enables the minimum size. It is off for tables, which fit any size, and for presentations, where the audience cannot scroll. */
-    void setWanted(boolean wanted) {
-        isWanted = wanted;
+    void setMinSizeEnabled(boolean wanted) {
+        isMinSizeEnabled = wanted;
         requestLayout();
     }
 
@@ -44,7 +44,7 @@ final class RoomyPane extends StackPane {
     @Override
     protected void layoutChildren() {
         double em = window.em();
-        boolean isSmall = isWanted
+        boolean isSmall = isMinSizeEnabled
                 && (getScene().getHeight() < SMALL_BELOW_EM * em || getScene().getWidth() < WIDTH_EM * em);
         page.setMinSize(isSmall ? WIDTH_EM * em : USE_COMPUTED_SIZE, isSmall ? HEIGHT_EM * em : USE_COMPUTED_SIZE);
         if (isSmall != (scroll.getContent() != null)) {

@@ -48,7 +48,7 @@ final class SectionsView extends VBox {
             sections.offer(
                     navigation.pages(place).stream().map(DeploymentPage::id).toList(), page.id());
             DeploymentPage.Content content =
-                    made.computeIfAbsent(page, first -> page.make().apply(context));
+                    made.computeIfAbsent(page, first -> page.factory().apply(context));
             if (!shown.equals(Optional.of(content))) {
                 shown = Optional.of(content);
                 body.getChildren().setAll(content.view());

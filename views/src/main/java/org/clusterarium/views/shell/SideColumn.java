@@ -44,14 +44,14 @@ final class SideColumn extends VBox {
     private Place finishedOn = Place.LIVE;
 
     /** @param lessonColumn holds the lesson while one is given */
-    SideColumn(DeploymentPage.Context of, OperationStrip strip, VBox lessonColumn) {
-        window = of.window();
+    SideColumn(DeploymentPage.Context context, OperationStrip strip, VBox lessonColumn) {
+        window = context.window();
         navigation = window.navigation();
         this.strip = strip;
         this.lessonColumn = lessonColumn;
         setId("side-column");
-        pages = new SectionsView(Place.LIVE, of);
-        Messages texts = of.texts(InspectorView.class, "Inspector");
+        pages = new SectionsView(Place.LIVE, context);
+        Messages texts = context.texts(InspectorView.class, "Inspector");
         selected = new InspectorViewModel(window.moment(), window.selection(), texts);
         inspector = new InspectorView(selected, texts);
         VBox.setVgrow(inspector, Priority.ALWAYS);

@@ -47,8 +47,8 @@ final class SimulatingViewModel {
         Messages texts = Messages.of(WhatIfView.class, "WhatIf", language);
         Messages ofDurations = Messages.of(WhatIfView.class, "Forecast", language);
         whatIf.ifPresent(known -> {
-            known.losses().speak(texts);
-            known.durations().speak(ofDurations);
+            known.losses().setTexts(texts);
+            known.durations().setTexts(ofDurations);
         });
         WhatIf made = whatIf.orElseGet(() -> {
             WhatIfViewModel losses = new WhatIfViewModel(moment, texts, windowThread);

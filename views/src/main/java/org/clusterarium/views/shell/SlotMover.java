@@ -12,7 +12,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.views.control.Reasons;
+import org.clusterarium.views.control.DisabledHints;
 import org.clusterarium.views.investigate.Row;
 import org.clusterarium.views.keyspace.KeySpaceView;
 import org.clusterarium.views.operation.DragContent;
@@ -30,7 +30,7 @@ final class SlotMover {
     }
 
     /** The button for the slot of a table row; empty if there are no slots to move, or only one master. */
-    List<Node> about(Row row) {
+    List<Node> buttonsFor(Row row) {
         DeploymentSnapshot now = window.moment().snapshot().get();
         // rows of large keys get no button; the user chooses on the slots page
         String slot = row.text("type").isEmpty() ? row.text("slot") : "";
@@ -46,7 +46,7 @@ final class SlotMover {
                     plan.setId("keys-move");
                     plan.setOnAction(event -> window.operations().drag().put(moved, target.id()));
                     HBox box = new HBox(plan);
-                    Reasons.explain(box, plan, texts.get("move.help"));
+                    DisabledHints.explain(box, plan, texts.get("move.help"));
                     return List.<Node>of(box);
                 })
                 .orElse(List.of());

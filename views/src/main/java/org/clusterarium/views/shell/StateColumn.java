@@ -29,17 +29,17 @@ final class StateColumn extends VBox {
     private final ChaosViewModel events;
     private final Subscription updates;
 
-    StateColumn(DeploymentPage.Context of) {
-        window = of.window();
-        Messages texts = of.texts(DoctorView.class, "Doctor");
+    StateColumn(DeploymentPage.Context context) {
+        window = context.window();
+        Messages texts = context.texts(DoctorView.class, "Doctor");
         DoctorViewModel doctor = new DoctorViewModel(window.health(), window.moment(), texts, ZoneId.systemDefault());
         doctor.setOnPlan(window.staged()::stage);
         findings = new DoctorView(doctor, window.selection(), texts);
-        events = new ChaosViewModel(window.moment(), of.lab(), of.language());
-        Messages storyTexts = of.texts(ChaosView.class, "Chaos");
+        events = new ChaosViewModel(window.moment(), context.lab(), context.language());
+        Messages storyTexts = context.texts(ChaosView.class, "Chaos");
         ReportView story = new ReportView(window.moment(), storyTexts, storyTexts.get("story.none.remote"));
         next = new NextFailureView(
-                window.simulating().whatIf(of.language()).losses(), of.texts(WhatIfView.class, "WhatIf"));
+                window.simulating().whatIf(context.language()).losses(), context.texts(WhatIfView.class, "WhatIf"));
         ScrollPane checks = new DetailsScroll(Parts.column("state-column", findings, next));
         // the story keeps its minimum height, however many findings there are
         story.setPrefHeight(0);
@@ -59,12 +59,12 @@ final class StateColumn extends VBox {
         findings.pulse();
         // hidden in labs, where a class should guess first, and with many hosts, where computing each loss takes too
         // long
-        boolean isTold =
+        boolean showsNextFailure =
                 window.moment().deployment().get().flatMap(Deployment::lab).isEmpty()
                         && window.moment().snapshot().get().hosts().size() <= MAX_HOSTS
                         && !window.health().isSilent();
-        Parts.show(next, isTold);
-        if (isTold) {
+        Parts.show(next, showsNextFailure);
+        if (showsNextFailure) {
             next.pulse(elapsedWallMicros);
         }
     }

@@ -32,7 +32,7 @@ final class TimeTravel implements HistoryView.Navigation {
 
     private final WindowViewModel window;
     private final MomentViewModel moment;
-    private int trip;
+    private int latestRequest;
 
     /** A background read of the history. It returns the action to run afterwards on the window's thread. */
     private interface Reading {
@@ -47,7 +47,7 @@ final class TimeTravel implements HistoryView.Navigation {
     /** The field of the timeline in which the user types a moment. */
     MomentField field() {
         MomentField field = new MomentField(
-                words(), () -> present().map(Deployment::nowMicros).orElse(0L), this::open, this::tell);
+                words(), () -> present().map(Deployment::nowMicros).orElse(0L), this::open, this::showWarning);
         field.visibleProperty()
                 .bind(moment.deployment()
                         .map(shown -> shown.flatMap(Deployment::history).isPresent()));
@@ -58,12 +58,12 @@ final class TimeTravel implements HistoryView.Navigation {
     @Override
     public void open(Incident incident) {
         long start = incident.startMicros();
-        go(start, Math.min(incident.endMicros().orElse(Long.MAX_VALUE), start + Period.HOUR), FIRST_SIGN_MICROS);
+        jumpTo(start, Math.min(incident.endMicros().orElse(Long.MAX_VALUE), start + Period.HOUR), FIRST_SIGN_MICROS);
     }
 
     @Override
     public void open(long micros) {
-        go(micros, micros, 0);
+        jumpTo(micros, micros, 0);
     }
 
     @Override
@@ -74,7 +74,7 @@ final class TimeTravel implements HistoryView.Navigation {
     }
 
     /** Jumps to the nearest topology change before (-1) or after (1) the range that the timeline holds. */
-    void beyond(int direction) {
+    void jumpBeyondTimeline(int direction) {
         present().ifPresent(present -> {
             Timeline shown = moment.timeline().orElseThrow();
             long now = present.nowMicros();
@@ -87,18 +87,18 @@ final class TimeTravel implements HistoryView.Navigation {
             read(present, history -> {
                 List<Long> changes = history.changes(present.name(), rest.fromMicros(), rest.toMicros());
                 return changes.isEmpty()
-                        ? () -> tell(words().text("travel.none"))
+                        ? () -> showWarning(words().text("travel.none"))
                         : () -> open(direction < 0 ? changes.getLast() : changes.getFirst());
             });
         });
     }
 
     /** @param slackMicros if an event occurs within this time after the moment, the timeline shows that event instead */
-    private void go(long micros, long untilMicros, long slackMicros) {
+    private void jumpTo(long micros, long untilMicros, long slackMicros) {
         present().ifPresent(present -> {
             long now = present.nowMicros();
             if (micros >= present.timeline().startMicros() && present.timeline().startMicros() > 0 || micros >= now) {
-                trip++;
+                latestRequest++;
                 arrive(present, micros, slackMicros);
                 return;
             }
@@ -108,7 +108,7 @@ final class TimeTravel implements HistoryView.Navigation {
                     history -> PastReader.read(history, present.name(), around, micros)
                             .map(recording -> new RecordedDeployment(recording, present))
                             .<Runnable>map(past -> () -> arrive(past, micros, slackMicros))
-                            .orElse(() -> tell(words().text("travel.unknown", words().minute(micros)))));
+                            .orElse(() -> showWarning(words().text("travel.unknown", words().minute(micros)))));
         });
     }
 
@@ -125,12 +125,12 @@ final class TimeTravel implements HistoryView.Navigation {
     }
 
     private void read(Deployment present, Reading reading) {
-        int mine = ++trip;
+        int request = ++latestRequest;
         present.history()
                 .ifPresent(history -> HistoryViewModel.BACKGROUND.execute(() -> {
                     Runnable next = outcome(reading, history);
                     window.onWindowThread(() -> {
-                        if (mine == trip && present().equals(Optional.of(present))) {
+                        if (request == latestRequest && present().equals(Optional.of(present))) {
                             next.run();
                         }
                     });
@@ -141,7 +141,7 @@ final class TimeTravel implements HistoryView.Navigation {
         try {
             return reading.read(history);
         } catch (IOException | RuntimeException failure) {
-            return () -> tell(words().text("travel.failed", Failures.message(failure)));
+            return () -> showWarning(words().text("travel.failed", Failures.message(failure)));
         }
     }
 
@@ -153,7 +153,7 @@ final class TimeTravel implements HistoryView.Navigation {
         return new HistoryWords(window.language().get(), ZoneId.systemDefault());
     }
 
-    private void tell(String text) {
-        window.tell(new Notice(Notice.Severity.WARNING, text));
+    private void showWarning(String text) {
+        window.showNotice(new Notice(Notice.Severity.WARNING, text));
     }
 }

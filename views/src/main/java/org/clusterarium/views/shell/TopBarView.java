@@ -29,11 +29,11 @@ import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.DisabledHints;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
-import org.clusterarium.views.control.Reasons;
 import org.clusterarium.views.doctor.HealthMark;
 import org.clusterarium.views.doctor.HealthWords;
 import org.clusterarium.views.migration.MigrationButton;
@@ -96,14 +96,14 @@ final class TopBarView extends HBox {
         operate.getStyleClass().add("operate-menu");
         operate.setGraphic(new FontIcon("mdi2w-wrench-outline"));
         operate.setMinWidth(USE_PREF_SIZE);
-        operate.setOnShowing(event -> updateWork());
+        operate.setOnShowing(event -> updateOperateMenu());
         operateBox.setAlignment(Pos.CENTER);
         getChildren().addAll(operateBox, console, search(() -> run.accept("palette")), settings(run));
         subscriptions.add(window.navigation().follow(this::fit));
         subscriptions.add(widthProperty().subscribe(width -> fit()));
         subscriptions.add(window.zoomPercent().subscribe(percent -> fit()));
         subscriptions.add(viewModel.pills().subscribe(this::show));
-        subscriptions.add(window.health().standing().subscribe(this::showState));
+        subscriptions.add(window.health().verdict().subscribe(this::showState));
         subscriptions.add(window.moment().deployment().subscribe(deployment -> updatePicker()));
         subscriptions.add(window.deployments().subscribe(this::updatePicker));
         subscriptions.add(window.connections().subscribe(connections -> updatePicker()));
@@ -113,16 +113,16 @@ final class TopBarView extends HBox {
     /** Puts the wizards into the bar. */
     void offer(WizardDialogs offered) {
         wizards = Optional.of(offered);
-        updateWork();
+        updateOperateMenu();
     }
 
     /** Rebuilds the operations menu, which happens each time it opens. The whole menu is disabled if the deployment cannot be changed. */
-    private void updateWork() {
+    private void updateOperateMenu() {
         wizards.ifPresent(known -> {
             operate.setText(known.gate().menuName());
-            operate.setDisable(known.gate().closed().isPresent());
+            operate.setDisable(known.gate().commonObstacle().isPresent());
             operate.getItems().setAll(known.menu());
-            Reasons.explain(operateBox, operate, known.gate().menuHelp());
+            DisabledHints.explain(operateBox, operate, known.gate().menuHelp());
         });
         fit();
     }
@@ -136,17 +136,18 @@ final class TopBarView extends HBox {
         console.setContentDisplay(parts);
         tabs.setTerse(getWidth() < TERSE_TABS_BELOW_EM * window.em());
         boolean isWatching = window.page().get() instanceof Page.Watching;
-        appear(tabs, isWatching);
-        appear(console, isWatching && !window.navigation().pages(Place.DRAWER).isEmpty());
-        appear(operateBox, wizards.isPresent());
+        showIfNeeded(tabs, isWatching);
+        showIfNeeded(
+                console, isWatching && !window.navigation().pages(Place.DRAWER).isEmpty());
+        showIfNeeded(operateBox, wizards.isPresent());
     }
 
     /** Shows the health state as an icon in the picker. The state page describes it in words. */
-    private void showState(Optional<HealthVerdict> standing) {
+    private void showState(Optional<HealthVerdict> verdict) {
         picker.setAccessibleHelp(
-                standing.map(known -> words.name(known.health().state()) + ". ").orElse("")
+                verdict.map(known -> words.name(known.health().state()) + ". ").orElse("")
                         + messages.get("picker.help"));
-        picker.setGraphic(standing.map(known -> {
+        picker.setGraphic(verdict.map(known -> {
                     HealthMark mark = HealthMark.of(known.health().state());
                     FontIcon icon = mark.icon();
                     Pill.setTone(icon, mark.tone());
@@ -218,12 +219,12 @@ final class TopBarView extends HBox {
     }
 
     private void show(Pills pills) {
-        updateWork();
-        appear(picker, true);
-        appear(mode, pills.mode().isPresent());
-        appear(simulated, pills.simulated());
+        updateOperateMenu();
+        showIfNeeded(picker, true);
+        showIfNeeded(mode, pills.mode().isPresent());
+        showIfNeeded(simulated, pills.simulated());
         fit();
-        appear(label, pills.label() != ConnectionLabel.NONE);
+        showIfNeeded(label, pills.label() != ConnectionLabel.NONE);
         label.setText(pills.label().name());
         pills.mode().ifPresent(known -> {
             Pill.setTone(mode, known == ConnectionMode.OPERATE ? Tone.INFO : Tone.MUTED);
@@ -244,7 +245,7 @@ final class TopBarView extends HBox {
     }
 
     /** Shows a part if it is needed, except on the pages about several deployments. */
-    private void appear(Region part, boolean isNeeded) {
+    private void showIfNeeded(Region part, boolean isNeeded) {
         Parts.show(part, isNeeded && !window.page().get().isAboutSeveral());
     }
 
@@ -257,7 +258,8 @@ final class TopBarView extends HBox {
         groups.add(window.deployments().stream().map(this::item).toList());
         window.connections()
                 .get()
-                .ifPresent(known -> groups.addAll(List.of(toServers(known), toLabs(), toFiles(), toManage(known))));
+                .ifPresent(known ->
+                        groups.addAll(List.of(serverItems(known), labItems(), fileItems(), manageItems(known))));
         picker.getItems().setAll(Parts.separated(groups));
         picker.setDisable(picker.getItems().isEmpty());
     }
@@ -272,7 +274,7 @@ final class TopBarView extends HBox {
                 .toList();
     }
 
-    private List<MenuItem> toServers(Connections connections) {
+    private List<MenuItem> serverItems(Connections connections) {
         List<MenuItem> items = new ArrayList<>();
         closed(connections)
                 .forEach(saved -> items.add(item(
@@ -287,7 +289,7 @@ final class TopBarView extends HBox {
         return items;
     }
 
-    private List<MenuItem> toLabs() {
+    private List<MenuItem> labItems() {
         List<MenuItem> items = new ArrayList<>();
         if (window.labs().get().isPresent()) {
             items.add(item(messages.get("action.newLab"), dialogs::openNewLab));
@@ -300,7 +302,7 @@ final class TopBarView extends HBox {
         return items;
     }
 
-    private List<MenuItem> toFiles() {
+    private List<MenuItem> fileItems() {
         List<MenuItem> items = new ArrayList<>();
         window.files(FileAction.OPEN_RECORDING)
                 .get()
@@ -311,7 +313,7 @@ final class TopBarView extends HBox {
         return items;
     }
 
-    private List<MenuItem> toManage(Connections connections) {
+    private List<MenuItem> manageItems(Connections connections) {
         List<MenuItem> items = new ArrayList<>();
         window.endable().ifPresent(lab -> items.add(item(messages.get("picker.end", lab.name()), window::endLab)));
         dialogs.current()

@@ -19,14 +19,14 @@ import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.words.FaultWords;
-import org.clusterarium.views.words.Keys;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
+import org.clusterarium.views.words.Shortcuts;
 
 /** Fills the registry with everything the window can do. */
 final class WindowActions {
     /** The parts of the view that actions need in addition to the window's view model. */
-    interface Reach {
+    interface ViewAccess {
         /** Shows a page by its name, e.g. {@code charts}, or colours the slot map, e.g. by {@code keys}. */
         void select(String name);
 
@@ -64,31 +64,31 @@ final class WindowActions {
         registry = new ActionRegistry(messages);
     }
 
-    ActionRegistry register(Reach reach) {
-        addTime(reach);
+    ActionRegistry register(ViewAccess view) {
+        addTime(view);
         addRecordings();
         registry.addAll(this::history);
-        addConnections(reach.dialogs());
+        addConnections(view.dialogs());
         addSimulations();
         new OperationActions(window, messages).addTo(registry);
         registry.addAll(this::faults);
-        addViews(reach);
-        addLooks();
+        addViews(view);
+        addAppearance();
         registry.addAll(this::program);
         registry.addAll(this::deployments);
         registry.addAll(new LessonMenu(window, messages)::actions);
         return registry;
     }
 
-    private void addTime(Reach reach) {
+    private void addTime(ViewAccess view) {
         MomentViewModel moment = window.moment();
         TimelineSteps steps = new TimelineSteps(moment);
         registry.add("pause", "Space", this::needsDeployment, moment::togglePlaying);
         registry.add("live", "Shortcut+L End", this::needsPresent, moment::goLive);
         registry.add("back", "Left", this::needsDeployment, steps::back);
         registry.add("forward", "Right", this::needsPast, steps::forward);
-        registry.add("previousEvent", "Shift+Left", this::needsDeployment, reach::toPreviousEvent);
-        registry.add("nextEvent", "Shift+Right", this::needsPast, reach::toNextEvent);
+        registry.add("previousEvent", "Shift+Left", this::needsDeployment, view::toPreviousEvent);
+        registry.add("nextEvent", "Shift+Right", this::needsPast, view::toNextEvent);
         registry.add("speed.quarter", "Alt+1", this::needsPast, () -> play(0.25));
         registry.add("speed.normal", "Alt+2", this::needsPast, () -> play(1));
         registry.add("speed.double", "Alt+3", this::needsPast, () -> play(2));
@@ -111,7 +111,7 @@ final class WindowActions {
                                 window.files(FileAction.SAVE_PICTURE).get()),
                         offered(
                                 "savePage",
-                                Keys.choose("Shortcut+Shift+W", "Shortcut+Shift+E"),
+                                Shortcuts.choose("Shortcut+Shift+W", "Shortcut+Shift+E"),
                                 window.files(FileAction.SAVE_PAGE).get()),
                         offered(
                                 "saveFilm",
@@ -157,7 +157,7 @@ final class WindowActions {
                 "simulate",
                 "",
                 hasLabs,
-                () -> window.start(NewLab.Kind.CLUSTER.usual().simulated()));
+                () -> window.start(NewLab.Kind.CLUSTER.defaults().simulated()));
         registry.add("endLab", "", endable, window::endLab);
         Supplier<Optional<String>> offered =
                 () -> dialogs.isOffered() ? Optional.empty() : Optional.of(messages.get("obstacle.noConnections"));
@@ -225,13 +225,13 @@ final class WindowActions {
         window.moment().play(speed);
     }
 
-    private void addViews(Reach reach) {
-        registry.add("palette", "Shortcut+K F1", reach::openPalette);
+    private void addViews(ViewAccess view) {
+        registry.add("palette", "Shortcut+K F1", view::openPalette);
         registry.add("fleet", "Shortcut+0", () -> window.show(new Page.All()));
-        registry.add("nextRegion", "F6", () -> reach.toRegion(1));
-        registry.add("previousRegion", "Shift+F6", () -> reach.toRegion(-1));
-        registry.add("present", Keys.choose("F11", "Shortcut+Shift+Enter F11"), window::present);
-        registry.add("copyPicture", "Shortcut+Shift+C", reach::copyPicture);
+        registry.add("nextRegion", "F6", () -> view.toRegion(1));
+        registry.add("previousRegion", "Shift+F6", () -> view.toRegion(-1));
+        registry.add("present", Shortcuts.choose("F11", "Shortcut+Shift+Enter F11"), window::togglePresentation);
+        registry.add("copyPicture", "Shortcut+Shift+C", view::copyPicture);
         registry.add(
                 "sidePanel",
                 "Shortcut+B",
@@ -246,12 +246,12 @@ final class WindowActions {
                         .console()
                         .set(!window.navigation().console().get()));
         Stream.of("topology", "slotmap", "slots", "keys", "bytes", "traffic")
-                .forEach(name -> registry.add("show." + name, "", this::needsDeployment, () -> reach.select(name)));
-        registry.addAll(() -> pages(reach));
+                .forEach(name -> registry.add("show." + name, "", this::needsDeployment, () -> view.select(name)));
+        registry.addAll(() -> pages(view));
     }
 
     /** The tabs and pages that the deployment has now. A tab has the same key in every deployment. */
-    private List<WindowAction> pages(Reach reach) {
+    private List<WindowAction> pages(ViewAccess view) {
         List<WindowAction> actions = new ArrayList<>();
         for (Place tab : Place.TABS) {
             if (!window.navigation().pages(tab).isEmpty()) {
@@ -260,7 +260,7 @@ final class WindowActions {
                         messages.get("action.tab", messages.get("place." + tab.id())),
                         List.of(KeyCombination.valueOf("Shortcut+" + (Place.TABS.indexOf(tab) + 1))),
                         needsDeployment(),
-                        () -> reach.select(tab)));
+                        () -> view.select(tab)));
             }
         }
         for (DeploymentPage page : DeploymentPages.of(window.moment())) {
@@ -269,7 +269,7 @@ final class WindowActions {
                     messages.get("action.show." + page.id()),
                     List.of(),
                     needsDeployment(),
-                    () -> reach.select(page.id())));
+                    () -> view.select(page.id())));
         }
         return actions;
     }
@@ -287,7 +287,7 @@ final class WindowActions {
                         programAction(
                                 "about",
                                 "",
-                                () -> window.tell(
+                                () -> window.showNotice(
                                         new Notice(Notice.Severity.INFO, String.join(", ", program.version())))),
                         programAction("quit", "Shortcut+Q", program.quit())))
                 .toList();
@@ -298,7 +298,7 @@ final class WindowActions {
         return new WindowAction(id, messages.get("action." + id), keys, Optional.empty(), run);
     }
 
-    private void addLooks() {
+    private void addAppearance() {
         registry.add("theme", "", window::switchTheme);
         registry.add(
                 "highContrast",
@@ -345,7 +345,8 @@ final class WindowActions {
                         ? Stream.of(new Fault.BootNode(node))
                         : Stream.of(new Fault.KillNode(node), new Fault.PauseNode(node)));
         return Stream.concat(
-                        ofNodes, HostControl.further(host.host().name(), host.state() != ProcessState.KILLED).stream())
+                        ofNodes,
+                        HostControl.otherFaults(host.host().name(), host.state() != ProcessState.KILLED).stream())
                 .filter(lab::isPossible)
                 .map(fault -> new WindowAction(
                         "fault " + words.of(fault),

@@ -26,8 +26,8 @@ import org.clusterarium.views.operation.DragGhost;
 import org.clusterarium.views.operation.OperationStrip;
 import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.words.FaultWords;
-import org.clusterarium.views.words.Keys;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.Shortcuts;
 import org.jspecify.annotations.Nullable;
 
 /** The whole content of the window in one language. It is rebuilt when the language changes; the view models are kept. */
@@ -66,17 +66,17 @@ final class WindowContent extends StackPane {
         this.window = window;
         Locale language = window.language().get();
         messages = Messages.of(WindowView.class, "Shell", language);
-        window.lesson().speak(language);
+        window.lesson().setLanguage(language);
         Parts.style(this, WindowView.class, "Shell.css");
         FaultWords faults = new FaultWords(language);
         lab = new LabControl(
-                window.moment(), window.windowThread(), (fault, reason) -> tellFailure(faults.of(fault), reason));
+                window.moment(), window.windowThread(), (fault, reason) -> showFaultFailure(faults.of(fault), reason));
         dialogs = new ConnectionDialogs(window, language);
         wizards = new WizardDialogs(window, language);
         Messages operationTexts = Messages.of(OperationStrip.class, "Operation", language);
         ghost = new DragGhost(window.operations().drag(), window.moment(), operationTexts);
         ghost.follow(this);
-        registry = new WindowActions(window, lab, messages).register(new Reach());
+        registry = new WindowActions(window, lab, messages).register(new ViewAccess());
         registry.addAll(wizards::actions);
         topBar = new TopBarView(window, messages, dialogs, this::run);
         topBar.offer(wizards);
@@ -111,14 +111,14 @@ final class WindowContent extends StackPane {
             if (before.isPresent()
                     && after.isEmpty()
                     && window.staged().undoable().get()) {
-                window.tell(new Notice(Notice.Severity.INFO, messages.get("plan.discarded")));
+                window.showNotice(new Notice(Notice.Severity.INFO, messages.get("plan.discarded")));
             } else if (before.isEmpty() && after.isPresent()) {
                 // not to its button: a key that is held down must not apply a plan
-                focus.follow(() -> deployment().strip());
+                focus.focusOnNextFrame(() -> deployment().strip());
             }
         }));
         subscriptions.add(
-                window.operations().asking().subscribe(asked -> asked.ifPresent(any -> confirm(operationTexts))));
+                window.operations().confirmation().subscribe(asked -> asked.ifPresent(any -> confirm(operationTexts))));
     }
 
     private void present(boolean isPresenting) {
@@ -142,7 +142,7 @@ final class WindowContent extends StackPane {
         VBox top = new VBox(topBar, emptyNodes, password);
         // a page that is too tall must not take the top bar's clicks
         top.setViewOrder(-1);
-        if (Keys.isMac()) {
+        if (Shortcuts.isMac()) {
             top.getChildren().addFirst(new MacMenuBar(registry, messages, topBar::showSettings, this::runFromMenuBar));
         }
         return top;
@@ -225,14 +225,14 @@ final class WindowContent extends StackPane {
     private boolean hasDialog() {
         return dialogs.isOpen()
                 || wizards.isOpen()
-                || window.operations().asking().get().isPresent();
+                || window.operations().confirmation().get().isPresent();
     }
 
     /** Whether the page is static: it changes only when the servers report something new. */
-    boolean standsStill() {
+    boolean isStatic() {
         return window.page().get().isAboutSeveral()
                 || start().isPresent() && window.moment().unattended().get()
-                || deployment != null && deployment.standsStill();
+                || deployment != null && deployment.isStatic();
     }
 
     private Optional<StartPicture> start() {
@@ -324,27 +324,28 @@ final class WindowContent extends StackPane {
         }
         page.setRight(isBeside ? lessonColumn : null);
         page.pseudoClassStateChanged(WITH_LESSON, isBeside);
-        lesson.filter(any -> isBeside && !window.presenting().get()).ifPresent(view -> focus.follow(() -> view));
+        lesson.filter(any -> isBeside && !window.presenting().get())
+                .ifPresent(view -> focus.focusOnNextFrame(() -> view));
     }
 
-    private void tellFailure(String what, String reason) {
-        window.tell(new Notice(Notice.Severity.WARNING, messages.get("fault.failed", what, reason)));
+    private void showFaultFailure(String what, String reason) {
+        window.showNotice(new Notice(Notice.Severity.WARNING, messages.get("fault.failed", what, reason)));
     }
 
     /** Gives the actions access to tabs, palette and timeline. */
-    private final class Reach implements WindowActions.Reach {
+    private final class ViewAccess implements WindowActions.ViewAccess {
         @Override
         public void select(String name) {
             leaveFleet();
             Node part = deployment().show(name);
-            focus.follow(() -> part);
+            focus.focusOnNextFrame(() -> part);
         }
 
         @Override
         public void select(Place tab) {
             leaveFleet();
             window.navigation().tab().set(tab);
-            focus.follow(() -> deployment().start());
+            focus.focusOnNextFrame(() -> deployment().start());
         }
 
         private void leaveFleet() {

@@ -56,7 +56,7 @@ public record WindowSettings(
     }
 
     /** Returns a copy with another theme, and with or without reduced motion. */
-    public WindowSettings withLooks(Theme other, boolean withoutMotion) {
+    public WindowSettings withAppearance(Theme other, boolean withoutMotion) {
         return new WindowSettings(other, language, withoutMotion, zoomPercent, width, height, isMaximized);
     }
 

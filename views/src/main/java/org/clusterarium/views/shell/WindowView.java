@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 public final class WindowView extends StackPane {
     private static final long NANOS_PER_MICRO = 1_000;
     /** The most that replayed time advances in one frame, even after a longer pause such as the machine sleeping. */
-    private static final long LONGEST_FRAME_MICROS = FramePace.UNSEEN_CALM / NANOS_PER_MICRO;
+    private static final long LONGEST_FRAME_MICROS = FramePace.MINIMISED_IDLE_INTERVAL / NANOS_PER_MICRO;
 
     private static final int FRAMES_FOR_FLEET = 100;
 
@@ -70,20 +70,21 @@ public final class WindowView extends StackPane {
                 new WindowClock(window.windowThread(), this::onPulse),
                 this::onFrame);
         setId("window");
-        addEventFilter(KeyEvent.KEY_PRESSED, this::onSpace);
+        addEventFilter(KeyEvent.KEY_PRESSED, this::filterKey);
         addEventHandler(KeyEvent.KEY_PRESSED, this::onKey);
         addEventFilter(InputEvent.ANY, event -> driver.wake());
         setOnDragOver(this::onDragOver);
         setOnDragDropped(this::onDragDropped);
         subscriptions.add(window.language().subscribe(value -> rebuild()));
-        subscriptions.add(sceneProperty().subscribe(value -> enter()));
-        subscriptions.add(window.theme().subscribe(value -> dress()));
-        subscriptions.add(window.zoomPercent().subscribe(value -> dress()));
-        subscriptions.add(window.presenting().subscribe(value -> dress()));
+        subscriptions.add(sceneProperty().subscribe(value -> onSceneChanged()));
+        subscriptions.add(window.theme().subscribe(value -> applyStyles()));
+        subscriptions.add(window.zoomPercent().subscribe(value -> applyStyles()));
+        subscriptions.add(window.presenting().subscribe(value -> applyStyles()));
         subscriptions.add(sceneProperty()
                 .flatMap(Scene::windowProperty)
                 .flatMap(Window::focusedProperty)
-                .subscribe((before, isFocused) -> new Absence(window).changed(Boolean.TRUE.equals(isFocused))));
+                .subscribe((before, isFocused) ->
+                        new MissedEventsNotifier(window).changed(Boolean.TRUE.equals(isFocused))));
         subscriptions.add(window.moment().snapshot().map(WindowView::state).subscribe(changed -> driver.wake()));
         subscriptions.add(widthProperty().subscribe(value -> rememberSize()));
         subscriptions.add(heightProperty().subscribe(value -> rememberSize()));
@@ -125,14 +126,14 @@ public final class WindowView extends StackPane {
     }
 
     void onFrame(long elapsedNanos) {
-        window.moment().unattended().set(driver.isCalm());
+        window.moment().unattended().set(driver.isIdle());
         window.moment()
                 .deployment()
                 .get()
                 // while a page about several deployments is shown, poll this one as rarely as the others
                 .filter(shown ->
                         shown.remote().isEmpty() || !window.page().get().isAboutSeveral())
-                .ifPresent(shown -> shown.untouched(driver.isCalm()));
+                .ifPresent(shown -> shown.setUserIdle(driver.isIdle()));
         pulse(Math.min(elapsedNanos / NANOS_PER_MICRO, LONGEST_FRAME_MICROS));
         // time advances in a minimised window, but drawing is skipped
         if (audience() != FramePace.Audience.NOBODY) {
@@ -163,7 +164,7 @@ public final class WindowView extends StackPane {
         if (window.reduceMotion().get()) {
             return FramePace.Audience.WITHOUT_MOTION;
         }
-        return content != null && content.standsStill() ? FramePace.Audience.OPERATOR : FramePace.Audience.SOMEBODY;
+        return content != null && content.isStatic() ? FramePace.Audience.OPERATOR : FramePace.Audience.SOMEBODY;
     }
 
     /**
@@ -194,14 +195,14 @@ public final class WindowView extends StackPane {
     }
 
     /** Styles a new scene and focuses the content, so that at first no control has the focus and keys go to the window. */
-    private void enter() {
-        dress();
+    private void onSceneChanged() {
+        applyStyles();
         if (content != null) {
             content.requestFocus();
         }
     }
 
-    private void dress() {
+    private void applyStyles() {
         Scene scene = getScene();
         if (scene == null) {
             return;
@@ -227,7 +228,7 @@ public final class WindowView extends StackPane {
             double em = window.em();
             window.rememberSize(getWidth(), getHeight());
             if (em != window.em()) {
-                dress();
+                applyStyles();
             }
         }
     }
@@ -242,7 +243,7 @@ public final class WindowView extends StackPane {
     private void onDragDropped(DragEvent event) {
         List<Path> files =
                 event.getDragboard().getFiles().stream().map(File::toPath).toList();
-        window.droppedFiles().get().ifPresent(taker -> taker.accept(files));
+        window.droppedFiles().get().ifPresent(handler -> handler.accept(files));
         event.setDropCompleted(true);
         event.consume();
     }
@@ -251,7 +252,7 @@ public final class WindowView extends StackPane {
      * Intercepts keys that controls would consume: Space pauses time, unless the user is typing or pressing a control with it. A presentation remote turns a
      * lesson's pages even if a button has the focus.
      */
-    private void onSpace(KeyEvent event) {
+    private void filterKey(KeyEvent event) {
         boolean isPresenting = window.presenting().get();
         boolean isTyping = event.getTarget() instanceof TextInputControl;
         boolean isPressed = event.getTarget() instanceof ButtonBase
@@ -304,7 +305,7 @@ public final class WindowView extends StackPane {
     record EscapeKey(WindowViewModel window) {
         void press() {
             SelectionViewModel selection = window.selection();
-            boolean isTold = window.notice().get().equals(Optional.of(howToEnd()));
+            boolean isHintShown = window.notice().get().equals(Optional.of(endPresentationHint()));
             window.dismissNotice();
             window.staged().dismissProblem();
             if (!selection.slots().get().isEmpty()) {
@@ -315,16 +316,16 @@ public final class WindowView extends StackPane {
                 selection.slot().set(SelectionViewModel.NO_SLOT);
                 selection.node().set(Optional.empty());
                 selection.host().set(Optional.empty());
-            } else if (window.presenting().get() && isTold) {
-                window.present();
+            } else if (window.presenting().get() && isHintShown) {
+                window.togglePresentation();
             } else if (window.presenting().get()) {
-                window.tell(howToEnd());
+                window.showNotice(endPresentationHint());
             } else {
                 window.staged().clear();
             }
         }
 
-        private Notice howToEnd() {
+        private Notice endPresentationHint() {
             return new Notice(
                     Notice.Severity.INFO,
                     Messages.of(WindowView.class, "Shell", window.language().get())

@@ -35,8 +35,8 @@ import org.clusterarium.views.key.KeySearchViewModel;
 import org.clusterarium.views.keyspace.KeySpaceViewModel;
 import org.clusterarium.views.lesson.ExperimentViewModel;
 import org.clusterarium.views.lesson.LessonViewModel;
-import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.ReplyLatencies;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.operation.OperationsViewModel;
 import org.clusterarium.views.operation.StagedPlanViewModel;
@@ -58,7 +58,7 @@ public final class WindowViewModel {
     private final MomentViewModel moment = new MomentViewModel();
     private final SelectionViewModel selection = new SelectionViewModel();
     private final TimelineViewModel timeline = new TimelineViewModel(moment, selection);
-    private final AnswerTimes answers = new AnswerTimes(moment);
+    private final ReplyLatencies answers = new ReplyLatencies(moment);
     private final Navigation navigation = new Navigation(moment);
     private final ObservableList<Deployment> deployments = FXCollections.observableArrayList();
     private final ReadOnlyObjectWrapper<Page> page = new ReadOnlyObjectWrapper<>(new Page.Empty());
@@ -68,7 +68,7 @@ public final class WindowViewModel {
     private final BooleanProperty reduceMotion = new SimpleBooleanProperty();
     private final IntegerProperty zoomPercent = new SimpleIntegerProperty();
 
-    private final ObjectProperty<Runnable> remember = new SimpleObjectProperty<>(() -> {});
+    private final ObjectProperty<Runnable> onSettingsChanged = new SimpleObjectProperty<>(() -> {});
     private final ObjectProperty<Runnable> refresh = new SimpleObjectProperty<>(() -> {});
     private final ObjectProperty<Optional<Labs>> labs = new SimpleObjectProperty<>(Optional.empty());
     private final Map<FileAction, ObjectProperty<Optional<Runnable>>> files = new EnumMap<>(FileAction.class);
@@ -113,7 +113,7 @@ public final class WindowViewModel {
         console = new ConsoleViewModel(moment, windowThread);
         keySpace = new KeySpaceViewModel(moment, windowThread);
         history = new HistoryViewModel(moment, HistoryViewModel.BACKGROUND, windowThread);
-        timeline.setBeyond(travel::beyond);
+        timeline.setOnBeyondRange(travel::jumpBeyondTimeline);
         simulating = new SimulatingViewModel(moment, operations.staged(), windowThread);
         theme.set(settings.theme());
         language.set(settings.language());
@@ -127,8 +127,8 @@ public final class WindowViewModel {
         // a lesson takes the place of the column
         lesson.isBeside().subscribe(isBeside -> navigation.column().set(!isBeside));
         List.of(theme, language, reduceMotion, zoomPercent, maximized)
-                .forEach(choice ->
-                        choice.subscribe((before, after) -> remember.get().run()));
+                .forEach(choice -> choice.subscribe(
+                        (before, after) -> onSettingsChanged.get().run()));
     }
 
     public MomentViewModel moment() {
@@ -144,7 +144,7 @@ public final class WindowViewModel {
         return timeline;
     }
 
-    AnswerTimes answers() {
+    ReplyLatencies answers() {
         return answers;
     }
 
@@ -272,8 +272,8 @@ public final class WindowViewModel {
         return notice.getReadOnlyProperty();
     }
 
-    public void tell(Notice news) {
-        notice.set(Optional.of(news));
+    public void showNotice(Notice newNotice) {
+        notice.set(Optional.of(newNotice));
     }
 
     public void dismissNotice() {
@@ -365,7 +365,7 @@ public final class WindowViewModel {
     }
 
     /** Begins or ends a presentation. */
-    public void present() {
+    public void togglePresentation() {
         if (presenting.get()) {
             presenting.set(false);
             zoomPercent.set(usualZoomPercent);
@@ -435,7 +435,7 @@ public final class WindowViewModel {
 
     void rememberSize(double newWidth, double newHeight) {
         size.set(newWidth, newHeight, maximized.get());
-        remember.get().run();
+        onSettingsChanged.get().run();
     }
 
     /** Whether the window fills the screen; set by the code that has changed it. */
@@ -444,8 +444,8 @@ public final class WindowViewModel {
     }
 
     /** The callback for changes of {@link #settings()}; set by the application, which should save them soon. Must not block. */
-    public ObjectProperty<Runnable> remember() {
-        return remember;
+    public ObjectProperty<Runnable> onSettingsChanged() {
+        return onSettingsChanged;
     }
 
     /** How the window looks now, to be saved. */

@@ -114,7 +114,7 @@ final class WizardDialogs extends StackPane {
     void addNode(Optional<String> host) {
         gate.obstacle(WizardKind.ADD_NODE)
                 .ifPresentOrElse(
-                        reason -> window.tell(new Notice(Notice.Severity.INFO, reason)),
+                        reason -> window.showNotice(new Notice(Notice.Severity.INFO, reason)),
                         () -> open(
                                 WizardKind.ADD_NODE,
                                 Optional.empty(),
@@ -145,12 +145,12 @@ final class WizardDialogs extends StackPane {
     }
 
     /** The wizards for a host's context menu. */
-    List<MenuItem> aboutHost(String host) {
+    List<MenuItem> hostMenuItems(String host) {
         return List.of(item(WizardKind.MAINTENANCE, Optional.empty(), Optional.of(host)));
     }
 
     /** The wizards for a node's context menu. */
-    List<MenuItem> aboutNode(NodeId id) {
+    List<MenuItem> nodeMenuItems(NodeId id) {
         ClusterTopology topology = window.moment().snapshot().get().topology();
         Optional<ClusterNode> node = topology.node(id);
         List<WizardKind> kinds = new ArrayList<>();

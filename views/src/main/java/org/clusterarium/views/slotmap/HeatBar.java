@@ -13,7 +13,7 @@ import javafx.scene.layout.HBox;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -51,7 +51,7 @@ final class HeatBar extends HBox {
         box.setConverter(Parts.names(measure -> messages.get(HeatWords.key("heat.name", measure))));
         box.valueProperty().bindBidirectional(viewModel.measure());
         box.setTooltip(new Tooltip(messages.get("heat.choose")));
-        Spoken.name(box, messages.get("heat.choose"));
+        ScreenReaderText.name(box, messages.get("heat.choose"));
         return box;
     }
 

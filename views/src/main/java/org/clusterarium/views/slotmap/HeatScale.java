@@ -17,7 +17,7 @@ record HeatScale(List<Long> bounds) {
     static final HeatScale EMPTY = new HeatScale(List.of());
 
     /** Above this ratio of the largest value to the median, linear steps would give almost all slots the same colour. */
-    private static final int UNLIKE = 8;
+    private static final int MAX_LINEAR_RATIO = 8;
 
     private static final long LARGEST = 1L << 50;
     private static final int[] ROUND = {1, 2, 5, 10, 20, 50, 100, 200, 500};
@@ -28,25 +28,25 @@ record HeatScale(List<Long> bounds) {
         bounds = List.copyOf(bounds);
     }
 
-    static HeatScale of(SlotReadings readings, long[] figures) {
+    static HeatScale of(SlotReadings readings, long[] values) {
         long[] filled =
-                Arrays.stream(figures).filter(value -> value > 0).sorted().toArray();
+                Arrays.stream(values).filter(value -> value > 0).sorted().toArray();
         if (filled.length == 0) {
             return EMPTY;
         }
         List<Long> rounds = readings.measure() == Measure.KEYS ? ROUND_COUNTS : ROUND_BYTES;
-        long most = filled[filled.length - 1];
-        long middle = filled[filled.length / 2];
+        long max = filled[filled.length - 1];
+        long median = filled[filled.length / 2];
         List<Long> bounds = new ArrayList<>();
-        if (most <= UNLIKE * middle) {
-            long step = rounds.get(atLeast(rounds, (most + Token.HEAT_COLOURS - 1) / Token.HEAT_COLOURS));
+        if (max <= MAX_LINEAR_RATIO * median) {
+            long step = rounds.get(atLeast(rounds, (max + Token.HEAT_COLOURS - 1) / Token.HEAT_COLOURS));
             for (int level = 1; level <= Token.HEAT_COLOURS; level++) {
                 bounds.add(level * step);
             }
             return new HeatScale(bounds);
         }
-        int top = atLeast(rounds, most);
-        int stride = Math.max(1, (top - atLeast(rounds, middle) + Token.HEAT_COLOURS - 2) / (Token.HEAT_COLOURS - 1));
+        int top = atLeast(rounds, max);
+        int stride = Math.max(1, (top - atLeast(rounds, median) + Token.HEAT_COLOURS - 2) / (Token.HEAT_COLOURS - 1));
         for (int level = Token.HEAT_COLOURS - 1; level >= 0; level--) {
             int index = top - level * stride;
             if (index >= 0) {
@@ -56,9 +56,9 @@ record HeatScale(List<Long> bounds) {
         return new HeatScale(bounds);
     }
 
-    private static int atLeast(List<Long> rounds, long figure) {
+    private static int atLeast(List<Long> rounds, long value) {
         int index = 0;
-        while (rounds.get(index) < figure && index < rounds.size() - 1) {
+        while (rounds.get(index) < value && index < rounds.size() - 1) {
             index++;
         }
         return index;
@@ -75,12 +75,12 @@ record HeatScale(List<Long> bounds) {
     }
 
     /** The colour level of a value: 0 for nothing, then 1 … {@link Token#HEAT_COLOURS}. */
-    int level(long figure) {
-        if (figure <= 0) {
+    int level(long value) {
+        if (value <= 0) {
             return 0;
         }
         int level = 1;
-        while (level < bounds.size() && figure > bounds.get(level - 1)) {
+        while (level < bounds.size() && value > bounds.get(level - 1)) {
             level++;
         }
         return level;

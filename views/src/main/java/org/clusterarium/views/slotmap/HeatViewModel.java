@@ -22,7 +22,7 @@ public final class HeatViewModel {
     private final ObjectProperty<Measure> measure = new SimpleObjectProperty<>(Measure.SLOTS);
     private final BooleanProperty paused = new SimpleBooleanProperty();
     private final ReadOnlyObjectWrapper<Optional<SlotHeat>> heat = new ReadOnlyObjectWrapper<>(Optional.empty());
-    private Optional<Deployment> lookedAt = Optional.empty();
+    private Optional<Deployment> polledDeployment = Optional.empty();
     private long refreshedMicros;
 
     /** Why the requested heat map cannot be shown. */
@@ -76,15 +76,15 @@ public final class HeatViewModel {
     }
 
     /** Refreshes the slot readings if due, and returns them. For views that call it every frame; empty if no heat map is selected or available. */
-    public Optional<SlotReadings> look() {
+    public Optional<SlotReadings> poll() {
         pulse();
         return heat.get().map(SlotHeat::readings);
     }
 
     /** Called once per frame. */
     void pulse() {
-        if (!moment.deployment().get().equals(lookedAt)) {
-            lookedAt = moment.deployment().get();
+        if (!moment.deployment().get().equals(polledDeployment)) {
+            polledDeployment = moment.deployment().get();
             heat.set(Optional.empty());
             refreshedMicros = 0;
         }
@@ -99,7 +99,7 @@ public final class HeatViewModel {
         long now = moment.timeMicros().get();
         if (!paused.get() && now - refreshedMicros >= REFRESH_MICROS) {
             refreshedMicros = now;
-            gauge().map(gauge -> gauge.look(measure.get()))
+            gauge().map(gauge -> gauge.poll(measure.get()))
                     .filter(readings -> heat.get()
                             .filter(shown -> shown.readings() == readings)
                             .isEmpty())

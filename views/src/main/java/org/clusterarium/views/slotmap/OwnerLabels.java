@@ -8,8 +8,8 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.control.Brush;
 import org.clusterarium.views.control.Brush.Lettering;
-import org.clusterarium.views.control.WordPlaces;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
@@ -20,12 +20,12 @@ final class OwnerLabels {
     static final double HEIGHT = 18;
 
     /** The minimum height of a band that gets a label. */
-    private static final double LOWEST = 11;
+    private static final double MIN_BAND_HEIGHT = 11;
 
     private static final double MARGIN = 10;
     private static final double STEP = 3;
     /** The number of horizontal positions tried for a label. */
-    private static final int ACROSS = 6;
+    private static final int HORIZONTAL_POSITIONS = 6;
 
     private final Brush brush;
     private final Quantities quantities;
@@ -44,34 +44,34 @@ final class OwnerLabels {
             OwnershipMap ownership,
             NodeNames names,
             Optional<SlotHeat> heat,
-            WordPlaces places) {
+            LabelPlacer places) {
         for (OwnershipMap.Run run : ownership.runs()) {
             double top = grid.y(run.first() + grid.columns() - 1);
             double bottom = grid.y(Math.max(0, run.last() + 1 - grid.columns())) + grid.cellHeight();
-            if (bottom - top < LOWEST * brush.zoom() || run.state() == SlotState.CONFLICT) {
+            if (bottom - top < MIN_BAND_HEIGHT * brush.zoom() || run.state() == SlotState.CONFLICT) {
                 continue;
             }
             String text = run.owner().map(names::of).map(name -> name + "  ·  ").orElse("") + size(run, heat);
-            places.free(wanted(grid, top, bottom, brush.width(text, Lettering.BADGE) + 18 * brush.zoom()))
+            places.free(candidates(grid, top, bottom, brush.width(text, Lettering.BADGE) + 18 * brush.zoom()))
                     .ifPresent(box -> draw(graphics, box, text, run.state()));
         }
     }
 
     /** The candidate positions of a label, best first: at the left and vertically centred in the run, then off-centre, then further right. */
-    private List<Box> wanted(SlotGrid grid, double top, double bottom, double width) {
+    private List<Box> candidates(SlotGrid grid, double top, double bottom, double width) {
         double zoom = brush.zoom();
         double height = Math.min(HEIGHT * zoom, bottom - top);
-        double most = (bottom - top - height) / 2;
+        double maxOffset = (bottom - top - height) / 2;
         double room = grid.width() - width - 2 * MARGIN * zoom;
-        List<Box> wanted = new ArrayList<>();
-        for (int column = 0; column < ACROSS; column++) {
-            double x = MARGIN * zoom + Math.max(0, room) * column / (ACROSS - 1);
-            for (double off = 0; off <= most; off += STEP * zoom) {
-                wanted.add(new Box(x, (top + bottom - height) / 2 - off, width, height));
-                wanted.add(new Box(x, (top + bottom - height) / 2 + off, width, height));
+        List<Box> candidates = new ArrayList<>();
+        for (int column = 0; column < HORIZONTAL_POSITIONS; column++) {
+            double x = MARGIN * zoom + Math.max(0, room) * column / (HORIZONTAL_POSITIONS - 1);
+            for (double off = 0; off <= maxOffset; off += STEP * zoom) {
+                candidates.add(new Box(x, (top + bottom - height) / 2 - off, width, height));
+                candidates.add(new Box(x, (top + bottom - height) / 2 + off, width, height));
             }
         }
-        return wanted;
+        return candidates;
     }
 
     private void draw(GraphicsContext graphics, Box box, String text, SlotState state) {

@@ -47,10 +47,10 @@ final class OwnerLegend extends Pane {
     private List<SlotMove> moving = List.of();
     private DeploymentSnapshot seen = DeploymentSnapshot.EMPTY;
     private List<Owner> owners = List.of();
-    private int room;
+    private int maxChips;
 
     private record Owner(
-            NodeId id, String name, String whole, int shard, int slots, boolean usable, int leaving, int coming) {}
+            NodeId id, String name, String fullName, int shard, int slots, boolean usable, int leaving, int incoming) {}
 
     OwnerLegend(SlotMapViewModel viewModel, Messages messages) {
         this.viewModel = viewModel;
@@ -74,14 +74,14 @@ final class OwnerLegend extends Pane {
     /** Called once per frame; builds chips only when an owner changed. */
     void update() {
         DeploymentSnapshot snapshot = viewModel.moment().snapshot().get();
-        List<SlotMove> onTheWay = moves.get();
+        List<SlotMove> currentMoves = moves.get();
         int fitting = Math.max(
                 FEWEST_CHIPS, (int) (getWidth() / (NARROWEST_EM * more.getFont().getSize())));
-        if (snapshot == seen && onTheWay == moving && fitting <= room) {
+        if (snapshot == seen && currentMoves == moving && fitting <= maxChips) {
             return;
         }
         seen = snapshot;
-        moving = onTheWay;
+        moving = currentMoves;
         NodeNames names = NodeNames.of(snapshot);
         List<Owner> now = RivalOwners.of(snapshot).shown(snapshot.topology()).masters().stream()
                 .filter(ClusterNode::isMember)
@@ -98,11 +98,11 @@ final class OwnerLegend extends Pane {
                         slots(SlotMove::source, node.id()),
                         slots(SlotMove::target, node.id())))
                 .toList();
-        if (!now.equals(owners) || fitting > room) {
+        if (!now.equals(owners) || fitting > maxChips) {
             owners = now;
-            room = fitting;
+            maxChips = fitting;
             List<Node> chips =
-                    new ArrayList<>(now.stream().limit(room).map(this::chip).toList());
+                    new ArrayList<>(now.stream().limit(maxChips).map(this::chip).toList());
             chips.add(more);
             getChildren().setAll(chips);
         }
@@ -118,19 +118,19 @@ final class OwnerLegend extends Pane {
     private String text(Owner owner) {
         String text = owner.name() + "  " + quantities.count(owner.slots());
         text += owner.leaving() > 0 ? "  −" + quantities.count(owner.leaving()) : "";
-        return text + (owner.coming() > 0 ? "  +" + quantities.count(owner.coming()) : "");
+        return text + (owner.incoming() > 0 ? "  +" + quantities.count(owner.incoming()) : "");
     }
 
     private String help(Owner owner) {
         String text = messages.get(
                 "legend.chip",
-                owner.name().contains("…") ? owner.whole() : owner.name(),
+                owner.name().contains("…") ? owner.fullName() : owner.name(),
                 quantities.count(owner.slots()));
-        boolean moves = owner.leaving() + owner.coming() > 0;
+        boolean moves = owner.leaving() + owner.incoming() > 0;
         return moves
                 ? text + "\n"
                         + messages.get(
-                                "legend.moving", quantities.count(owner.leaving()), quantities.count(owner.coming()))
+                                "legend.moving", quantities.count(owner.leaving()), quantities.count(owner.incoming()))
                 : text;
     }
 
@@ -138,7 +138,7 @@ final class OwnerLegend extends Pane {
         NodeGlyph glyph = new NodeGlyph();
         glyph.show(true, !owner.usable(), owner.shard());
         Label chip = new Label(text(owner), glyph);
-        chip.pseudoClassStateChanged(MOVING, owner.leaving() + owner.coming() > 0);
+        chip.pseudoClassStateChanged(MOVING, owner.leaving() + owner.incoming() > 0);
         chip.setId("owner-" + owner.name().replace(':', '-'));
         chip.getStyleClass().add("owner-chip");
         chip.setTooltip(new Tooltip(help(owner)));

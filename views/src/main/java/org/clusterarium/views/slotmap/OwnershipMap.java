@@ -18,7 +18,7 @@ import org.clusterarium.model.topology.NodeId;
 
 /** Who owns each of the 16384 slots, and in what state it is. Immutable; two are equal when they give the same map. */
 public final class OwnershipMap {
-    private static final byte NOBODY = -1;
+    private static final byte NO_NODE = -1;
 
     /** An owner as far as the map is concerned. */
     record Owner(NodeId id, int shard, boolean down) {}
@@ -52,8 +52,8 @@ public final class OwnershipMap {
         short[] ownerOf = new short[HashSlot.COUNT];
         byte[] stateOf = new byte[HashSlot.COUNT];
         short[] peerOf = new short[HashSlot.COUNT];
-        Arrays.fill(ownerOf, NOBODY);
-        Arrays.fill(peerOf, NOBODY);
+        Arrays.fill(ownerOf, NO_NODE);
+        Arrays.fill(peerOf, NO_NODE);
         Arrays.fill(stateOf, (byte) SlotState.HOLE.ordinal());
         for (ClusterNode node : nodes) {
             owners.add(new Owner(node.id(), shards.applyAsInt(node.id()), isDown(snapshot, node)));
@@ -62,7 +62,7 @@ public final class OwnershipMap {
             short index = (short) i;
             SlotState state = owners.get(i).down() ? SlotState.DOWN : SlotState.SERVED;
             nodes.get(i).slots().stream().forEach(slot -> {
-                boolean taken = ownerOf[slot] != NOBODY;
+                boolean taken = ownerOf[slot] != NO_NODE;
                 stateOf[slot] = (byte) (taken ? SlotState.CONFLICT : state).ordinal();
                 if (taken) {
                     peerOf[slot] = index;
@@ -98,7 +98,7 @@ public final class OwnershipMap {
                 return i;
             }
         }
-        return NOBODY;
+        return NO_NODE;
     }
 
     private static boolean isDown(DeploymentSnapshot snapshot, ClusterNode node) {
@@ -121,26 +121,26 @@ public final class OwnershipMap {
     }
 
     public Optional<NodeId> owner(int slot) {
-        return ownerOf[slot] == NOBODY
+        return ownerOf[slot] == NO_NODE
                 ? Optional.empty()
                 : Optional.of(owners.get(ownerOf[slot]).id());
     }
 
     /** The other end of an open (migrating or importing) slot, or the second owner of a slot that two nodes claim. */
     public Optional<NodeId> peer(int slot) {
-        return peerOf[slot] == NOBODY
+        return peerOf[slot] == NO_NODE
                 ? Optional.empty()
                 : Optional.of(owners.get(peerOf[slot]).id());
     }
 
     /** Shard number of the owner, -1 for none. */
     int shard(int slot) {
-        return ownerOf[slot] == NOBODY ? NOBODY : owners.get(ownerOf[slot]).shard();
+        return ownerOf[slot] == NO_NODE ? NO_NODE : owners.get(ownerOf[slot]).shard();
     }
 
     /** Shard number of the other end, -1 for none. */
     int peerShard(int slot) {
-        return peerOf[slot] == NOBODY ? NOBODY : owners.get(peerOf[slot]).shard();
+        return peerOf[slot] == NO_NODE ? NO_NODE : owners.get(peerOf[slot]).shard();
     }
 
     /** The number of slots that a running node serves, including open slots and slots with two owners. */

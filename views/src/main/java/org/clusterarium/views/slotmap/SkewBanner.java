@@ -8,7 +8,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
-import org.clusterarium.views.control.Reasons;
+import org.clusterarium.views.control.DisabledHints;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -21,7 +21,7 @@ final class SkewBanner extends HBox {
     private final HBox box = new HBox(rebalance);
     private Consumer<Measure> onRebalance = measure -> {};
     private Supplier<Optional<String>> obstacle = Optional::empty;
-    private Optional<SlotHeat> told = Optional.empty();
+    private Optional<SlotHeat> shownHeat = Optional.empty();
 
     SkewBanner(Messages messages) {
         this.messages = messages;
@@ -33,7 +33,7 @@ final class SkewBanner extends HBox {
         rebalance.setId("skew-rebalance");
         rebalance.setMinWidth(USE_PREF_SIZE);
         rebalance.setOnAction(event ->
-                told.ifPresent(heat -> onRebalance.accept(heat.readings().measure())));
+                shownHeat.ifPresent(heat -> onRebalance.accept(heat.readings().measure())));
         getChildren().addAll(text, box);
         setMinWidth(0);
     }
@@ -52,11 +52,11 @@ final class SkewBanner extends HBox {
     boolean update(Optional<SlotHeat> heat, Supplier<NodeNames> names) {
         Optional<SlotHeat.Share> skew = heat.flatMap(SlotHeat::skew);
         if (skew.isEmpty()) {
-            told = Optional.empty();
+            shownHeat = Optional.empty();
             return false;
         }
-        if (!told.equals(heat)) {
-            told = heat;
+        if (!shownHeat.equals(heat)) {
+            shownHeat = heat;
             SlotHeat known = heat.orElseThrow();
             Measure measure = known.readings().measure();
             text.setText(messages.get(
@@ -67,7 +67,7 @@ final class SkewBanner extends HBox {
             rebalance.setText(messages.get(HeatWords.key("skew.rebalance", measure)));
             Optional<String> why = obstacle.get();
             rebalance.setDisable(why.isPresent());
-            Reasons.explain(box, rebalance, why.orElseGet(() -> messages.get("skew.help")));
+            DisabledHints.explain(box, rebalance, why.orElseGet(() -> messages.get("skew.help")));
         }
         return true;
     }

@@ -17,7 +17,7 @@ import org.clusterarium.model.watch.SlotReadings;
  */
 record SlotHeat(SlotReadings readings, HeatScale scale, List<Share> shares) {
     /** A master with more than this multiple of the average counts as skewed. */
-    static final double FAR_MORE = 1.5;
+    static final double SKEW_FACTOR = 1.5;
 
     /** A master's total by the selected measure. */
     record Share(NodeId master, long amount) {}
@@ -32,9 +32,9 @@ record SlotHeat(SlotReadings readings, HeatScale scale, List<Share> shares) {
         List<ClusterNode> owners = topology.masters().stream()
                 .filter(node -> !node.slots().isEmpty())
                 .toList();
-        boolean isWhole = owners.stream()
+        boolean isComplete = owners.stream()
                 .allMatch(owner -> owner.slots().stream().allMatch(slot -> figures[slot] != SlotReadings.UNKNOWN));
-        List<Share> shares = isWhole
+        List<Share> shares = isComplete
                 ? owners.stream()
                         .map(owner -> new Share(owner.id(), readings.sum(owner.slots())))
                         .sorted((one, other) -> Long.compare(other.amount(), one.amount()))
@@ -61,7 +61,7 @@ record SlotHeat(SlotReadings readings, HeatScale scale, List<Share> shares) {
     Optional<Share> skew() {
         return shares.stream()
                 .findFirst()
-                .filter(most -> shares.size() > 1 && most.amount() * shares.size() > FAR_MORE * total());
+                .filter(top -> shares.size() > 1 && top.amount() * shares.size() > SKEW_FACTOR * total());
     }
 
     /** The progress of the first scan of all slots, 0 … 1. */

@@ -15,8 +15,8 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.control.Brush;
 import org.clusterarium.views.control.Brush.Lettering;
 import org.clusterarium.views.control.CanvasStack;
-import org.clusterarium.views.control.WordPlaces;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
@@ -108,11 +108,11 @@ final class SlotMapCanvas {
         if (drawn.filter(next::sameMap).isEmpty()) {
             grid = SlotGrid.of(Math.max(1, next.width() - gutter()), next.height());
             names = NodeNames.of(viewModel.moment().snapshot().get());
-            drawMap(canvas.wiped(0), next);
+            drawMap(canvas.clearLayer(0), next);
         } else if (drawn.filter(next::equals).isPresent()) {
             return;
         }
-        drawMarks(canvas.wiped(1), next);
+        drawMarks(canvas.clearLayer(1), next);
         drawn = Optional.of(next);
     }
 
@@ -156,7 +156,7 @@ final class SlotMapCanvas {
     }
 
     private void drawMarks(GraphicsContext graphics, Drawn map) {
-        WordPlaces places = new WordPlaces();
+        LabelPlacer places = new LabelPlacer();
         markPainter.draw(graphics, grid, gutter(), map.marks(), map.selected(), places);
         if (map.hovered() != SelectionViewModel.NO_SLOT && map.hovered() != map.marked()) {
             graphics.setStroke(brush.palette().color(Token.SCRUBBER, 0.9));
@@ -180,7 +180,7 @@ final class SlotMapCanvas {
                 grid.cellHeight() + 2 * margin);
     }
 
-    private void drawMarked(GraphicsContext graphics, int slot, WordPlaces places) {
+    private void drawMarked(GraphicsContext graphics, int slot, LabelPlacer places) {
         double zoom = brush.zoom();
         Palette palette = brush.palette();
         graphics.setStroke(palette.color(Token.BACKGROUND));
@@ -196,8 +196,8 @@ final class SlotMapCanvas {
         double x = cellX + width > canvas.canvasWidth() ? gutter() + grid.x(slot) - width - 8 * zoom : cellX;
         double middle = grid.y(slot) + grid.cellHeight() / 2;
         double y = Math.clamp(middle - height / 2, 0, Math.max(0, canvas.canvasHeight() - height));
-        places.take(new Box(x - gutter(), y, width, height));
-        places.take(
+        places.reserve(new Box(x - gutter(), y, width, height));
+        places.reserve(
                 Box.around(grid.x(slot) + grid.cellWidth() / 2, grid.y(slot) + grid.cellHeight() / 2, height, height));
         brush.tag(graphics, text, new Box(x, y, width, height), Token.BACKGROUND, palette.color(Token.SCRUBBER));
     }

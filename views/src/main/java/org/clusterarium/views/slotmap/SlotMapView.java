@@ -38,7 +38,7 @@ import org.clusterarium.views.control.Panel;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.operation.DragViewModel;
 import org.clusterarium.views.words.Messages;
@@ -48,10 +48,10 @@ import org.clusterarium.views.words.Quantities;
 /** The map of all 16384 slots, coloured by owner or by a heat measure. Typing a key finds its slot and its node. */
 public final class SlotMapView extends StackPane implements FrameView {
     /** Below this width the coverage pill is hidden; the headline shows the same information. */
-    private static final double COVERAGE_FROM = 330;
+    private static final double MIN_WIDTH_FOR_COVERAGE = 330;
 
     /** Below this height the legend is hidden to leave room for the map. Slots can still be dropped on the picture. */
-    private static final double LEGEND_FROM = 104;
+    private static final double MIN_HEIGHT_FOR_LEGEND = 104;
 
     private final SlotMapViewModel viewModel;
     private final Messages messages;
@@ -61,7 +61,7 @@ public final class SlotMapView extends StackPane implements FrameView {
     private final SlotMapCanvas painter;
     private final Pill coverage = new Pill("", Tone.MUTED);
     private final FittingLabel readout = new FittingLabel("muted", "small");
-    private String words = "";
+    private String readoutText = "";
     private final TextField keyField = new TextField();
     private final Tooltip tooltip = new Tooltip();
     private final OwnerLegend legend;
@@ -71,7 +71,7 @@ public final class SlotMapView extends StackPane implements FrameView {
     private final HBox colours;
     private final HeatWords heatWords;
     private final SlotSelectionGesture gesture;
-    private final ChangeListener<Object> onSelect = (observable, before, now) -> read();
+    private final ChangeListener<Object> onSelect = (observable, before, now) -> updateReadout();
     private Supplier<List<MenuItem>> slotMenu = List::of;
     private Optional<ContextMenu> openMenu = Optional.empty();
     private Optional<OwnershipMap> covered = Optional.empty();
@@ -86,7 +86,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         keyField.setId("slot-key");
         keyField.setPromptText(messages.get("key.prompt"));
         keyField.setTooltip(new Tooltip(messages.get("key.tooltip")));
-        Spoken.name(keyField, messages.get("key.tooltip"));
+        ScreenReaderText.name(keyField, messages.get("key.tooltip"));
         keyField.setPrefColumnCount(7);
         legend = new OwnerLegend(viewModel, messages);
         heatBar = new HeatBar(viewModel.heat(), messages);
@@ -173,7 +173,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         legend.update();
         heatBar.update();
         largest.update();
-        boolean high = getHeight() >= LEGEND_FROM * canvas.palette().zoom();
+        boolean high = getHeight() >= MIN_HEIGHT_FOR_LEGEND * canvas.palette().zoom();
         Parts.show(colours, high);
         Parts.show(skew, skew.update(viewModel.heat().heat().get(), this::names) && high);
         if (isNeedsLayout()) {
@@ -189,11 +189,12 @@ public final class SlotMapView extends StackPane implements FrameView {
                 // show the coverage only when it is incomplete
                 ownership.isKnown()
                         && ownership.served() < HashSlot.COUNT
-                        && getWidth() >= COVERAGE_FROM * canvas.palette().zoom());
+                        && getWidth()
+                                >= MIN_WIDTH_FOR_COVERAGE * canvas.palette().zoom());
         if (covered.filter(before -> before == ownership).isEmpty()) {
             covered = Optional.of(ownership);
             showCoverage(ownership.served());
-            read();
+            updateReadout();
         }
         frameTimer.record(System.nanoTime() - start);
     }
@@ -218,8 +219,8 @@ public final class SlotMapView extends StackPane implements FrameView {
         });
         // the selection outlives this view
         viewModel.selection().slot().addListener(new WeakChangeListener<>(onSelect));
-        viewModel.hovered().addListener((observable, before, now) -> read());
-        viewModel.heat().heat().addListener((observable, before, now) -> read());
+        viewModel.hovered().addListener((observable, before, now) -> updateReadout());
+        viewModel.heat().heat().addListener((observable, before, now) -> updateReadout());
         canvas.setOnMouseMoved(event -> viewModel.hovered().set(painter.slotAt(event.getX(), event.getY())));
         canvas.setOnMouseExited(event -> viewModel.hovered().set(SelectionViewModel.NO_SLOT));
         canvas.setOnMouseClicked(this::click);
@@ -228,7 +229,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         gesture.listenTo(canvas);
         viewModel.selection().slots().addListener(new WeakChangeListener<>(onSelect));
         Tooltip.install(canvas, tooltip);
-        tooltip.setOnShowing(event -> tooltip.setText(words));
+        tooltip.setOnShowing(event -> tooltip.setText(readoutText));
     }
 
     private void click(MouseEvent event) {
@@ -281,23 +282,23 @@ public final class SlotMapView extends StackPane implements FrameView {
     }
 
     /** Updates the text that describes the slot under the pointer, or else the selection. */
-    private void read() {
+    private void updateReadout() {
         int hovered = viewModel.hovered().get();
         int slot = hovered == SelectionViewModel.NO_SLOT
                 ? viewModel.selection().slot().get()
                 : hovered;
         boolean none = slot == SelectionViewModel.NO_SLOT;
         SlotSet chosen = viewModel.selection().slots().get();
-        words = none ? messages.get("readout.none") : describe(slot) + held(slot);
+        readoutText = none ? messages.get("readout.none") : describe(slot) + heatText(slot);
         if (hovered == SelectionViewModel.NO_SLOT && !chosen.isEmpty()) {
-            words = messages.get("chosen", chosen.size(), quantities.count(chosen.size()));
+            readoutText = messages.get("chosen", chosen.size(), quantities.count(chosen.size()));
             none = false;
         }
-        readout.setWordings(none ? List.of(words, "") : List.of(words));
-        tooltip.setText(words);
+        readout.setWordings(none ? List.of(readoutText, "") : List.of(readoutText));
+        tooltip.setText(readoutText);
         String whole = messages.get("accessible", viewModel.ownership().served(), HashSlot.COUNT);
         // screen readers begin again with each key, so what has changed comes first
-        canvas.setAccessibleText(none ? whole : words + "\n" + whole);
+        canvas.setAccessibleText(none ? whole : readoutText + "\n" + whole);
     }
 
     private String describe(int slot) {
@@ -314,7 +315,7 @@ public final class SlotMapView extends StackPane implements FrameView {
         };
     }
 
-    private String held(int slot) {
+    private String heatText(int slot) {
         return viewModel
                 .heat()
                 .heat()

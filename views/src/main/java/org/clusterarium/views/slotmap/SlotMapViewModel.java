@@ -22,8 +22,8 @@ public final class SlotMapViewModel {
     private final StringProperty key = new SimpleStringProperty("");
     private final IntegerProperty hovered = new SimpleIntegerProperty(SelectionViewModel.NO_SLOT);
     private int anchor = SelectionViewModel.NO_SLOT;
-    private SlotSet besides = SlotSet.EMPTY;
-    private DeploymentSnapshot ownedIn = DeploymentSnapshot.EMPTY;
+    private SlotSet previousSelection = SlotSet.EMPTY;
+    private DeploymentSnapshot ownershipSnapshot = DeploymentSnapshot.EMPTY;
     private OwnershipMap ownership = OwnershipMap.of(DeploymentSnapshot.EMPTY, id -> -1);
 
     public SlotMapViewModel(MomentViewModel moment, SelectionViewModel selection) {
@@ -66,8 +66,8 @@ public final class SlotMapViewModel {
     /** The map at the window's moment; the same object as long as it stays the same. */
     public OwnershipMap ownership() {
         DeploymentSnapshot snapshot = moment.snapshot().get();
-        if (snapshot != ownedIn) {
-            ownedIn = snapshot;
+        if (snapshot != ownershipSnapshot) {
+            ownershipSnapshot = snapshot;
             OwnershipMap next = OwnershipMap.of(snapshot, moment.shards()::of);
             if (!next.equals(ownership)) {
                 ownership = next;
@@ -114,14 +114,16 @@ public final class SlotMapViewModel {
     /** Starts a range at this slot; {@link #extendRange} then selects it. With {@code adds}, the range is added to the current selection. */
     public void beginRange(int slot, boolean adds) {
         anchor = slot;
-        besides = adds ? selection.slots().get() : SlotSet.EMPTY;
+        previousSelection = adds ? selection.slots().get() : SlotSet.EMPTY;
     }
 
     /** The range that was begun goes on to this slot. */
     public void extendRange(int slot) {
         int from = anchor == SelectionViewModel.NO_SLOT ? slot : anchor;
         selection.slot().set(slot);
-        selection.slots().set(besides.plus(SlotSet.of(new SlotRange(Math.min(from, slot), Math.max(from, slot)))));
+        selection
+                .slots()
+                .set(previousSelection.plus(SlotSet.of(new SlotRange(Math.min(from, slot), Math.max(from, slot)))));
     }
 
     /** Grows or shrinks the range by so many slots from the selected one on. */

@@ -6,8 +6,8 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.control.Brush;
 import org.clusterarium.views.control.Brush.Lettering;
-import org.clusterarium.views.control.WordPlaces;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
@@ -39,7 +39,7 @@ final class SlotMarkPainter {
             double left,
             SlotMarks marks,
             SlotSet selected,
-            WordPlaces places) {
+            LabelPlacer places) {
         graphics.save();
         graphics.translate(left, 0);
         mark(graphics, grid, marks.staged(), new Style(Token.SCRUBBER, 0.10, true));
@@ -48,7 +48,7 @@ final class SlotMarkPainter {
         for (SlotSet slots : List.of(marks.staged(), marks.moving(), selected)) {
             slots.ranges().stream()
                     .limit(MAX_OUTLINES)
-                    .forEach(range -> parts(grid, range).forEach(places::take));
+                    .forEach(range -> parts(grid, range).forEach(places::reserve));
         }
         label(graphics, grid, selected, "", places);
         label(graphics, grid, marks.staged().minus(selected), "mark.staged", places);
@@ -135,7 +135,7 @@ final class SlotMarkPainter {
     }
 
     /** Draws a label beside one of the ranges, the first if possible. */
-    private void label(GraphicsContext graphics, SlotGrid grid, SlotSet slots, String key, WordPlaces places) {
+    private void label(GraphicsContext graphics, SlotGrid grid, SlotSet slots, String key, LabelPlacer places) {
         if (slots.isEmpty()) {
             return;
         }

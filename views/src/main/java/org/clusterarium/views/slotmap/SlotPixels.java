@@ -68,8 +68,8 @@ final class SlotPixels {
         for (int x = 0; x < width; x++) {
             slotOfColumn[x] = Math.min(grid.columns() - 1, (int) ((x + 0.5) / grid.cellWidth()));
         }
-        boolean[] stepsBack = stepsBack(ownership, chosen);
-        int[] colours = colours(ownership, stepsBack, amounts);
+        boolean[] isDimmed = isDimmed(ownership, chosen);
+        int[] colours = colours(ownership, isDimmed, amounts);
         for (int y = 0; y < height; y++) {
             int row = row(grid, y);
             int above = row(grid, y - EDGE) * grid.columns();
@@ -97,27 +97,27 @@ final class SlotPixels {
                 && ownership.state(slot) == SlotState.SERVED;
     }
 
-    private static boolean[] stepsBack(OwnershipMap ownership, Optional<NodeId> chosen) {
-        boolean[] stepsBack = new boolean[HashSlot.COUNT];
+    private static boolean[] isDimmed(OwnershipMap ownership, Optional<NodeId> chosen) {
+        boolean[] isDimmed = new boolean[HashSlot.COUNT];
         boolean ownsAny = false;
         for (int slot = 0; slot < HashSlot.COUNT; slot++) {
-            stepsBack[slot] = chosen.isPresent() && !ownership.owner(slot).equals(chosen);
-            ownsAny |= chosen.isPresent() && !stepsBack[slot];
+            isDimmed[slot] = chosen.isPresent() && !ownership.owner(slot).equals(chosen);
+            ownsAny |= chosen.isPresent() && !isDimmed[slot];
         }
-        return ownsAny ? stepsBack : new boolean[HashSlot.COUNT];
+        return ownsAny ? isDimmed : new boolean[HashSlot.COUNT];
     }
 
     /** The base colour of every slot, before the pattern of its state is applied. */
-    private int[] colours(OwnershipMap ownership, boolean[] stepsBack, Optional<SlotHeat> amounts) {
+    private int[] colours(OwnershipMap ownership, boolean[] isDimmed, Optional<SlotHeat> amounts) {
         int[] colours = new int[HashSlot.COUNT];
         for (int slot = 0; slot < HashSlot.COUNT; slot++) {
             if (amounts.isPresent()) {
                 long amount = amounts.get().readings().value(slot);
                 int level = amounts.get().scale().level(amount);
-                int[] shades = stepsBack[slot] ? heatDimmed : heat;
+                int[] shades = isDimmed[slot] ? heatDimmed : heat;
                 colours[slot] = amount == SlotReadings.UNKNOWN ? unknown : shades[level];
             } else {
-                int[] shades = ownership.state(slot) == SlotState.DOWN ? down : stepsBack[slot] ? dimmed : served;
+                int[] shades = ownership.state(slot) == SlotState.DOWN ? down : isDimmed[slot] ? dimmed : served;
                 colours[slot] = shades[index(ownership.shard(slot))];
             }
         }

@@ -5,10 +5,10 @@ import javafx.scene.paint.Color;
 /** Contrast ratio of two opaque colours, from 1 for the same to 21 for black on white (WCAG 2.2, "relative luminance" and "contrast ratio"). */
 public final class Contrast {
     /** The minimum ratio for text (success criterion 1.4.3). */
-    public static final double OF_TEXT = 4.5;
+    public static final double MIN_FOR_TEXT = 4.5;
 
     /** The minimum ratio for large text and graphical marks. */
-    public static final double OF_MARKS = 3;
+    public static final double MIN_FOR_MARKS = 3;
 
     private static final double AMBIENT = 0.05;
 

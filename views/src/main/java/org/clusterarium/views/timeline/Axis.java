@@ -33,11 +33,11 @@ final class Axis {
 
     /**
      * @param beginMicros no tick is earlier than this time
-     * @param most the maximum number of ticks that fit
+     * @param maxTicks the maximum number of ticks that fit
      */
-    static List<Tick> ticks(TimeWindow window, long beginMicros, long referenceMicros, int most) {
+    static List<Tick> ticks(TimeWindow window, long beginMicros, long referenceMicros, int maxTicks) {
         long step = STEPS[STEPS.length - 1];
-        for (int i = STEPS.length - 1; i >= 0 && window.spanMicros() / STEPS[i] <= Math.max(1, most); i--) {
+        for (int i = STEPS.length - 1; i >= 0 && window.spanMicros() / STEPS[i] <= Math.max(1, maxTicks); i--) {
             step = STEPS[i];
         }
         List<Tick> ticks = new ArrayList<>();

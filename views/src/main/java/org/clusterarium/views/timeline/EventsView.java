@@ -22,7 +22,7 @@ import javafx.util.Subscription;
 import org.clusterarium.views.commandlog.CommandLogView;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.timeline.EventsViewModel.Entry;
 import org.clusterarium.views.words.Messages;
@@ -49,8 +49,8 @@ public final class EventsView extends StackPane {
                         .toExternalForm());
         TextField filter = new TextField();
         filter.setId("events-filter");
-        Spoken.name(filter, texts.get("events.filter"));
-        Spoken.name(list, texts.get("events.name"));
+        ScreenReaderText.name(filter, texts.get("events.filter"));
+        ScreenReaderText.name(list, texts.get("events.name"));
         filter.setPromptText(texts.get("events.filter"));
         filter.textProperty().bindBidirectional(viewModel.filter());
         HBox.setHgrow(filter, Priority.ALWAYS);
@@ -94,7 +94,7 @@ public final class EventsView extends StackPane {
     }
 
     private void list(List<Entry> entries) {
-        page.say(
+        page.setHeadline(
                 entries.isEmpty()
                         ? texts.get("events.empty")
                         : texts.get(

@@ -16,7 +16,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 /** What happened to the nodes of the deployment shown, newest first, each with its moment. Needs no toolkit. */
 public final class EventsViewModel {
     private static final int MAX = 5_000;
-    private static final long PAUSE_MICROS = 500_000;
+    private static final long REFRESH_INTERVAL_MICROS = 500_000;
     /** Events from servers can arrive this late, so each refresh reads this period again. */
     private static final long LATE_MICROS = 3_000_000;
 
@@ -35,12 +35,12 @@ public final class EventsViewModel {
     private List<Mark> earlier = List.of();
     private Optional<Deployment> shown = Optional.empty();
     private long seenMicros;
-    private long restMicros;
+    private long untilRefreshMicros;
 
     public EventsViewModel(MomentViewModel moment, MarkWords words) {
         this.moment = moment;
         this.words = words;
-        filter.subscribe(value -> tell());
+        filter.subscribe(value -> publishEntries());
     }
 
     /** Only events with this text are shown; case does not matter. */
@@ -61,14 +61,14 @@ public final class EventsViewModel {
 
     /** Refreshes the list every 500 ms; called while the events are shown. */
     public void pulse(long elapsedWallMicros) {
-        restMicros -= elapsedWallMicros;
-        if (restMicros <= 0) {
-            restMicros = PAUSE_MICROS;
-            look();
+        untilRefreshMicros -= elapsedWallMicros;
+        if (untilRefreshMicros <= 0) {
+            untilRefreshMicros = REFRESH_INTERVAL_MICROS;
+            refresh();
         }
     }
 
-    private void look() {
+    private void refresh() {
         Optional<Deployment> now = moment.deployment().get();
         if (!now.equals(shown)) {
             shown = now;
@@ -79,7 +79,7 @@ public final class EventsViewModel {
                     .reversed();
         }
         if (shown.isEmpty()) {
-            tell();
+            publishEntries();
             return;
         }
         Deployment own = shown.get();
@@ -91,22 +91,22 @@ public final class EventsViewModel {
             marks.subList(0, marks.size() - MAX).clear();
         }
         words.nameNodesAsIn(own.timeline().snapshotAt(seenMicros), own.past().addresses());
-        tell();
+        publishEntries();
     }
 
     private Entry entry(Mark mark, boolean isRecorded) {
-        return new Entry(mark.timeMicros(), mark.kind(), words.whole(mark), isRecorded);
+        return new Entry(mark.timeMicros(), mark.kind(), words.full(mark), isRecorded);
     }
 
-    private void tell() {
+    private void publishEntries() {
         String wanted = filter.get().strip().toLowerCase(Locale.ROOT);
-        List<Entry> told = Stream.concat(
+        List<Entry> matching = Stream.concat(
                         marks.reversed().stream().map(mark -> entry(mark, true)),
                         earlier.stream().map(mark -> entry(mark, false)))
                 .filter(entry -> entry.text().toLowerCase(Locale.ROOT).contains(wanted))
                 .toList();
-        if (!told.equals(entries.get())) {
-            entries.set(told);
+        if (!matching.equals(entries.get())) {
+            entries.set(matching);
         }
     }
 }

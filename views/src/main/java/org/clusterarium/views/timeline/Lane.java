@@ -16,7 +16,7 @@ public record Lane(NodeId node, List<Segment> segments, List<Mark> marks) {
     }
 
     /** The lane clipped to a time window, with times relative to its start. Windows that look the same give equal lanes, as in an idle live view. */
-    Lane seenIn(TimeWindow window) {
+    Lane relativeTo(TimeWindow window) {
         long from = window.fromMicros();
         return new Lane(
                 node,

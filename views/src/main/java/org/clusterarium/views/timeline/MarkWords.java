@@ -33,7 +33,7 @@ public final class MarkWords {
     }
 
     /** The full text of a mark: the name of the lane's node, followed by the event. */
-    public String whole(Mark mark) {
+    public String full(Mark mark) {
         return names.of(mark.lane()) + ": " + brief(mark);
     }
 

@@ -16,7 +16,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 public final class MissedEvents {
     private static final Set<MarkKind> SERIOUS =
             EnumSet.of(MarkKind.SILENT, MarkKind.KILLED, MarkKind.FAIL, MarkKind.PROMOTED);
-    private static final long PAUSE_MICROS = 1_000_000;
+    private static final long POLL_INTERVAL_MICROS = 1_000_000;
 
     /** Identifies an event, so that it counts once even if several nodes report it. */
     private record Subject(MarkKind kind, NodeId node) {}
@@ -25,7 +25,7 @@ public final class MissedEvents {
     private final Map<Subject, Mark> missed = new LinkedHashMap<>();
     private final ReadOnlyIntegerWrapper count = new ReadOnlyIntegerWrapper();
     private OptionalLong seenMicros = OptionalLong.empty();
-    private long restMicros;
+    private long untilPollMicros;
 
     public MissedEvents(MomentViewModel moment) {
         this.moment = moment;
@@ -45,7 +45,7 @@ public final class MissedEvents {
 
     /** Stops collecting, because the user is back. Returns the missed events in order. */
     public List<Mark> comeBack() {
-        look();
+        collect();
         List<Mark> all = List.copyOf(missed.values());
         missed.clear();
         count.set(0);
@@ -55,14 +55,14 @@ public final class MissedEvents {
 
     /** Collects new events once a second. Called every frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
-        restMicros -= elapsedWallMicros;
-        if (restMicros <= 0) {
-            restMicros = PAUSE_MICROS;
-            look();
+        untilPollMicros -= elapsedWallMicros;
+        if (untilPollMicros <= 0) {
+            untilPollMicros = POLL_INTERVAL_MICROS;
+            collect();
         }
     }
 
-    private void look() {
+    private void collect() {
         if (seenMicros.isEmpty()) {
             return;
         }

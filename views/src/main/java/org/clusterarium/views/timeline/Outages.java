@@ -18,7 +18,7 @@ final class Outages {
     private Outages() {}
 
     /** @param phases without gaps; the first is the time before the incident */
-    static List<Phase> over(List<Phase> phases, List<StoryStep> steps) {
+    static List<Phase> overlay(List<Phase> phases, List<StoryStep> steps) {
         long end = phases.getLast().toMicros();
         List<Phase> all = phases;
         for (Kind kind : List.of(Kind.SPLIT, Kind.UNSERVED, Kind.REFUSED)) {
@@ -101,7 +101,7 @@ final class Outages {
         if (outage == Kind.UNSERVED) {
             return phase == Kind.SERVED
                     || isUnderWay(phase)
-                    || micros >= POLL_LAG_MICROS && (phase == Kind.PROMOTED || !phase.isOfFailover());
+                    || micros >= POLL_LAG_MICROS && (phase == Kind.PROMOTED || !phase.isFailoverPhase());
         }
         return phase != Kind.WAITING && phase != Kind.ELECTION && phase != Kind.PROMOTION;
     }

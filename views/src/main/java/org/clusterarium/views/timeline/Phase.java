@@ -50,7 +50,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             this.colour = colour;
         }
 
-        boolean isOfFailover() {
+        boolean isFailoverPhase() {
             return compareTo(OFF) >= 0 && compareTo(PROMOTED) <= 0;
         }
     }
@@ -92,7 +92,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 phases.clear();
                 phases.add(new Phase(Kind.BEFORE, whole.fromMicros, whole.toMicros));
             }
-            kind(step).filter(kind -> isNews(kind, phases)).ifPresent(kind -> {
+            kind(step).filter(kind -> beginsNewPhase(kind, phases)).ifPresent(kind -> {
                 Phase last = phases.removeLast();
                 // a replica waits from the moment at which its master is declared failed
                 boolean renames = kind == Kind.WAITING && last.kind == Kind.FAILED;
@@ -103,7 +103,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 phases.add(new Phase(kind, from, last.toMicros));
             });
         }
-        return Outages.over(phases, steps);
+        return Outages.overlay(phases, steps);
     }
 
     private static boolean isLoss(StoryStep step) {
@@ -115,12 +115,12 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
     }
 
     /** Whether a step begins a new phase. Many nodes take the same steps at different times, and only the first one counts. */
-    private static boolean isNews(Kind kind, List<Phase> phases) {
+    private static boolean beginsNewPhase(Kind kind, List<Phase> phases) {
         return phases.stream().map(Phase::kind).noneMatch(earlier -> switch (kind) {
-            case FAULT, SILENT -> earlier.isOfFailover();
+            case FAULT, SILENT -> earlier.isFailoverPhase();
             case ANSWERS -> earlier.compareTo(Kind.REPAIRED) >= 0;
             case REPAIRED, EMPTIED, BACK -> earlier == kind;
-            default -> earlier.isOfFailover() && earlier.compareTo(kind) >= 0;
+            default -> earlier.isFailoverPhase() && earlier.compareTo(kind) >= 0;
         });
     }
 

@@ -74,7 +74,7 @@ final class PhaseBar {
                 canvas.palette().revision().get());
         if (!next.equals(drawn)) {
             drawn = next;
-            draw(canvas.wiped(0), labels, mark);
+            draw(canvas.clearLayer(0), labels, mark);
             canvas.setAccessibleText(messages.get("phases", String.join(", ", labels)));
         }
     }
@@ -89,7 +89,7 @@ final class PhaseBar {
                         .map(Deployment::nowMicros)
                         .orElse(0L));
         boolean isStale = Math.abs(end - phases.getLast().toMicros()) >= readEveryMicros(moment);
-        if (isStale || hasNews(moment, end) || !read.equals(moment.timeline())) {
+        if (isStale || hasNewEvents(moment, end) || !read.equals(moment.timeline())) {
             read = moment.timeline();
             read.ifPresent(timeline -> {
                 phases = Phase.of(timeline, end);
@@ -102,7 +102,7 @@ final class PhaseBar {
     }
 
     /** Whether events have occurred since the last reading. Otherwise a slowed lab could show a whole election between two readings. */
-    private boolean hasNews(MomentViewModel moment, long endMicros) {
+    private boolean hasNewEvents(MomentViewModel moment, long endMicros) {
         long known = phases.getLast().toMicros();
         return known < endMicros
                 && moment.snapshot().get().nodes().size() <= MANY_NODES

@@ -14,20 +14,20 @@ public record PhaseScale(List<Phase> phases, List<Double> edges) {
     private static final long MAX_FAILOVER_MICROS = 8_000_000;
     private static final long MAX_QUIET_MICROS = 2_000_000;
 
-    /** @param leastWidth pixels that a phase needs for its name */
-    public static PhaseScale of(List<Phase> phases, ToDoubleFunction<Phase> leastWidth, double width) {
-        double needed = phases.stream().mapToDouble(leastWidth).sum();
+    /** @param minWidth pixels that a phase needs for its name */
+    public static PhaseScale of(List<Phase> phases, ToDoubleFunction<Phase> minWidth, double width) {
+        double needed = phases.stream().mapToDouble(minWidth).sum();
         double weights = phases.stream().mapToDouble(PhaseScale::weight).sum();
         List<Double> edges = new ArrayList<>(List.of(0.0));
         for (Phase phase : phases) {
-            double own = leastWidth.applyAsDouble(phase) * Math.min(1, width / needed);
+            double own = minWidth.applyAsDouble(phase) * Math.min(1, width / needed);
             edges.add(edges.getLast() + own + Math.max(0, width - needed) * weight(phase) / weights);
         }
         return new PhaseScale(phases, edges);
     }
 
     private static double weight(Phase phase) {
-        boolean isQuiet = !phase.kind().isOfFailover() || phase.kind() == Phase.Kind.PROMOTED;
+        boolean isQuiet = !phase.kind().isFailoverPhase() || phase.kind() == Phase.Kind.PROMOTED;
         return Math.clamp(phase.micros(), 1, isQuiet ? MAX_QUIET_MICROS : MAX_FAILOVER_MICROS);
     }
 

@@ -16,7 +16,7 @@ import javafx.util.StringConverter;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
@@ -115,7 +115,7 @@ public final class TimelineBar extends HBox {
         // the moment outlives this bar
         viewModel.moment().deployment().addListener(new WeakChangeListener<>(onDeployment));
         offerSpeeds();
-        Spoken.name(speed, messages.get("speed.tooltip"));
+        ScreenReaderText.name(speed, messages.get("speed.tooltip"));
         speed.getStyleClass().add("compact");
         speed.setConverter(new SpeedConverter(messages));
         speed.setOnAction(event -> {

@@ -32,9 +32,9 @@ final class TimelineCanvas {
     private static final double MAX_PITCH = 26;
     private static final double TICK_ROOM = 74;
     /** Lanes that are closer together than this show no names. */
-    private static final double MIN_NAMED = 9.5;
+    private static final double MIN_PITCH_FOR_NAMES = 9.5;
     /** From this lane spacing on, names have their normal font size. */
-    private static final double ROOMY = 13;
+    private static final double MIN_PITCH_FOR_NORMAL_FONT = 13;
 
     private final CanvasStack canvas;
     private final Brush brush;
@@ -46,7 +46,7 @@ final class TimelineCanvas {
     private final Sprites scrubber;
     private Optional<Drawn> drawn = Optional.empty();
     private List<Lane> lanes = List.of();
-    private List<Lane> seen = List.of();
+    private List<Lane> relativeLanes = List.of();
     private List<String> names = List.of();
     private DeploymentSnapshot namedIn = DeploymentSnapshot.EMPTY;
     private TimeWindow window = new TimeWindow(0, 1);
@@ -111,11 +111,11 @@ final class TimelineCanvas {
     }
 
     void draw(TimelineViewModel viewModel) {
-        look(viewModel);
+        updateLanes(viewModel);
         Map<Long, String> notes = new TreeMap<>();
         viewModel.notes().forEach((time, note) -> notes.put(time - window.fromMicros(), note));
         Drawn next = new Drawn(
-                seen,
+                relativeLanes,
                 names,
                 window.spanMicros(),
                 viewModel.selection().node().get(),
@@ -132,7 +132,7 @@ final class TimelineCanvas {
                             + NAME_MARGINS,
                     MIN_NAMES_WIDTH,
                     MAX_NAMES_WIDTH);
-            drawLanes(canvas.wiped(0), next);
+            drawLanes(canvas.clearLayer(0), next);
         }
         drawn = Optional.of(next);
         drawTicks(viewModel.beginMicros(), viewModel.lastFault(), next.colours());
@@ -152,13 +152,13 @@ final class TimelineCanvas {
         scrubber.end();
     }
 
-    private void look(TimelineViewModel viewModel) {
+    private void updateLanes(TimelineViewModel viewModel) {
         List<Lane> present = viewModel.lanes();
         DeploymentSnapshot snapshot = viewModel.moment().snapshot().get();
         if (present != lanes || !window.equals(viewModel.window())) {
             lanes = present;
             window = viewModel.window();
-            seen = lanes.stream().map(lane -> lane.seenIn(window)).toList();
+            relativeLanes = lanes.stream().map(lane -> lane.relativeTo(window)).toList();
         } else if (snapshot == namedIn) {
             return;
         }
@@ -219,8 +219,8 @@ final class TimelineCanvas {
             graphics.setFill(brush.palette().color(Token.SELECTED));
             graphics.fillRoundRect(0, middle - pitch / 2 + 1, axisLeft() - 8 * zoom, pitch - 2, 6, 6);
         }
-        if (pitch >= MIN_NAMED * zoom) {
-            Lettering size = pitch < ROOMY * zoom ? Lettering.TINY : Lettering.SMALL;
+        if (pitch >= MIN_PITCH_FOR_NAMES * zoom) {
+            Lettering size = pitch < MIN_PITCH_FOR_NORMAL_FONT * zoom ? Lettering.TINY : Lettering.SMALL;
             graphics.setFill(brush.palette().color(selected ? Token.TEXT : Token.MUTED));
             brush.text(graphics, name, 6 * zoom, middle, size, TextAlignment.LEFT);
         }
@@ -233,10 +233,10 @@ final class TimelineCanvas {
         double top = TOP * zoom * 0.6;
         double bottom = TOP * zoom + pitch(lanes.size()) * lanes.size();
         long middle = Math.round((top + bottom + AXIS_HEIGHT * zoom) / 2);
-        int most = (int) (axisWidth() / (TICK_ROOM * zoom));
+        int maxTicks = (int) (axisWidth() / (TICK_ROOM * zoom));
         ticks.begin();
         for (Axis.Tick tick : Axis.ticks(
-                window, beginMicros, fault.map(TraceEvent::timeMicros).orElse(0L), most)) {
+                window, beginMicros, fault.map(TraceEvent::timeMicros).orElse(0L), maxTicks)) {
             boolean isOrigin = fault.isPresent() && tick.offsetMicros() == 0;
             String since = isOrigin ? messages.get("axis.fault") : Axis.label(tick.offsetMicros());
             String label = fault.isPresent() ? since : Axis.clock(tick.timeMicros(), zone);

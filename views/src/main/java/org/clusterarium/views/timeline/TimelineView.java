@@ -155,7 +155,7 @@ public final class TimelineView extends VBox implements FrameView {
         Tooltip.uninstall(canvas, tooltip);
         mark.ifPresentOrElse(
                 hit -> {
-                    tooltip.setText(painter.words().whole(hit));
+                    tooltip.setText(painter.words().full(hit));
                     Tooltip.install(canvas, tooltip);
                 },
                 tooltip::hide);

@@ -39,8 +39,8 @@ public final class TimelineViewModel {
     private final MomentViewModel moment;
     private final SelectionViewModel selection;
     private TimeWindow window = new TimeWindow(0, FIRST_SPAN_MICROS);
-    private boolean moved;
-    private IntConsumer beyond = direction -> {};
+    private boolean isPanned;
+    private IntConsumer onBeyondRange = direction -> {};
     private Supplier<Map<Long, String>> notes = Map::of;
     private Optional<LaneHistory> history = Optional.empty();
     private LanesKey key = new LanesKey(window, -1, -1);
@@ -55,14 +55,14 @@ public final class TimelineViewModel {
             history = chosen.map(deployment -> new LaneHistory(deployment.timeline(), moment::shardsAt));
             key = new LanesKey(window, -1, -1);
             lanes = List.of();
-            moved = false;
+            isPanned = false;
             if (moment.isRecording()) {
                 chosen.map(Deployment::timeline).ifPresent(past -> window = TimeWindow.around(past));
             }
         });
         moment.live().subscribe(live -> {
             if (live) {
-                moved = false;
+                isPanned = false;
             }
         });
     }
@@ -78,7 +78,7 @@ public final class TimelineViewModel {
     /** The visible time window. It follows the present while live, in steps of a tenth of a second; otherwise it moves only to keep the moment inside. */
     public TimeWindow window() {
         long now = moment.timeMicros().get();
-        if (!moved) {
+        if (!isPanned) {
             window = moment.live().get() ? window.following(scrubberMicros()) : window.containing(now);
         }
         return window;
@@ -124,7 +124,7 @@ public final class TimelineViewModel {
                         .events(Long.MIN_VALUE, moment.timeMicros().get() + 1)
                         .reversed()
                         .stream()
-                        .filter(TimelineViewModel::breaks)
+                        .filter(TimelineViewModel::isBreakingFault)
                         .findFirst());
     }
 
@@ -136,27 +136,27 @@ public final class TimelineViewModel {
                 .orElse(Long.MIN_VALUE);
     }
 
-    private static boolean breaks(TraceEvent event) {
+    private static boolean isBreakingFault(TraceEvent event) {
         return event instanceof TraceEvent.FaultInjected injected
-                && injected.fault().heals().isPresent();
+                && injected.fault().healedBy().isPresent();
     }
 
     /** Jumps to a past moment and pauses there, e.g. while the scrubber is dragged. */
     public void seek(long micros) {
-        moved = moved && micros >= window.fromMicros() && micros <= window.toMicros();
+        isPanned = isPanned && micros >= window.fromMicros() && micros <= window.toMicros();
         moment.seek(micros);
     }
 
     /** Pauses at a moment, and shows a window of this length with a quarter of it before the moment. */
     public void showAround(long micros, long spanMicros) {
         moment.seek(micros);
-        moved = false;
+        isPanned = false;
         window = new TimeWindow(moment.timeMicros().get() - spanMicros / 4, spanMicros);
     }
 
     /** Sets the handler for stepping to an event before (-1) or after (1) the range that the timeline holds. */
-    public void setBeyond(IntConsumer action) {
-        beyond = action;
+    public void setOnBeyondRange(IntConsumer action) {
+        onBeyondRange = action;
     }
 
     /** Moves to the event before the moment, if there is one. */
@@ -167,7 +167,7 @@ public final class TimelineViewModel {
                         .reversed()
                         .stream()
                         .findFirst()
-                        .ifPresentOrElse(mark -> seek(mark.timeMicros()), () -> beyond.accept(-1)));
+                        .ifPresentOrElse(mark -> seek(mark.timeMicros()), () -> onBeyondRange.accept(-1)));
     }
 
     /** Moves to the event after the moment, if there is one; a simulation goes on until there is. */
@@ -178,9 +178,9 @@ public final class TimelineViewModel {
                 .ifPresentOrElse(mark -> seek(mark.timeMicros()), () -> {
                     if (moment.clock().isPresent()) {
                         moment.live().set(true);
-                        moment.advance(SimulationClock::toNextTurn);
+                        moment.advance(SimulationClock::runToNextEvent);
                     } else {
-                        beyond.accept(1);
+                        onBeyondRange.accept(1);
                     }
                 });
     }
@@ -229,13 +229,13 @@ public final class TimelineViewModel {
 
     /** Shows more time (factor above 1) or less, around a time that stays in place. */
     public void zoom(double factor, long aroundMicros) {
-        window = window.zoomed(factor, moment.live().get() && !moved ? window.toMicros() : aroundMicros);
+        window = window.zoomed(factor, moment.live().get() && !isPanned ? window.toMicros() : aroundMicros);
     }
 
     /** Shows earlier (negative) or later times, by a part of what is shown; stays there until the moment is moved out of it or goes live. */
     public void pan(double part) {
         window = window.panned(part);
-        moved = true;
+        isPanned = true;
     }
 
     /**

@@ -9,7 +9,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill.Tone;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -29,8 +29,8 @@ final class ClientField extends HBox {
         line.setOnAction(event -> send());
         line.textProperty()
                 .subscribe(text -> line.pseudoClassStateChanged(
-                        Tone.DANGER.pseudoClass(), !text.isBlank() && !KeyClient.takes(text)));
-        Spoken.name(line, messages.get("client.command"));
+                        Tone.DANGER.pseudoClass(), !text.isBlank() && !KeyClient.accepts(text)));
+        ScreenReaderText.name(line, messages.get("client.command"));
         Hint.explain(line, messages.get("client.command"));
         getChildren().setAll(client, line);
     }
@@ -46,7 +46,7 @@ final class ClientField extends HBox {
     private void send() {
         moment.deployment().get().ifPresent(lab -> {
             String command = line.getText().isBlank() ? KeyClient.suggestion(lab) : line.getText();
-            if (KeyClient.takes(command)) {
+            if (KeyClient.accepts(command)) {
                 // a simulation answers only while its time goes by
                 if (!moment.live().get() || !moment.playing().get()) {
                     moment.goLive();

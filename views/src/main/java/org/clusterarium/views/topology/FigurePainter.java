@@ -14,7 +14,7 @@ import javafx.scene.text.Font;
 import javafx.scene.text.FontWeight;
 import javafx.scene.text.TextAlignment;
 import org.clusterarium.views.control.Brush;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Curve;
 import org.clusterarium.views.scene.Figure;
 import org.clusterarium.views.scene.Figure.Band;
@@ -56,7 +56,7 @@ final class FigurePainter {
     }
 
     /** Paints a text around the origin, with a rim that keeps lines away from its letters. */
-    void paintLabel(GraphicsContext graphics, Figure.Words label) {
+    void paintLabel(GraphicsContext graphics, Figure.Text label) {
         graphics.scale(palette.zoom(), palette.zoom());
         graphics.setTextAlign(TextAlignment.CENTER);
         graphics.setTextBaseline(VPos.CENTER);
@@ -92,7 +92,7 @@ final class FigurePainter {
                         () -> {},
                         () -> graphics.strokeArc(
                                 x - radius, y - radius, 2 * radius, 2 * radius, 90, -360 * fraction, ArcType.OPEN));
-            case Figure.Words(String text, Box box, Face face, Ink ink) -> {
+            case Figure.Text(String text, Box box, Face face, Ink ink) -> {
                 graphics.setFont(font(face));
                 graphics.setFill(colour(ink));
                 graphics.fillText(text, box.middleX(), box.middleY());
@@ -136,7 +136,7 @@ final class FigurePainter {
                     graphics,
                     x,
                     y,
-                    line.head(),
+                    line.headLength(),
                     3,
                     Math.toDegrees(curve.endAngle()),
                     colour(line.style().stroke()));
@@ -144,12 +144,12 @@ final class FigurePainter {
     }
 
     private void straight(GraphicsContext graphics, Figure.Stroke line) {
-        Curve way = line.curve();
+        Curve curve = line.curve();
         draw(
                 graphics,
                 line.style(),
                 () -> {},
-                () -> graphics.strokeLine(way.fromX(), way.fromY(), way.toX(), way.toY()));
+                () -> graphics.strokeLine(curve.fromX(), curve.fromY(), curve.toX(), curve.toY()));
     }
 
     private void band(GraphicsContext graphics, Band band) {

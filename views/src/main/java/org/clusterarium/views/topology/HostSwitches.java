@@ -10,7 +10,7 @@ import javafx.css.PseudoClass;
 import javafx.scene.Group;
 import javafx.scene.control.Button;
 import javafx.scene.control.Tooltip;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Switch;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
@@ -20,7 +20,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 final class HostSwitches extends Group {
     private static final PseudoClass CUT = PseudoClass.getPseudoClass("cut");
     /** A narrower button has room for its icon only; in the pixels of the scene. */
-    private static final double MIN_WORDED = 50;
+    private static final double MIN_WIDTH_FOR_TEXT = 50;
 
     private final Messages messages;
     private final FaultWords faults;
@@ -47,8 +47,9 @@ final class HostSwitches extends Group {
         shown = wanted;
         List<Button> used = new ArrayList<>();
         for (Switch one : switches) {
-            Button button = buttons.computeIfAbsent(List.of(place(one.kind()), one.host()), first -> new Button());
-            dress(button, one);
+            Button button =
+                    buttons.computeIfAbsent(List.of(positionKind(one.kind()), one.host()), first -> new Button());
+            configure(button, one);
             button.setDisable(!canChange && one.kind() != Switch.Kind.MENU);
             Box box = one.box();
             button.resizeRelocate(
@@ -63,11 +64,11 @@ final class HostSwitches extends Group {
         used.stream().filter(button -> button.getParent() == null).forEach(getChildren()::add);
     }
 
-    private static Switch.Kind place(Switch.Kind kind) {
+    private static Switch.Kind positionKind(Switch.Kind kind) {
         return kind == Switch.Kind.BOOT ? Switch.Kind.KILL : kind == Switch.Kind.CONNECT ? Switch.Kind.CUT : kind;
     }
 
-    private void dress(Button button, Switch one) {
+    private void configure(Button button, Switch one) {
         String kind = one.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
         String help = one.fault().map(faults::of).orElseGet(() -> messages.get("switch." + one.kind(), one.host()));
         button.setId("picture-" + kind + (one.host().isEmpty() ? "" : "-" + one.host()));
@@ -76,12 +77,12 @@ final class HostSwitches extends Group {
                         "button",
                         "picture-switch",
                         "switch-"
-                                + place(one.kind())
+                                + positionKind(one.kind())
                                         .name()
                                         .toLowerCase(Locale.ROOT)
                                         .replace('_', '-'));
         button.pseudoClassStateChanged(CUT, one.kind() == Switch.Kind.CONNECT);
-        button.setText(one.box().width() >= MIN_WORDED ? messages.get("switch." + one.kind()) : "");
+        button.setText(one.box().width() >= MIN_WIDTH_FOR_TEXT ? messages.get("switch." + one.kind()) : "");
         button.setGraphic(new FontIcon(
                 switch (one.kind()) {
                     case KILL, BOOT -> "mdi2p-power";

@@ -27,14 +27,14 @@ final class MessageWords {
     }
 
     /** Describes a message in a few lines. Sentinel messages are inferred from events, so only their kind is known. */
-    String tell(Particle message, Timeline timeline) {
+    String describe(Particle message, Timeline timeline) {
         NodeNames names = NodeNames.of(timeline.snapshotAt(message.sentMicros()));
         return timeline.traffic(message.sentMicros(), message.sentMicros() + 1).stream()
                 .filter(sent -> sent.from().equals(message.from())
                         && sent.to().equals(message.to())
                         && MessageKind.of(sent.type()) == message.kind())
                 .findFirst()
-                .map(sent -> tell(sent, message, names))
+                .map(sent -> describe(sent, message, names))
                 .orElseGet(() -> texts.get(
                                 "step.message",
                                 texts.get("legend." + message.kind()),
@@ -45,18 +45,19 @@ final class MessageWords {
 
     /** One line for the message of a single step. */
     String step(Particle message, NodeNames names) {
-        String way = texts.get("step.message", message.kind().name(), names.of(message.from()), names.of(message.to()));
+        String header =
+                texts.get("step.message", message.kind().name(), names.of(message.from()), names.of(message.to()));
         return message.content()
-                .map(content -> texts.get("step.epoch", way, Long.toString(content.currentEpoch())))
-                .orElse(way);
+                .map(content -> texts.get("step.epoch", header, Long.toString(content.currentEpoch())))
+                .orElse(header);
     }
 
-    private String tell(BusTraffic sent, Particle drawn, NodeNames names) {
+    private String describe(BusTraffic sent, Particle drawn, NodeNames names) {
         List<String> lines = new ArrayList<>();
         lines.add(texts.get("step.message", sent.type().name(), names.of(sent.from()), names.of(sent.to())));
         lines.add(texts.get("legend." + drawn.kind()));
         sent.content().ifPresent(content -> lines.addAll(fields(content, sent, names)));
-        lines.add(drawn.inferred() ? texts.get("message.inferred") : fate(sent));
+        lines.add(drawn.inferred() ? texts.get("message.inferred") : deliveryText(sent));
         return String.join("\n", lines);
     }
 
@@ -87,7 +88,7 @@ final class MessageWords {
         return lines;
     }
 
-    private String fate(BusTraffic sent) {
+    private String deliveryText(BusTraffic sent) {
         String size = quantities.count(sent.sizeBytes());
         if (sent.receivedMicros().isPresent()) {
             long took = sent.receivedMicros().getAsLong() - sent.timeMicros();

@@ -41,7 +41,7 @@ final class PictureGestures {
     private double lastY;
     private int anchor;
     private SlotSet settled = SlotSet.EMPTY;
-    private SlotSet besides = SlotSet.EMPTY;
+    private SlotSet previousSelection = SlotSet.EMPTY;
 
     PictureGestures(SelectionViewModel selection, DragViewModel drag) {
         this.selection = selection;
@@ -57,7 +57,7 @@ final class PictureGestures {
         phase = Phase.PRESSED;
         settled = selection.slots().get();
         anchor = scene.slotAt(x, y);
-        besides = adds ? selection.slots().get() : SlotSet.EMPTY;
+        previousSelection = adds ? selection.slots().get() : SlotSet.EMPTY;
         if (anchor >= 0) {
             scene.bar().ifPresent(bar -> takeHandle(bar, x));
         }
@@ -71,7 +71,7 @@ final class PictureGestures {
             boolean isLeft = Math.abs(left - x) <= HANDLE_REACH;
             if (right - left > 3 * HANDLE_REACH && (isLeft || Math.abs(right - x) <= HANDLE_REACH)) {
                 anchor = isLeft ? range.last() : range.first();
-                besides = selection.slots().get().minus(SlotSet.of(range));
+                previousSelection = selection.slots().get().minus(SlotSet.of(range));
                 phase = Phase.SELECTS;
             }
         }
@@ -98,7 +98,8 @@ final class PictureGestures {
 
     /** Extends the selection. A pointer on its way to a master crosses more of the bar, so the drag carries the range as it was when the pointer turned away. */
     private void select(int slot, double x, double y, boolean hasLeft) {
-        SlotSet slots = besides.plus(SlotSet.of(new SlotRange(Math.min(anchor, slot), Math.max(anchor, slot))));
+        SlotSet slots =
+                previousSelection.plus(SlotSet.of(new SlotRange(Math.min(anchor, slot), Math.max(anchor, slot))));
         if (!hasLeft && isAlong(x, y)) {
             lastX = x;
             lastY = y;

@@ -51,7 +51,7 @@ final class PictureHeader extends HBox {
 
     void show(LiveScene scene) {
         int nodes = scene.actors().size();
-        Parts.show(grouping, nodes > Layout.MAX_BY_HOST && nodes <= Layout.MAX_IN_FULL);
+        Parts.show(grouping, nodes > Layout.MAX_BY_HOST && nodes <= Layout.MAX_FULL_SIZE);
         grouping.setText(messages.get(viewModel.byHost().get() ? "grouping.shard" : "grouping.host"));
         Optional<ClientLine> writes =
                 ClientLine.of(viewModel.moment().snapshot().get(), scene.isCut(), viewModel.lostBefore(), messages);

@@ -136,7 +136,7 @@ final class PicturePointer {
         double x = inScene(event.getX());
         double y = inScene(event.getY());
         boolean isOnNode =
-                scene.get().layout().nodeAt(x, y).isPresent() && !motion.get().hasWordsAt(x, y);
+                scene.get().layout().nodeAt(x, y).isPresent() && !motion.get().hasLabelAt(x, y);
         if (!isOnNode && showMessage(x, y, event)) {
             return;
         }
@@ -152,18 +152,18 @@ final class PicturePointer {
 
     /** Returns whether a message was clicked. */
     private boolean showMessage(double x, double y, MouseEvent event) {
-        Optional<String> told = motion.get()
+        Optional<String> description = motion.get()
                 .messageAt(x, y, MESSAGE_REACH)
                 .flatMap(message ->
-                        viewModel.moment().timeline().map(past -> new MessageWords(messages).tell(message, past)));
-        told.map(Tooltip::new).ifPresent(card -> {
+                        viewModel.moment().timeline().map(past -> new MessageWords(messages).describe(message, past)));
+        description.map(Tooltip::new).ifPresent(card -> {
             card.setId("message-card");
             card.setAutoHide(true);
             card.setConsumeAutoHidingEvents(false);
             card.setStyle("-fx-font-size: " + canvas.palette().em() + "px;");
             card.show(canvas.getScene().getWindow(), event.getScreenX(), event.getScreenY());
         });
-        return told.isPresent();
+        return description.isPresent();
     }
 
     private void zoom(ScrollEvent event) {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.canvas.GraphicsContext;
 import org.clusterarium.views.control.CanvasStack;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.control.Sprites;
-import org.clusterarium.views.control.WordPlaces.Box;
 import org.clusterarium.views.scene.Figure;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.Motion;
@@ -21,7 +21,7 @@ final class SceneCanvas {
     private final FigurePainter painter;
     private final Sprites labels;
     private final Sprites sprites;
-    private final Sprites written;
+    private final Sprites textSprites;
     private List<Figure> figures = List.of();
     private List<Figure> overlay = List.of();
     private @Nullable LiveScene shown;
@@ -33,7 +33,7 @@ final class SceneCanvas {
         painter = new FigurePainter(canvas.palette());
         sprites = canvas.addSpritesBelow(2);
         labels = canvas.addSpritesBelow(2);
-        written = canvas.addSpritesBelow(2);
+        textSprites = canvas.addSpritesBelow(2);
     }
 
     void show(LiveScene scene, Motion motion) {
@@ -41,7 +41,7 @@ final class SceneCanvas {
         colours = canvas.palette().revision().get();
         if (isStale || scene != shown) {
             if (isStale || !figures.equals(scene.figures())) {
-                painter.paint(canvas.wiped(0), scene.figures());
+                painter.paint(canvas.clearLayer(0), scene.figures());
             }
             figures = scene.figures();
             shown = scene;
@@ -49,28 +49,28 @@ final class SceneCanvas {
         }
         if (isStale || !overlay.equals(motion.overlay())) {
             overlay = motion.overlay();
-            GraphicsContext above = canvas.wiped(1);
+            GraphicsContext above = canvas.clearLayer(1);
             // even an empty canvas is blended into every place where a sprite has moved
             above.getCanvas().setVisible(!overlay.isEmpty());
             painter.paint(above, overlay);
         }
         sprites.begin();
-        written.begin();
+        textSprites.begin();
         for (Sprite sprite : motion.sprites()) {
             show(
-                    sprite.hasWords() ? written : sprites,
+                    sprite.hasText() ? textSprites : sprites,
                     sprite.key(),
                     sprite.box(),
                     sprite.figures(),
                     graphics -> painter.paint(graphics, sprite.figures()));
         }
         sprites.end();
-        written.end();
+        textSprites.end();
     }
 
-    private void showLabels(List<Figure.Words> texts) {
+    private void showLabels(List<Figure.Text> texts) {
         labels.begin();
-        for (Figure.Words text : texts) {
+        for (Figure.Text text : texts) {
             Box box = text.box();
             Box rimmed = Box.around(box.middleX(), box.middleY(), box.width() + 2 * RIM, box.height() + 2 * RIM);
             show(labels, box, rimmed, text, graphics -> painter.paintLabel(graphics, text));
@@ -78,7 +78,7 @@ final class SceneCanvas {
         labels.end();
     }
 
-    private void show(Sprites layer, Object key, Box box, Object look, Consumer<GraphicsContext> paint) {
+    private void show(Sprites layer, Object key, Box box, Object appearance, Consumer<GraphicsContext> paint) {
         double zoom = canvas.palette().zoom();
         layer.show(
                 key,
@@ -86,7 +86,7 @@ final class SceneCanvas {
                 box.middleY() * zoom,
                 box.width() / 2 * zoom,
                 box.height() / 2 * zoom,
-                List.of(look, colours),
+                List.of(appearance, colours),
                 paint);
     }
 }

@@ -64,12 +64,12 @@ public final class TopologyViewModel {
 
     private Optional<Deployment> watched = Optional.empty();
     private Set<NodeId> firstMasters = Set.of();
-    private @Nullable Made made;
+    private @Nullable CachedScene cachedScene;
     private DeploymentSnapshot shownSnapshot = DeploymentSnapshot.EMPTY;
     private final NavigableMap<Long, Long> lostCounts = new TreeMap<>();
 
     /** A scene and all that it was made from. */
-    private record Made(LiveScene scene, Moment moment, Focus focus, Viewport viewport) {}
+    private record CachedScene(LiveScene scene, Moment moment, Focus focus, Viewport viewport) {}
 
     public TopologyViewModel(MomentViewModel moment, SelectionViewModel selection) {
         this.moment = moment;
@@ -156,16 +156,16 @@ public final class TopologyViewModel {
                 byHost.get(),
                 heat.get(),
                 reduceMotion.get());
-        Made last = made;
+        CachedScene last = cachedScene;
         if (last == null || !last.focus().equals(focus) || !last.viewport().equals(viewport) || isOutdated(last)) {
             Moment now = gather();
-            last = new Made(new LiveScene(now, focus, viewport), now, focus, viewport);
-            made = last;
+            last = new CachedScene(new LiveScene(now, focus, viewport), now, focus, viewport);
+            cachedScene = last;
         }
         return last.scene();
     }
 
-    private boolean isOutdated(Made last) {
+    private boolean isOutdated(CachedScene last) {
         Moment before = last.moment();
         long now = moment.timeMicros().get();
         if (shownSnapshot != moment.snapshot().get()
@@ -185,7 +185,7 @@ public final class TopologyViewModel {
         }
         long tick = areMany ? COARSE_TICK_MICROS : TICK_MICROS;
         return Math.floorDiv(now, tick) != Math.floorDiv(before.nowMicros(), tick)
-                && (last.scene().isCounting()
+                && (last.scene().showsStopwatch()
                         || !events(before.nowMicros() - NOTED_MICROS, now).isEmpty());
     }
 
@@ -202,13 +202,13 @@ public final class TopologyViewModel {
         snapshot.probe().lost().stream()
                 .filter(lost -> lost != lostBefore())
                 .forEach(lost -> lostCounts.put(snapshot.timeMicros(), lost));
-        Moment told =
+        Moment base =
                 watched.map(shown -> Moment.of(shown, now, moment.shards())).orElse(Moment.NONE);
         // masters that get their slots one after the other all count as first masters
-        if (firstMasters.isEmpty() || told.firstMasters().containsAll(firstMasters)) {
-            firstMasters = told.firstMasters();
+        if (firstMasters.isEmpty() || base.firstMasters().containsAll(firstMasters)) {
+            firstMasters = base.firstMasters();
         }
-        return told.with(firstMasters, findings.get(), nodeTimeout.get(), moves.get());
+        return base.with(firstMasters, findings.get(), nodeTimeout.get(), moves.get());
     }
 
     /** The lost writes by the last count that the picture has shown up to this moment; 0 without one. */
@@ -224,7 +224,7 @@ public final class TopologyViewModel {
      * @param stepWords supplies the label of the one message that is shown when a simulation is paused after a single step
      */
     public Motion motion(Function<Particle, String> stepWords) {
-        Made last = Objects.requireNonNull(made, "No scene was made yet");
+        CachedScene last = Objects.requireNonNull(cachedScene, "No scene was made yet");
         long now = moment.timeMicros().get();
         Motion motion = new Motion(last.scene(), now);
         if (!reduceMotion.get()) {
@@ -234,25 +234,25 @@ public final class TopologyViewModel {
         Optional<Particle> step = step();
         if (step.isPresent()) {
             motion.addMessage(step.get(), stepWords.apply(step.get()));
-        } else if (!rests()) {
-            MessageSource.Wishes wishes =
-                    new MessageSource.Wishes(hovered.get().or(selection.node()::get), hidden, reduceMotion.get());
-            moment.timeline().ifPresent(past -> messages.addTo(motion, past, moment.messageMicros(), wishes));
+        } else if (!isIdle()) {
+            MessageSource.DisplayOptions options = new MessageSource.DisplayOptions(
+                    hovered.get().or(selection.node()::get), hidden, reduceMotion.get());
+            moment.timeline().ifPresent(past -> messages.addTo(motion, past, moment.messageMicros(), options));
         }
         return motion;
     }
 
     /** The message that a simulation has just sent or delivered, if it is paused after that step. */
     private Optional<Particle> step() {
-        boolean stands = moment.live().get()
+        boolean isPaused = moment.live().get()
                 && moment.clock().filter(clock -> clock.speed() == 0).isPresent();
         return moment.timeline()
-                .filter(any -> stands)
+                .filter(any -> isPaused)
                 .flatMap(past -> MessageSource.step(past, moment.timeMicros().get()));
     }
 
     /** Whether messages are left out to save CPU, because the window watches real servers live and unattended. Any change ends this. */
-    private boolean rests() {
+    private boolean isIdle() {
         return moment.unattended().get()
                 && moment.live().get()
                 && moment.deployment().get().flatMap(Deployment::remote).isPresent();
@@ -260,7 +260,7 @@ public final class TopologyViewModel {
 
     /** Selects the nearest node in a direction from the selected one (dx, dy: -1, 0 or 1), or the first when none is selected. */
     public void moveSelection(int dx, int dy) {
-        Optional.ofNullable(made).map(last -> last.scene().layout()).ifPresent(layout -> {
+        Optional.ofNullable(cachedScene).map(last -> last.scene().layout()).ifPresent(layout -> {
             Optional<Layout.Spot> current = selection.node().get().flatMap(layout::spot);
             Optional<NodeId> next = current.isPresent()
                     ? layout.neighbour(current.get(), dx, dy)

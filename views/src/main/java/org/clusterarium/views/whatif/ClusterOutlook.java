@@ -16,15 +16,15 @@ import org.clusterarium.views.words.Quantities;
 
 /** Predicts what the loss of nodes does to a cluster: the majority, the failover of each shard, and slot coverage. */
 final class ClusterOutlook implements OutageForecaster {
-    private static final int SHARDS_TOLD = 12;
+    private static final int MAX_LISTED_SHARDS = 12;
 
-    private final DeploymentSnapshot seen;
+    private final DeploymentSnapshot snapshot;
     private final boolean requiresFullCoverage;
     private final Messages texts;
     private final Quantities quantities;
 
-    ClusterOutlook(DeploymentSnapshot seen, boolean requiresFullCoverage, Messages texts) {
-        this.seen = seen;
+    ClusterOutlook(DeploymentSnapshot snapshot, boolean requiresFullCoverage, Messages texts) {
+        this.snapshot = snapshot;
         this.requiresFullCoverage = requiresFullCoverage;
         this.texts = texts;
         quantities = new Quantities(texts.locale());
@@ -32,7 +32,7 @@ final class ClusterOutlook implements OutageForecaster {
 
     @Override
     public Damage damage(Set<NodeId> dying, Set<String> hosts) {
-        return damage(LossForecast.of(seen, dying));
+        return damage(LossForecast.of(snapshot, dying));
     }
 
     private Damage damage(LossForecast forecast) {
@@ -46,9 +46,9 @@ final class ClusterOutlook implements OutageForecaster {
     }
 
     @Override
-    public Outlook tell(Set<NodeId> dying, Set<String> hosts) {
-        LossForecast forecast = LossForecast.of(seen, dying);
-        NodeNames names = NodeNames.of(seen);
+    public Outlook predict(Set<NodeId> dying, Set<String> hosts) {
+        LossForecast forecast = LossForecast.of(snapshot, dying);
+        NodeNames names = NodeNames.of(snapshot);
         Damage damage = damage(forecast);
         List<Line> lines = new ArrayList<>();
         lines.add(new Line(
@@ -58,9 +58,9 @@ final class ClusterOutlook implements OutageForecaster {
                         forecast.votes().living(),
                         forecast.votes().all(),
                         forecast.votes().needed())));
-        forecast.shards().stream().limit(SHARDS_TOLD).forEach(fate -> lines.add(line(fate, forecast, names)));
-        if (forecast.shards().size() > SHARDS_TOLD) {
-            lines.add(new Line(damage, texts.get("shard.more", forecast.shards().size() - SHARDS_TOLD)));
+        forecast.shards().stream().limit(MAX_LISTED_SHARDS).forEach(fate -> lines.add(line(fate, forecast, names)));
+        if (forecast.shards().size() > MAX_LISTED_SHARDS) {
+            lines.add(new Line(damage, texts.get("shard.more", forecast.shards().size() - MAX_LISTED_SHARDS)));
         }
         addCoverage(lines, forecast);
         if (!forecast.unprotected().isEmpty()) {
@@ -81,7 +81,7 @@ final class ClusterOutlook implements OutageForecaster {
         };
     }
 
-    private Line line(LossForecast.Fate fate, LossForecast forecast, NodeNames names) {
+    private Line line(LossForecast.ShardOutcome fate, LossForecast forecast, NodeNames names) {
         String master = names.of(fate.master());
         String slots = quantities.count(fate.slots().size());
         if (fate.candidates().isEmpty()) {
@@ -120,6 +120,6 @@ final class ClusterOutlook implements OutageForecaster {
     }
 
     private static String names(List<NodeId> nodes, NodeNames names) {
-        return nodes.stream().distinct().limit(SHARDS_TOLD).map(names::of).collect(Collectors.joining(", "));
+        return nodes.stream().distinct().limit(MAX_LISTED_SHARDS).map(names::of).collect(Collectors.joining(", "));
     }
 }

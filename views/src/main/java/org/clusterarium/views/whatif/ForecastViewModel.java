@@ -52,7 +52,7 @@ public final class ForecastViewModel {
     private final ObservableValue<Optional<Simulations>> port;
     private final Supplier<List<String>> lost;
     private final Supplier<Optional<Plan>> staged;
-    private final ObservableValue<Number> ownTimeout;
+    private final ObservableValue<Number> deploymentTimeout;
     private Messages texts;
     private ForecastWriter writer;
     private final Executor windowThread;
@@ -62,9 +62,9 @@ public final class ForecastViewModel {
     private final ReadOnlyObjectWrapper<List<Answer>> answers = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<Progress>> progress = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
-    private Optional<String> trouble = Optional.empty();
-    private final Deque<Asked> waiting = new ArrayDeque<>();
-    private int number;
+    private Optional<String> failureReason = Optional.empty();
+    private final Deque<QueuedQuestion> waiting = new ArrayDeque<>();
+    private int latestRequest;
 
     /** Which timeout decides when a master is replaced. */
     enum TimeoutKind {
@@ -85,7 +85,7 @@ public final class ForecastViewModel {
     /** How far the simulation is. */
     public record Progress(int done, int wanted, int questionsLeft) {}
 
-    private record Asked(WhatIfQuestion question, int runs) {}
+    private record QueuedQuestion(WhatIfQuestion question, int runs) {}
 
     /**
      * A question and its forecast so far.
@@ -104,7 +104,7 @@ public final class ForecastViewModel {
      * @param port the simulation service; empty while there is none
      * @param lost supplies the hosts and nodes that fail; called for each question
      * @param staged the plan that waits to be applied
-     * @param ownTimeout node timeout of the cluster in milliseconds
+     * @param deploymentTimeout node timeout of the cluster in milliseconds
      * @param texts of the bundle {@code Forecast}
      */
     public ForecastViewModel(
@@ -112,19 +112,19 @@ public final class ForecastViewModel {
             ObservableValue<Optional<Simulations>> port,
             Supplier<List<String>> lost,
             Supplier<Optional<Plan>> staged,
-            ObservableValue<Number> ownTimeout,
+            ObservableValue<Number> deploymentTimeout,
             Messages texts,
             Executor windowThread) {
         this.moment = moment;
         this.port = port;
         this.lost = lost;
         this.staged = staged;
-        this.ownTimeout = ownTimeout;
+        this.deploymentTimeout = deploymentTimeout;
         this.texts = texts;
         this.windowThread = windowThread;
         writer = new ForecastWriter(texts);
         moment.deployment().subscribe(another -> forget());
-        ownTimeout.subscribe((before, now) -> {
+        deploymentTimeout.subscribe((before, now) -> {
             if (timeoutMillis.get() == before.intValue()) {
                 timeoutMillis.set(now.intValue());
             }
@@ -132,20 +132,20 @@ public final class ForecastViewModel {
     }
 
     /** Switches to the texts of another language. Questions and answers are kept, and a running simulation continues. */
-    public void speak(Messages other) {
+    public void setTexts(Messages other) {
         texts = other;
         writer = new ForecastWriter(other);
         answers.set(answers.get().stream().map(this::reworded).toList());
         shown.set(shown.get().map(this::reworded));
-        tellTrouble(trouble);
+        setFailure(failureReason);
     }
 
     private Answer reworded(Answer answer) {
         return answer(answer.question(), answer.forecast());
     }
 
-    private void tellTrouble(Optional<String> reason) {
-        trouble = reason;
+    private void setFailure(Optional<String> reason) {
+        failureReason = reason;
         problem.set(reason.map(why -> texts.get("problem", why)).orElse(""));
     }
 
@@ -213,8 +213,8 @@ public final class ForecastViewModel {
         cancel();
         answers.set(List.of());
         shown.set(Optional.empty());
-        tellTrouble(Optional.empty());
-        timeoutMillis.set(ownTimeout.getValue().intValue());
+        setFailure(Optional.empty());
+        timeoutMillis.set(deploymentTimeout.getValue().intValue());
     }
 
     private Optional<WhatIfQuestion> question() {
@@ -225,7 +225,9 @@ public final class ForecastViewModel {
                         about,
                         moment.snapshot().get(),
                         lost.get(),
-                        wanted == ownTimeout.getValue().intValue() ? Variant.SAME : Variant.SAME.withTimeout(wanted),
+                        wanted == deploymentTimeout.getValue().intValue()
+                                ? Variant.SAME
+                                : Variant.SAME.withTimeout(wanted),
                         cut.get(),
                         false,
                         Optional.empty()));
@@ -234,7 +236,7 @@ public final class ForecastViewModel {
     /** Starts the forecast for the selected failure. */
     public void ask() {
         cancel();
-        question().ifPresent(asked -> waiting.add(new Asked(asked, RUNS)));
+        question().ifPresent(asked -> waiting.add(new QueuedQuestion(asked, RUNS)));
         next();
     }
 
@@ -261,7 +263,7 @@ public final class ForecastViewModel {
                     add(asked.losing(alone));
                 }
             }
-            waiting.add(new Asked(asked.restarting(maintenance(asked)), RUNS_OF_RESTARTS));
+            waiting.add(new QueuedQuestion(asked.restarting(maintenance(asked)), RUNS_OF_RESTARTS));
         });
         next();
     }
@@ -274,50 +276,52 @@ public final class ForecastViewModel {
     }
 
     private void add(WhatIfQuestion question) {
-        waiting.add(new Asked(question, RUNS_TO_COMPARE));
+        waiting.add(new QueuedQuestion(question, RUNS_TO_COMPARE));
     }
 
     private long halfTimeout(WhatIfQuestion question) {
-        long now =
-                question.variant().timeoutMillis().orElse(ownTimeout.getValue().longValue());
+        long now = question.variant()
+                .timeoutMillis()
+                .orElse(deploymentTimeout.getValue().longValue());
         return Math.max(MIN_TIMEOUT_MILLIS, now / 2);
     }
 
     private void next() {
-        Asked asked = waiting.poll();
+        QueuedQuestion asked = waiting.poll();
         Optional<Simulations> simulations = port.getValue();
         if (asked == null || simulations.isEmpty()) {
             progress.set(Optional.empty());
             return;
         }
-        tellTrouble(Optional.empty());
-        int mine = ++number;
+        setFailure(Optional.empty());
+        int request = ++latestRequest;
         progress.set(Optional.of(new Progress(0, asked.runs(), waiting.size())));
         simulations
                 .get()
                 .forecast(
                         asked.question(),
                         asked.runs(),
-                        news -> windowThread.execute(() -> {
-                            if (mine == number && !news.isComplete()) {
-                                grow(asked, news);
+                        partialForecast -> windowThread.execute(() -> {
+                            if (request == latestRequest && !partialForecast.isComplete()) {
+                                showPartial(asked, partialForecast);
                             }
                         }))
                 .whenComplete((forecast, failure) -> windowThread.execute(() -> {
-                    if (mine == number) {
+                    if (request == latestRequest) {
                         if (failure == null) {
                             keep(answer(asked.question(), forecast));
                         } else {
-                            tellTrouble(Optional.of(Failures.message(failure)));
+                            setFailure(Optional.of(Failures.message(failure)));
                         }
                         next();
                     }
                 }));
     }
 
-    private void grow(Asked asked, Forecast news) {
-        progress.set(Optional.of(new Progress(news.runs().size(), news.wanted(), waiting.size())));
-        shown.set(Optional.of(answer(asked.question(), news)));
+    private void showPartial(QueuedQuestion asked, Forecast partialForecast) {
+        progress.set(
+                Optional.of(new Progress(partialForecast.runs().size(), partialForecast.wanted(), waiting.size())));
+        shown.set(Optional.of(answer(asked.question(), partialForecast)));
     }
 
     private void keep(Answer answer) {
@@ -356,7 +360,7 @@ public final class ForecastViewModel {
     /** Cancels the simulation; the results so far are kept. */
     public void cancel() {
         waiting.clear();
-        number++;
+        latestRequest++;
         progress.set(Optional.empty());
         port.getValue().ifPresent(Simulations::cancel);
     }

@@ -10,8 +10,8 @@ import org.clusterarium.views.words.Quantities;
 
 /** Puts the answer of many simulated runs into words. */
 public final class ForecastWriter {
-    private static final int SHARDS_TOLD = 8;
-    private static final double HARDLY_EVER = 0.05;
+    private static final int MAX_LISTED_SHARDS = 8;
+    private static final double NEGLIGIBLE_LOST_WRITES = 0.05;
 
     private final Messages texts;
     private final Quantities quantities;
@@ -33,7 +33,7 @@ public final class ForecastWriter {
         Spread outage = forecast.outage();
         return outage.worst() == 0
                 ? texts.get("unnoticed")
-                : texts.get("outage", seconds(outage.median()), seconds(outage.most()), seconds(outage.worst()));
+                : texts.get("outage", seconds(outage.median()), seconds(outage.p95()), seconds(outage.worst()));
     }
 
     /** The answer in a few words, for a table. */
@@ -45,7 +45,7 @@ public final class ForecastWriter {
         Spread outage = forecast.outage();
         return outage.worst() == 0
                 ? texts.get("brief.unnoticed")
-                : texts.get("brief.outage", seconds(outage.median()), seconds(outage.most()));
+                : texts.get("brief.outage", seconds(outage.median()), seconds(outage.p95()));
     }
 
     /**
@@ -67,21 +67,21 @@ public final class ForecastWriter {
                     seconds(forecast.promoted().median())));
         }
         forecast.shards().entrySet().stream()
-                .limit(SHARDS_TOLD)
+                .limit(MAX_LISTED_SHARDS)
                 .forEach(shard -> lines.add(texts.get(
                         "shard",
                         names.apply(shard.getKey()),
                         seconds(shard.getValue().median()),
-                        seconds(shard.getValue().most()))));
-        if (forecast.shards().size() > SHARDS_TOLD) {
-            lines.add(texts.get("shard.more", forecast.shards().size() - SHARDS_TOLD));
+                        seconds(shard.getValue().p95()))));
+        if (forecast.shards().size() > MAX_LISTED_SHARDS) {
+            lines.add(texts.get("shard.more", forecast.shards().size() - MAX_LISTED_SHARDS));
         }
         lines.add(lost(forecast.lostWrites()));
         return lines;
     }
 
     private String lost(double writes) {
-        if (writes < HARDLY_EVER) {
+        if (writes < NEGLIGIBLE_LOST_WRITES) {
             return texts.get("lost.none");
         }
         return texts.get("lost", writes < 10 ? quantities.rate(writes) : quantities.count(Math.round(writes)));

@@ -11,10 +11,10 @@ interface OutageForecaster {
      * @param dying the nodes that fail, including those on the failing hosts
      * @param hosts the names of the failing hosts; their Sentinels fail too
      */
-    Outlook tell(Set<NodeId> dying, Set<String> hosts);
+    Outlook predict(Set<NodeId> dying, Set<String> hosts);
 
     /** The severity of a failure, without the description. */
     default Outlook.Damage damage(Set<NodeId> dying, Set<String> hosts) {
-        return tell(dying, hosts).damage();
+        return predict(dying, hosts).damage();
     }
 }

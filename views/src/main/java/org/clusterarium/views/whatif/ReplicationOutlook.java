@@ -9,7 +9,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
-import org.clusterarium.model.topology.FailoverOutlook.Hindrance;
+import org.clusterarium.model.topology.FailoverOutlook.Obstacle;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.views.sentinel.OutlookWords;
@@ -20,29 +20,30 @@ import org.clusterarium.views.words.NodeNames;
 
 /** Predicts what the loss of nodes does to masters outside a cluster, which only Sentinels can fail over. */
 final class ReplicationOutlook implements OutageForecaster {
-    private final DeploymentSnapshot seen;
+    private final DeploymentSnapshot snapshot;
     private final Messages texts;
     private final OutlookWords words;
     private final NodeNames names;
 
     /** @param texts of the bundle {@code WhatIf} */
-    ReplicationOutlook(DeploymentSnapshot seen, Messages texts) {
-        this.seen = seen;
+    ReplicationOutlook(DeploymentSnapshot snapshot, Messages texts) {
+        this.snapshot = snapshot;
         this.texts = texts;
         words = new OutlookWords(texts.locale());
-        names = NodeNames.of(seen);
+        names = NodeNames.of(snapshot);
     }
 
     @Override
-    public Outlook tell(Set<NodeId> dying, Set<String> hosts) {
-        SentinelReports left = left(dying, hosts);
+    public Outlook predict(Set<NodeId> dying, Set<String> hosts) {
+        SentinelReports survivingReports = survivingReports(dying, hosts);
         List<Line> lines = new ArrayList<>();
         int paused = 0;
         int gone = 0;
-        for (ClusterNode master : seen.topology().masters()) {
+        for (ClusterNode master : snapshot.topology().masters()) {
             boolean dies = dying.contains(master.id());
-            Optional<String> name =
-                    left.nameOf(master.address()).or(() -> seen.sentinels().nameOf(master.address()));
+            Optional<String> name = survivingReports
+                    .nameOf(master.address())
+                    .or(() -> snapshot.sentinels().nameOf(master.address()));
             if (name.isEmpty()) {
                 if (dies) {
                     gone++;
@@ -50,8 +51,8 @@ final class ReplicationOutlook implements OutageForecaster {
                 }
                 continue;
             }
-            FailoverOutlook outlook = FailoverOutlook.of(left, name.get());
-            boolean isReplaced = outlook.hindrance() == Hindrance.NONE || outlook.hindrance() == Hindrance.UNDER_WAY;
+            FailoverOutlook outlook = FailoverOutlook.of(survivingReports, name.get());
+            boolean isReplaced = outlook.hindrance() == Obstacle.NONE || outlook.hindrance() == Obstacle.UNDER_WAY;
             if (dies || !isReplaced) {
                 Damage damage = dies && !isReplaced ? Damage.GONE : Damage.PAUSE;
                 lines.add(new Line(
@@ -65,15 +66,15 @@ final class ReplicationOutlook implements OutageForecaster {
     }
 
     /** The reports that the surviving Sentinels would give after the failure. */
-    private SentinelReports left(Set<NodeId> dying, Set<String> hosts) {
-        List<HostStatus> dead = seen.hosts().stream()
+    private SentinelReports survivingReports(Set<NodeId> dying, Set<String> hosts) {
+        List<HostStatus> dead = snapshot.hosts().stream()
                 .filter(host -> hosts.contains(host.host().name()))
                 .toList();
-        Set<String> servers = seen.topology().nodes().stream()
+        Set<String> servers = snapshot.topology().nodes().stream()
                 .filter(node -> dying.contains(node.id()))
                 .map(node -> node.address().hostAndPort())
                 .collect(Collectors.toSet());
-        return seen.sentinels()
+        return snapshot.sentinels()
                 .after(address ->
                         dead.stream().anyMatch(host -> host.has(address)) || servers.contains(address.hostAndPort()));
     }

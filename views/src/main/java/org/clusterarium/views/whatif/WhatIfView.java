@@ -53,7 +53,8 @@ public final class WhatIfView extends VBox {
         HBox.setHgrow(intro, Priority.ALWAYS);
         HBox head = Parts.row("whatif-head", intro, clear);
         forecast.setId("whatif-forecast");
-        CheckBox answers = Parts.wrapped(Parts.check("whatif-answers", texts.get("answers"), viewModel.answers()));
+        CheckBox answers =
+                Parts.wrapped(Parts.check("whatif-answers", texts.get("answers"), viewModel.showsHostDamage()));
         coverage.setId("whatif-coverage");
         coverage.setMnemonicParsing(false);
         coverage.setOnAction(event -> viewModel.chooseFullCoverage(coverage.isSelected()));
@@ -63,7 +64,7 @@ public final class WhatIfView extends VBox {
         updates = Subscription.combine(
                 viewModel.choices().subscribe(this::showHosts),
                 viewModel.outlook().subscribe(this::showForecast),
-                viewModel.knowledge().subscribe(this::showKnowledge),
+                viewModel.coverageSource().subscribe(this::showKnowledge),
                 viewModel.hasSlots().subscribe(offered -> {
                     Parts.show(coverage, offered);
                     Parts.show(knowledge, offered);
@@ -119,7 +120,7 @@ public final class WhatIfView extends VBox {
             toggle.setTooltip(new Tooltip(texts.get("host.help", host.name())));
             toggle.setOnAction(event -> viewModel.toggleHost(host.name()));
             DamageLabel mark = new DamageLabel(texts);
-            mark.visibleProperty().bind(viewModel.answers());
+            mark.visibleProperty().bind(viewModel.showsHostDamage());
             FlowPane nodes = new FlowPane();
             nodes.getStyleClass().add("whatif-nodes");
             for (NodeChoice node : host.nodes()) {
@@ -180,7 +181,7 @@ public final class WhatIfView extends VBox {
         return row;
     }
 
-    private void showKnowledge(WhatIfViewModel.Knowledge how) {
+    private void showKnowledge(WhatIfViewModel.CoverageSource how) {
         coverage.setSelected(viewModel.requiresFullCoverage());
         knowledge.setText(texts.get("coverage." + how.name()));
     }

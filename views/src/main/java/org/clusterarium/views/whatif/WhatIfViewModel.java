@@ -38,14 +38,14 @@ import org.clusterarium.views.words.Messages;
  */
 public final class WhatIfViewModel {
     /** The minimum time between two forecasts while the user changes nothing, in microseconds of wall time. */
-    static final long REST_MICROS = 500_000;
+    static final long MIN_INTERVAL_MICROS = 500_000;
 
     private static final String FULL_COVERAGE = "cluster-require-full-coverage";
     private static final String TIMEOUT = "cluster-node-timeout";
     private static final int DEFAULT_TIMEOUT_MILLIS = 15_000;
 
     /** How we know whether the cluster requires full coverage. */
-    public enum Knowledge {
+    public enum CoverageSource {
         ASSUMED,
         CONFIGURED,
         CHOSEN
@@ -56,14 +56,15 @@ public final class WhatIfViewModel {
     private final LatestRequest question;
     private final Set<String> hosts = new TreeSet<>();
     private final Set<NodeId> nodes = new TreeSet<>();
-    private final BooleanProperty answers = new SimpleBooleanProperty(true);
+    private final BooleanProperty showsHostDamage = new SimpleBooleanProperty(true);
     private boolean fullCoverage = true;
-    private final ReadOnlyObjectWrapper<Knowledge> knowledge = new ReadOnlyObjectWrapper<>(Knowledge.ASSUMED);
+    private final ReadOnlyObjectWrapper<CoverageSource> coverageSource =
+            new ReadOnlyObjectWrapper<>(CoverageSource.ASSUMED);
     private final ReadOnlyObjectWrapper<List<HostChoice>> choices = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<Optional<Outlook>> outlook = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyIntegerWrapper timeoutMillis = new ReadOnlyIntegerWrapper(DEFAULT_TIMEOUT_MILLIS);
     private final ReadOnlyBooleanWrapper hasSlots = new ReadOnlyBooleanWrapper(true);
-    private DeploymentSnapshot seen = DeploymentSnapshot.EMPTY;
+    private DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
     private long restMicros;
     private boolean asked;
 
@@ -74,12 +75,12 @@ public final class WhatIfViewModel {
         this.texts = texts;
         moment.deployment().subscribe(deployment -> {
             forget();
-            answers.set(deployment.flatMap(Deployment::lab).isEmpty());
+            showsHostDamage.set(deployment.flatMap(Deployment::lab).isEmpty());
         });
     }
 
     /** Switches to the texts of another language; the selection is kept. */
-    public void speak(Messages texts) {
+    public void setTexts(Messages texts) {
         this.texts = texts;
         compute();
     }
@@ -90,8 +91,8 @@ public final class WhatIfViewModel {
     }
 
     /** Whether each host shows the effect of its loss alone. In a lab this starts off, so that a class can guess. */
-    public BooleanProperty answers() {
-        return answers;
+    public BooleanProperty showsHostDamage() {
+        return showsHostDamage;
     }
 
     /** What would happen; empty while nothing is chosen. */
@@ -104,8 +105,8 @@ public final class WhatIfViewModel {
         return fullCoverage;
     }
 
-    public ReadOnlyObjectProperty<Knowledge> knowledge() {
-        return knowledge.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<CoverageSource> coverageSource() {
+        return coverageSource.getReadOnlyProperty();
     }
 
     /** Whether it is a cluster: only there slots can be lost, and coverage be required. */
@@ -121,7 +122,7 @@ public final class WhatIfViewModel {
     /** What dies in the forecast: hosts by name, nodes by {@code host:port}. */
     public List<String> lost() {
         List<String> lost = new ArrayList<>(hosts);
-        seen.topology().nodes().stream()
+        snapshot.topology().nodes().stream()
                 .filter(node -> nodes.contains(node.id()))
                 .forEach(node -> lost.add(node.address().hostAndPort()));
         return lost;
@@ -130,7 +131,7 @@ public final class WhatIfViewModel {
     /** Overrides whether full coverage is required with the user's choice. */
     public void chooseFullCoverage(boolean required) {
         fullCoverage = required;
-        knowledge.set(Knowledge.CHOSEN);
+        coverageSource.set(CoverageSource.CHOSEN);
         compute();
     }
 
@@ -162,9 +163,9 @@ public final class WhatIfViewModel {
         restMicros = Math.max(0, restMicros - elapsedWallMicros);
         if (!asked) {
             asked = true;
-            moment.inspection().ifPresent(port -> question.await(port.survey(Set.of()), this::learn));
+            moment.inspection().ifPresent(port -> question.await(port.survey(Set.of()), this::readConfiguration));
         }
-        if (restMicros == 0 && moment.snapshot().get() != seen) {
+        if (restMicros == 0 && moment.snapshot().get() != snapshot) {
             compute();
         }
     }
@@ -181,18 +182,18 @@ public final class WhatIfViewModel {
                 .map(Lab::timeoutMillis)
                 .orElse(OptionalLong.empty())
                 .orElse(DEFAULT_TIMEOUT_MILLIS));
-        knowledge.set(Knowledge.ASSUMED);
+        coverageSource.set(CoverageSource.ASSUMED);
         restMicros = 0;
         compute();
     }
 
-    private void learn(ClusterSurvey survey) {
+    private void readConfiguration(ClusterSurvey survey) {
         survey.observation().configuration().values().stream()
                 .map(values -> values.getOrDefault(TIMEOUT, ""))
                 .filter(value -> value.matches("[0-9]{1,9}"))
                 .findFirst()
                 .ifPresent(value -> timeoutMillis.set(Integer.parseInt(value)));
-        if (knowledge.get() == Knowledge.CHOSEN) {
+        if (coverageSource.get() == CoverageSource.CHOSEN) {
             return;
         }
         survey.observation().configuration().values().stream()
@@ -200,28 +201,29 @@ public final class WhatIfViewModel {
                 .findFirst()
                 .ifPresent(value -> {
                     fullCoverage = !value.equalsIgnoreCase("no");
-                    knowledge.set(Knowledge.CONFIGURED);
+                    coverageSource.set(CoverageSource.CONFIGURED);
                     compute();
                 });
     }
 
     private void compute() {
-        restMicros = REST_MICROS;
-        seen = moment.snapshot().get();
-        hasSlots.set(seen.topology().has(Capability.SLOTS));
-        seen.sentinels().masterNames().stream()
-                .flatMap(name -> seen.sentinels().leading(name).stream())
+        restMicros = MIN_INTERVAL_MICROS;
+        snapshot = moment.snapshot().get();
+        hasSlots.set(snapshot.topology().has(Capability.SLOTS));
+        snapshot.sentinels().masterNames().stream()
+                .flatMap(name -> snapshot.sentinels().leading(name).stream())
                 .mapToLong(opinion -> opinion.master().settings().downAfterMillis())
                 .max()
                 .ifPresent(millis -> timeoutMillis.set((int) Math.min(Integer.MAX_VALUE, millis)));
-        Map<NodeId, ClusterNode> members = seen.topology().byId();
+        Map<NodeId, ClusterNode> members = snapshot.topology().byId();
         Set<NodeId> dead = dead();
         Set<NodeId> dying = new TreeSet<>(dead);
         dying.addAll(nodes);
-        OutageForecaster prophet =
-                hasSlots.get() ? new ClusterOutlook(seen, fullCoverage, texts) : new ReplicationOutlook(seen, texts);
+        OutageForecaster forecaster = hasSlots.get()
+                ? new ClusterOutlook(snapshot, fullCoverage, texts)
+                : new ReplicationOutlook(snapshot, texts);
         List<HostChoice> made = new ArrayList<>();
-        for (HostStatus host : seen.hosts()) {
+        for (HostStatus host : snapshot.hosts()) {
             String name = host.host().name();
             if (hosts.contains(name)) {
                 dying.addAll(host.nodes());
@@ -232,11 +234,12 @@ public final class WhatIfViewModel {
                     .filter(members::containsKey)
                     .map(id -> choice(id, members, dead))
                     .toList();
-            made.add(new HostChoice(name, prophet.damage(alone, Set.of(name)), hosts.contains(name), on));
+            made.add(new HostChoice(name, forecaster.damage(alone, Set.of(name)), hosts.contains(name), on));
         }
         choices.set(made);
         boolean isAnyChosen = !hosts.isEmpty() || !nodes.isEmpty();
-        outlook.set(isAnyChosen && !members.isEmpty() ? Optional.of(prophet.tell(dying, hosts)) : Optional.empty());
+        outlook.set(
+                isAnyChosen && !members.isEmpty() ? Optional.of(forecaster.predict(dying, hosts)) : Optional.empty());
     }
 
     private NodeChoice choice(NodeId id, Map<NodeId, ClusterNode> members, Set<NodeId> dead) {
@@ -248,8 +251,8 @@ public final class WhatIfViewModel {
     /** The nodes that are already dead, including killed processes that the other nodes have not noticed yet. */
     private Set<NodeId> dead() {
         Set<NodeId> dead = new TreeSet<>();
-        for (ClusterNode node : seen.topology().nodes()) {
-            NodeStatus status = seen.nodes().get(node.id());
+        for (ClusterNode node : snapshot.topology().nodes()) {
+            NodeStatus status = snapshot.nodes().get(node.id());
             if (!node.isUsable() || status != null && status.process() == ProcessState.KILLED) {
                 dead.add(node.id());
             }

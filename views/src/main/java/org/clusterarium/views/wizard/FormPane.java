@@ -21,7 +21,7 @@ import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.words.Messages;
 
 /**
@@ -178,31 +178,31 @@ public final class FormPane extends VBox {
     }
 
     /** Adds a column of check boxes. {@code ids} supplies the suffix of each box's id, and {@code looks} its graphic. */
-    public <T> VBox ticks(String name, Ticks<T> ticks, Function<T, String> ids, Function<T, Node> looks) {
+    public <T> VBox ticks(String name, MultiChoice<T> ticks, Function<T, String> ids, Function<T, Node> graphics) {
         VBox rows = Parts.column("wizard-choice");
         ticks.options()
                 .subscribe(things -> rows.getChildren()
                         .setAll(things.stream()
                                 .map(thing -> tick(
-                                        id(name) + "-" + ids.apply(thing), ticks.ticked(thing), looks.apply(thing)))
+                                        id(name) + "-" + ids.apply(thing), ticks.ticked(thing), graphics.apply(thing)))
                                 .toList()));
         return add(name, rows);
     }
 
-    private static Node tick(String id, BooleanProperty ticked, Node look) {
+    private static Node tick(String id, BooleanProperty ticked, Node graphic) {
         CheckBox box = new CheckBox();
         box.setId(id);
-        StackPane inset = new StackPane(look);
+        StackPane inset = new StackPane(graphic);
         inset.getStyleClass().add("wizard-tick");
         box.setGraphic(inset);
-        box.setAccessibleText(Spoken.words(look));
+        box.setAccessibleText(ScreenReaderText.words(graphic));
         box.setMaxWidth(Double.MAX_VALUE);
         box.selectedProperty().bindBidirectional(ticked);
         return box;
     }
 
     /** Shows a field only while a condition holds. */
-    public void whenever(String name, ObservableValue<Boolean> condition) {
+    public void showFieldWhile(String name, ObservableValue<Boolean> condition) {
         Node control = controls.get(name);
         if (control != null && control.getParent() != null) {
             showWhile(control.getParent(), condition);

@@ -15,8 +15,8 @@ public sealed interface WizardDraft {
     record Problem(String field, String text) implements WizardDraft {}
 
     /** The choices would change nothing. */
-    record Nothing(String text) implements WizardDraft {}
+    record NoChange(String text) implements WizardDraft {}
 
     /** A plan that may be staged. */
-    record Made(Plan plan) implements WizardDraft {}
+    record Planned(Plan plan) implements WizardDraft {}
 }

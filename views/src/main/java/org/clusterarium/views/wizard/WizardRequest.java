@@ -54,23 +54,23 @@ public abstract class WizardRequest {
     }
 
     /** Updates the options after each survey of the cluster. Choices that are still possible are kept. */
-    protected void fill(WizardSubject looked) {}
+    protected void fill(WizardSubject surveyed) {}
 
     /**
      * Reads the choices on the window's thread. The returned supplier plans from them on any thread, and may throw a
      * {@link org.clusterarium.model.plan.RefusedException}.
      */
-    protected abstract Supplier<WizardDraft> drafting(WizardSubject looked);
+    protected abstract Supplier<WizardDraft> drafting(WizardSubject surveyed);
 
     /** The field beside which the planner's objections are shown. */
-    protected abstract String blamed();
+    protected abstract String errorField();
 
     /**
      * Runs the checks that must pass before the user leaves the first of two pages. The stage fails with a message for the user.
      *
      * @throws IllegalArgumentException with such a message if the input cannot be parsed
      */
-    protected CompletionStage<Void> leave() {
+    protected CompletionStage<Void> checkFirstPage() {
         return CompletableFuture.completedFuture(null);
     }
 
@@ -101,7 +101,7 @@ public abstract class WizardRequest {
 
     /** The draft of a plan that is made on another thread. */
     protected static Supplier<WizardDraft> planned(Supplier<Plan> planner) {
-        return () -> new WizardDraft.Made(planner.get());
+        return () -> new WizardDraft.Planned(planner.get());
     }
 
     /** The draft while a choice is missing, with the text {@code missing}. */
@@ -134,7 +134,7 @@ public abstract class WizardRequest {
         revision.set(revision.get() + 1);
     }
 
-    final void looked(WizardSubject now) {
+    final void surveyed(WizardSubject now) {
         subject = Optional.of(now);
         fill(now);
         changed();

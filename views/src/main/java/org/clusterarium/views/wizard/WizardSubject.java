@@ -1,11 +1,11 @@
 package org.clusterarium.views.wizard;
 
-import java.util.concurrent.Executor;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.HostStatus;
@@ -52,20 +52,20 @@ public record WizardSubject(
     }
 
     /** Masters that replicas can follow: not dead, and with data or slots of their own. */
-    public List<NodeOption> homes() {
-        return those(picture().topology()::isServing).stream()
+    public List<NodeOption> followableMasters() {
+        return nodesWhere(picture().topology()::isServing).stream()
                 .filter(NodeOption::usable)
                 .toList();
     }
 
     /** Nodes that can follow another master. */
     public List<NodeOption> followers() {
-        return those(picture().topology()::canFollow).stream()
+        return nodesWhere(picture().topology()::canFollow).stream()
                 .filter(NodeOption::usable)
                 .toList();
     }
 
-    private List<NodeOption> those(Predicate<ClusterNode> filter) {
+    private List<NodeOption> nodesWhere(Predicate<ClusterNode> filter) {
         Map<NodeId, ClusterNode> known = picture().topology().byId();
         return nodes(option -> filter.test(known.get(option.id())));
     }

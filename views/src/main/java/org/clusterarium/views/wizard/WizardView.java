@@ -68,7 +68,7 @@ public final class WizardView extends StackPane {
         this.viewModel = viewModel;
         this.forms = forms;
         texts = Messages.of(WizardView.class, "Wizard", language);
-        Dialogs.dress(this, "wizard");
+        Dialogs.applyStyle(this, "wizard");
         Parts.style(this, WizardView.class, "Wizard.css");
         Dialogs.announce(this, title);
         title.setId("wizard-title");
@@ -105,8 +105,8 @@ public final class WizardView extends StackPane {
 
     private void subscribe() {
         subscriptions.add(viewModel.request().subscribe(this::show));
-        subscriptions.add(viewModel.looking().subscribe(look -> showLook()));
-        subscriptions.add(viewModel.told().subscribe(this::show));
+        subscriptions.add(viewModel.surveyState().subscribe(surveyState -> showSurveyState()));
+        subscriptions.add(viewModel.currentPreview().subscribe(this::show));
         subscriptions.add(viewModel.page().subscribe(page -> showPage()));
         subscriptions.add(viewModel.failure().subscribe(failure::setText));
         subscriptions.add(viewModel.busy().subscribe(busy -> enable()));
@@ -138,7 +138,7 @@ public final class WizardView extends StackPane {
         Label words = Parts.label(texts.get("failed"), "strong");
         failure.setWrapText(true);
         failure.setId("wizard-failure");
-        Button again = Parts.shrinkingButton("wizard-again", texts.get("button.again"), viewModel::look);
+        Button again = Parts.shrinkingButton("wizard-again", texts.get("button.again"), viewModel::refresh);
         return Parts.column("wizard-state", words, failure, again);
     }
 
@@ -157,23 +157,23 @@ public final class WizardView extends StackPane {
             title.setText(wanted.texts().get("title"));
             intro.setText(viewModel.intro(wanted));
             box.requestFocus();
-            showLook();
+            showSurveyState();
             showPage();
         });
     }
 
-    private void showLook() {
-        WizardViewModel.SurveyState look = viewModel.looking().get();
+    private void showSurveyState() {
+        WizardViewModel.SurveyState surveyState = viewModel.surveyState().get();
         timeout.stop();
         Parts.show(loading, false);
-        Parts.show(failed, look == WizardViewModel.SurveyState.FAILED);
+        Parts.show(failed, surveyState == WizardViewModel.SurveyState.FAILED);
         boolean first = form.isEmpty();
-        content.setVisible(
-                look != WizardViewModel.SurveyState.FAILED && !(first && look == WizardViewModel.SurveyState.LOADING));
-        disableContent(look == WizardViewModel.SurveyState.LOADING);
-        if (look == WizardViewModel.SurveyState.LOADING) {
+        content.setVisible(surveyState != WizardViewModel.SurveyState.FAILED
+                && !(first && surveyState == WizardViewModel.SurveyState.LOADING));
+        disableContent(surveyState == WizardViewModel.SurveyState.LOADING);
+        if (surveyState == WizardViewModel.SurveyState.LOADING) {
             timeout.playFromStart();
-        } else if (look == WizardViewModel.SurveyState.READY && first) {
+        } else if (surveyState == WizardViewModel.SurveyState.READY && first) {
             showPage();
         }
         enable();
@@ -199,29 +199,29 @@ public final class WizardView extends StackPane {
             boolean last = page == request.pages() - 1;
             next.setText(texts.get(last ? "button.stage" : "button.next"));
             Parts.show(back, request.pages() > 1);
-            if (viewModel.looking().get() == WizardViewModel.SurveyState.READY) {
+            if (viewModel.surveyState().get() == WizardViewModel.SurveyState.READY) {
                 FormPane made = forms.apply(request, page);
                 form = Optional.of(made);
                 formPlace.getChildren().setAll(made);
                 content.setVisible(true);
                 focus(made);
-                show(viewModel.told().get());
+                show(viewModel.currentPreview().get());
             }
             enable();
         });
     }
 
-    private void show(WizardViewModel.Preview told) {
-        form.ifPresent(shown -> shown.show(told.draft()));
-        told.story().ifPresent(preview::show);
-        Parts.show(preview, told.story().isPresent());
-        Parts.show(hint, told.story().isEmpty());
+    private void show(WizardViewModel.Preview result) {
+        form.ifPresent(shown -> shown.show(result.draft()));
+        result.story().ifPresent(preview::show);
+        Parts.show(preview, result.story().isPresent());
+        Parts.show(hint, result.story().isEmpty());
         hint.setText(
-                switch (told.draft()) {
+                switch (result.draft()) {
                     case WizardDraft.Missing(String text) -> text;
-                    case WizardDraft.Nothing(String text) -> text;
+                    case WizardDraft.NoChange(String text) -> text;
                     case WizardDraft.Problem ignored -> texts.get("noPlan");
-                    case WizardDraft.Made ignored -> "";
+                    case WizardDraft.Planned ignored -> "";
                 });
         enable();
     }
@@ -232,8 +232,8 @@ public final class WizardView extends StackPane {
                 .get()
                 .filter(request -> viewModel.page().get() < request.pages() - 1)
                 .isEmpty();
-        boolean made = viewModel.told().get().draft() instanceof WizardDraft.Made;
-        boolean ready = viewModel.looking().get() == WizardViewModel.SurveyState.READY;
+        boolean made = viewModel.currentPreview().get().draft() instanceof WizardDraft.Planned;
+        boolean ready = viewModel.surveyState().get() == WizardViewModel.SurveyState.READY;
         next.setDisable(viewModel.busy().get() || !ready || last && !made);
         back.setDisable(viewModel.page().get() == 0);
     }

@@ -31,7 +31,7 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
-import org.clusterarium.views.operation.AwaitedLook;
+import org.clusterarium.views.operation.SurveyTracker;
 import org.clusterarium.views.plan.PlanStory;
 import org.clusterarium.views.plan.PlanStoryBuilder;
 import org.clusterarium.views.words.Messages;
@@ -62,16 +62,16 @@ public final class WizardViewModel {
     private final Map<String, String> memory = new TreeMap<>();
     private final ReadOnlyObjectWrapper<Optional<WizardRequest>> request =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<SurveyState> look = new ReadOnlyObjectWrapper<>(SurveyState.LOADING);
+    private final ReadOnlyObjectWrapper<SurveyState> refresh = new ReadOnlyObjectWrapper<>(SurveyState.LOADING);
     private final ReadOnlyObjectWrapper<String> failure = new ReadOnlyObjectWrapper<>("");
-    private final ReadOnlyObjectWrapper<Preview> told;
+    private final ReadOnlyObjectWrapper<Preview> currentPreview;
     private final ReadOnlyIntegerWrapper page = new ReadOnlyIntegerWrapper();
     private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
     private final Subscription deployments;
-    private Set<Measure> taken = Set.of();
+    private Set<Measure> surveyedMeasures = Set.of();
     private Subscription changes = Subscription.EMPTY;
-    private final AwaitedLook awaited;
-    private final LatestRequest looks;
+    private final SurveyTracker awaited;
+    private final LatestRequest clusterRequests;
     private final LatestRequest drafts;
     private boolean drafted = true;
     private boolean finishWanted;
@@ -88,15 +88,15 @@ public final class WizardViewModel {
             BiConsumer<Plan, ClusterSurvey> staging,
             Locale language) {
         this.moment = moment;
-        looks = new LatestRequest(windowThread);
+        clusterRequests = new LatestRequest(windowThread);
         drafts = new LatestRequest(windowThread);
-        awaited = new AwaitedLook(windowThread);
+        awaited = new SurveyTracker(windowThread);
         this.windowThread = windowThread;
         this.planning = planning;
         this.staging = staging;
         this.language = language;
         texts = Messages.of(WizardViewModel.class, "Wizard", language);
-        told = new ReadOnlyObjectWrapper<>(missing());
+        currentPreview = new ReadOnlyObjectWrapper<>(missing());
         deployments = moment.deployment().subscribe((before, after) -> cancel());
     }
 
@@ -112,12 +112,12 @@ public final class WizardViewModel {
             return;
         }
         wanted.recallFrom(memory);
-        taken = Set.of();
+        surveyedMeasures = Set.of();
         page.set(0);
-        told.set(missing());
+        currentPreview.set(missing());
         request.set(Optional.of(wanted));
         changes = wanted.revision().subscribe((before, after) -> onChoice());
-        look();
+        refresh();
     }
 
     /** The progress of the cluster survey. */
@@ -126,7 +126,7 @@ public final class WizardViewModel {
     }
 
     /** Surveys the cluster, for the first time or again. */
-    public void look() {
+    public void refresh() {
         WizardRequest current = request.get().orElse(null);
         Inspection inspection = moment.inspection().orElse(null);
         if (current == null || inspection == null) {
@@ -134,22 +134,22 @@ public final class WizardViewModel {
         }
         EnumSet<Measure> wanted = EnumSet.of(Measure.SLOTS);
         wanted.addAll(current.measures());
-        look.set(SurveyState.LOADING);
-        looks.await(
+        refresh.set(SurveyState.LOADING);
+        clusterRequests.await(
                 inspection.survey(wanted, awaited.begin()),
                 survey -> {
-                    taken = wanted;
+                    surveyedMeasures = wanted;
                     show(current, survey, inspection);
                 },
-                trouble -> {
-                    failure.set(reason(trouble));
-                    look.set(SurveyState.FAILED);
+                error -> {
+                    failure.set(reason(error));
+                    refresh.set(SurveyState.FAILED);
                 });
     }
 
     private void show(WizardRequest current, ClusterSurvey survey, Inspection inspection) {
-        look.set(SurveyState.READY);
-        current.looked(new WizardSubject(
+        refresh.set(SurveyState.READY);
+        current.surveyed(new WizardSubject(
                 survey,
                 NodeNames.of(moment.snapshot().get()),
                 moment.shards(),
@@ -164,9 +164,9 @@ public final class WizardViewModel {
         if (current == null || current.subject().isEmpty()) {
             return;
         }
-        if (!taken.containsAll(current.measures())) {
-            if (look.get() == SurveyState.READY) {
-                look();
+        if (!surveyedMeasures.containsAll(current.measures())) {
+            if (refresh.get() == SurveyState.READY) {
+                refresh();
             }
             return;
         }
@@ -174,46 +174,47 @@ public final class WizardViewModel {
         drafted = false;
         finishWanted = false;
         Supplier<WizardDraft> drafting = current.drafting(subject);
-        String blamed = current.blamed();
+        String errorField = current.errorField();
         MoveRates rates = moment.moveRates();
-        PlanStoryBuilder teller = new PlanStoryBuilder(subject.names(), subject.shards(), language);
+        PlanStoryBuilder storyBuilder = new PlanStoryBuilder(subject.names(), subject.shards(), language);
         drafts.await(
-                CompletableFuture.supplyAsync(() -> tell(drafting, blamed, subject, rates, teller), planning),
+                CompletableFuture.supplyAsync(
+                        () -> buildPreview(drafting, errorField, subject, rates, storyBuilder), planning),
                 this::show,
-                trouble -> show(problem(blamed, trouble)));
+                error -> show(problem(errorField, error)));
     }
 
     private void show(Preview result) {
         drafted = true;
-        told.set(result);
+        currentPreview.set(result);
         if (finishWanted) {
             request.get().ifPresent(this::finish);
         }
     }
 
-    private Preview problem(String field, Throwable trouble) {
-        return new Preview(new WizardDraft.Problem(field, reason(trouble)), Optional.empty());
+    private Preview problem(String field, Throwable error) {
+        return new Preview(new WizardDraft.Problem(field, reason(error)), Optional.empty());
     }
 
-    private Preview tell(
+    private Preview buildPreview(
             Supplier<WizardDraft> drafting,
-            String blamed,
+            String errorField,
             WizardSubject subject,
             MoveRates rates,
-            PlanStoryBuilder teller) {
+            PlanStoryBuilder storyBuilder) {
         try {
             WizardDraft draft = drafting.get();
-            if (draft instanceof WizardDraft.Made(Plan plan)) {
+            if (draft instanceof WizardDraft.Planned(Plan plan)) {
                 if (plan.isEmpty()) {
-                    return new Preview(new WizardDraft.Nothing(texts.get("nothing")), Optional.empty());
+                    return new Preview(new WizardDraft.NoChange(texts.get("nothing")), Optional.empty());
                 }
                 PlanPreview preview = PlanPreview.of(plan, subject.picture(), rates);
-                return new Preview(draft, Optional.of(teller.tell(plan, preview)));
+                return new Preview(draft, Optional.of(storyBuilder.build(plan, preview)));
             }
             return new Preview(draft, Optional.empty());
         } catch (RefusedException impossible) {
             String words = new PlanWords(language, subject::nameOf).reason(impossible.reason());
-            return new Preview(new WizardDraft.Problem(blamed, words), Optional.empty());
+            return new Preview(new WizardDraft.Problem(errorField, words), Optional.empty());
         }
     }
 
@@ -228,7 +229,7 @@ public final class WizardViewModel {
 
     private void close(boolean isStaged) {
         request.get().ifPresent(current -> current.closed(isStaged));
-        looks.cancel();
+        clusterRequests.cancel();
         awaited.cancel();
         drafts.cancel();
         drafted = true;
@@ -241,14 +242,14 @@ public final class WizardViewModel {
 
     public void back() {
         busy.set(false);
-        looks.cancel();
+        clusterRequests.cancel();
         page.set(Math.max(0, page.get() - 1));
     }
 
     /** Goes to the next page once the current one has passed its checks. On the last page it stages the plan. */
     public void next() {
         WizardRequest current = request.get().orElse(null);
-        if (current == null || busy.get() || look.get() != SurveyState.READY) {
+        if (current == null || busy.get() || refresh.get() != SurveyState.READY) {
             return;
         }
         if (page.get() == current.pages() - 1) {
@@ -256,21 +257,21 @@ public final class WizardViewModel {
             return;
         }
         busy.set(true);
-        looks.await(
-                leave(current),
+        clusterRequests.await(
+                checkFirstPage(current),
                 found -> {
                     busy.set(false);
                     page.set(page.get() + 1);
                 },
-                trouble -> {
+                error -> {
                     busy.set(false);
-                    told.set(problem(current.blamed(), trouble));
+                    currentPreview.set(problem(current.errorField(), error));
                 });
     }
 
-    private static CompletionStage<Void> leave(WizardRequest current) {
+    private static CompletionStage<Void> checkFirstPage(WizardRequest current) {
         try {
-            return current.leave();
+            return current.checkFirstPage();
         } catch (IllegalArgumentException unreadable) {
             return CompletableFuture.failedFuture(unreadable);
         }
@@ -280,15 +281,15 @@ public final class WizardViewModel {
     private void finish(WizardRequest current) {
         finishWanted = !drafted;
         Optional<WizardSubject> subject = current.subject();
-        if (drafted && subject.isPresent() && told.get().draft() instanceof WizardDraft.Made(Plan plan)) {
+        if (drafted && subject.isPresent() && currentPreview.get().draft() instanceof WizardDraft.Planned(Plan plan)) {
             current.saveTo(memory);
             close(true);
             staging.accept(plan, subject.get().survey());
         }
     }
 
-    private String reason(Throwable trouble) {
-        return new PlanWords(language, NodeNames.of(moment.snapshot().get())::of).reason(Reason.of(trouble));
+    private String reason(Throwable error) {
+        return new PlanWords(language, NodeNames.of(moment.snapshot().get())::of).reason(Reason.of(error));
     }
 
     /** The wizard's introduction. Some wizards have a different text for deployments that are not clusters. */
@@ -303,8 +304,8 @@ public final class WizardViewModel {
         return request.getReadOnlyProperty();
     }
 
-    public ReadOnlyObjectProperty<SurveyState> looking() {
-        return look.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<SurveyState> surveyState() {
+        return refresh.getReadOnlyProperty();
     }
 
     /** Why the cluster survey failed. */
@@ -313,8 +314,8 @@ public final class WizardViewModel {
     }
 
     /** The draft and plan preview for the current choices. */
-    public ReadOnlyObjectProperty<Preview> told() {
-        return told.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<Preview> currentPreview() {
+        return currentPreview.getReadOnlyProperty();
     }
 
     /** The page shown, from 0. */

@@ -36,28 +36,28 @@ public final class FindingWords {
     private final Messages texts;
     private final Quantities quantities;
     private final Function<NodeId, String> names;
-    private final int mostListed;
+    private final int maxListed;
     private final int allNodes;
 
     /**
      * @param names returns a node's display name
-     * @param mostListed the maximum number of nodes or slot ranges to list; the rest is only counted; at least 1
+     * @param maxListed the maximum number of nodes or slot ranges to list; the rest is only counted; at least 1
      */
-    public FindingWords(Locale language, Function<NodeId, String> names, int mostListed) {
-        this(language, names, mostListed, 0);
+    public FindingWords(Locale language, Function<NodeId, String> names, int maxListed) {
+        this(language, names, maxListed, 0);
     }
 
-    private FindingWords(Locale language, Function<NodeId, String> names, int mostListed, int allNodes) {
+    private FindingWords(Locale language, Function<NodeId, String> names, int maxListed, int allNodes) {
         this.texts = Messages.of(FindingWords.class, "Finding", language);
         this.quantities = new Quantities(language);
         this.names = names;
-        this.mostListed = mostListed;
+        this.maxListed = maxListed;
         this.allNodes = allNodes;
     }
 
     /** Returns a formatter for a survey in which this many nodes replied. A finding about all of them, or reported by all, then omits their names. */
-    public FindingWords among(int nodes) {
-        return new FindingWords(texts.locale(), names, mostListed, nodes);
+    public FindingWords withNodeCount(int nodes) {
+        return new FindingWords(texts.locale(), names, maxListed, nodes);
     }
 
     /** A formatter for a terminal: names nodes by their addresses, and truncates no list. */
@@ -83,7 +83,7 @@ public final class FindingWords {
     /** Describes the problem in one sentence without a full stop. */
     public String what(Finding finding) {
         String ofAll = kind(finding) + ".all";
-        if (allNodes > 1 && texts.has(ofAll) && Evidence.nodes(finding).size() == allNodes) {
+        if (allNodes > 1 && texts.has(ofAll) && FindingSubjects.nodes(finding).size() == allNodes) {
             return texts.get(ofAll, allNodes);
         }
         return texts.get(kind(finding) + ".what", arguments(finding));
@@ -96,7 +96,7 @@ public final class FindingWords {
                 && all.stream().anyMatch(SlotFinding.ClusterDown.class::isInstance);
         boolean stopsWrites = alike.get(0) instanceof ServiceFinding.DiskRefused disk && disk.refusesWrites();
         String key = kind(alike.get(0)) + (stopsAll ? ".brief.all" : stopsWrites ? ".brief.outage" : ".brief");
-        List<NodeId> named = Evidence.nodes(alike).stream()
+        List<NodeId> named = FindingSubjects.nodes(alike).stream()
                 .sorted(Comparator.comparing(names))
                 .toList();
         int last = Math.max(0, named.size() - 1);
@@ -117,7 +117,7 @@ public final class FindingWords {
      *
      * @return the sentences, keyed by the findings that each describes
      */
-    public Map<List<Finding>, String> together(List<Finding> findings) {
+    public Map<List<Finding>, String> describeGrouped(List<Finding> findings) {
         Map<List<Finding>, String> sentences = new LinkedHashMap<>();
         alike(findings).forEach(group -> sentences.put(group, group.size() == 1 ? what(group.get(0)) : many(group)));
         return sentences;
@@ -127,13 +127,13 @@ public final class FindingWords {
     public static List<List<Finding>> alike(List<Finding> findings) {
         Map<Object, List<Finding>> alike = new LinkedHashMap<>();
         for (Finding finding : findings) {
-            alike.computeIfAbsent(likeness(finding), first -> new ArrayList<>()).add(finding);
+            alike.computeIfAbsent(groupKey(finding), first -> new ArrayList<>()).add(finding);
         }
         return List.copyOf(alike.values());
     }
 
     /** The grouping key: findings with equal keys are described in one sentence. */
-    private static Object likeness(Finding finding) {
+    private static Object groupKey(Finding finding) {
         return switch (finding) {
             case SlotFinding.SlotOpen(NodeId node, OpenSlot open) -> List.of(node, open.direction(), open.peer());
             case PlacementFinding.MasterWithoutReplica f -> f.getClass();
@@ -152,7 +152,7 @@ public final class FindingWords {
                     .map(finding -> ((SlotFinding.SlotOpen) finding).slot().slot())
                     .toList()));
         } else {
-            arguments[0] = nodes(Evidence.nodes(alike));
+            arguments[0] = nodes(FindingSubjects.nodes(alike));
         }
         return texts.get(kind(first) + ".many", arguments);
     }
@@ -237,7 +237,7 @@ public final class FindingWords {
             case SlotFinding.ReplicaEpochOld f ->
                 of(node(f.replica()), node(f.master()), Long.toString(f.epoch()), Long.toString(f.newestEpoch()));
             case SlotFinding.ImportRepeats f ->
-                of(node(f.node()), slots(f.slots()), f.attempts(), f.reason(), client(f.node()), f.task());
+                of(node(f.node()), slots(f.slots()), f.attempts(), f.reason(), cliCommand(f.node()), f.task());
             case SlotFinding.KeysHidden f -> of(node(f.node()), quantities.count(f.keys()));
             case SlotFinding.SlotsWithoutOwner f -> of(slots(f.slots()));
             case SlotFinding.SlotsOfFailedOwner f -> of(slots(f.slots()), node(f.owner()));
@@ -263,7 +263,7 @@ public final class FindingWords {
             case MembershipFinding.HostnamesMissing f -> of(nodes(f.nodes()));
             case MembershipFinding.NoMajority f -> of(nodes(f.lost()), f.masters());
             case MembershipFinding.NodeFailed f ->
-                of(node(f.node()), witnesses(f.seenBy()), f.seenBy().size());
+                of(node(f.node()), reporters(f.seenBy()), f.seenBy().size());
             case MembershipFinding.NodeSuspected f -> of(node(f.node()), nodes(f.seenBy()));
             case MembershipFinding.NotAsked f -> of(node(f.node()));
             case MembershipFinding.NotKnownToAll f -> of(node(f.node()), nodes(f.unknownTo()));
@@ -385,7 +385,7 @@ public final class FindingWords {
             case SentinelFinding.MasterIsReplica f ->
                 of(f.master(), node(f.server()), node(f.actual()), f.actual().equals(f.server()) ? 0 : 1);
             case SentinelFinding.ReplicaDown f -> of(f.master(), node(f.replica()));
-            case SentinelFinding.WithoutData f -> of(f.master(), node(f.replica()), client(f.replica()));
+            case SentinelFinding.WithoutData f -> of(f.master(), node(f.replica()), cliCommand(f.replica()));
             case SentinelFinding.RightsMissing f -> of(f.master(), node(f.server()), f.user(), f.rights());
             case SentinelFinding.CommandsRenamed f -> of(f.master(), nodes(f.servers()), f.commands());
             case SentinelFinding.NothingWatched f ->
@@ -416,7 +416,7 @@ public final class FindingWords {
     }
 
     /** The start of a {@code redis-cli} command line for one server. */
-    private String client(NodeId server) {
+    private String cliCommand(NodeId server) {
         String name = names.apply(server);
         int colon = name.lastIndexOf(':');
         return colon < 0
@@ -442,7 +442,7 @@ public final class FindingWords {
                 .collect(Collectors.joining("; "));
     }
 
-    private String witnesses(List<NodeId> nodes) {
+    private String reporters(List<NodeId> nodes) {
         return allNodes > 2 && nodes.size() == allNodes ? texts.get("allOthers", nodes.size()) : nodes(nodes);
     }
 
@@ -455,11 +455,12 @@ public final class FindingWords {
         for (Map.Entry<String, List<NodeId>> value : byValue) {
             boolean areOthers =
                     parts.size() == byValue.size() - 1 && value.getValue().size() > 1;
-            String told = setting(finding.parameter(), value.getKey());
+            String valueText = setting(finding.parameter(), value.getKey());
             parts.add(
                     areOthers
-                            ? texts.get("value.others", told, value.getValue().size())
-                            : texts.get("value", told, nodes(value.getValue())));
+                            ? texts.get(
+                                    "value.others", valueText, value.getValue().size())
+                            : texts.get("value", valueText, nodes(value.getValue())));
         }
         return String.join(texts.get("separator"), parts);
     }
@@ -492,9 +493,9 @@ public final class FindingWords {
 
     private String listed(List<String> items, String more) {
         String separator = texts.get("separator");
-        if (items.size() <= mostListed) {
+        if (items.size() <= maxListed) {
             return String.join(separator, items);
         }
-        return texts.get(more, String.join(separator, items.subList(0, mostListed)), items.size() - mostListed);
+        return texts.get(more, String.join(separator, items.subList(0, maxListed)), items.size() - maxListed);
     }
 }

@@ -25,8 +25,8 @@ public final class HotKeyWords {
      *
      * @param seconds the maximum duration of the search
      */
-    public String cost(HotKeys.Method way, int seconds) {
-        return texts.get("hot.cost." + way, seconds + " s", quantities.count(HotKeySearch.ENOUGH));
+    public String cost(HotKeys.Method method, int seconds) {
+        return texts.get("hot.cost." + method, seconds + " s", quantities.count(HotKeySearch.SAMPLE_SIZE));
     }
 
     /** Summarises a search, starting with the hottest key. */
@@ -36,15 +36,15 @@ public final class HotKeyWords {
                 .orElseGet(() -> new Summary(texts.get("hot.none"), ""));
     }
 
-    private String answer(HotKeys.Method way, HotKey key) {
-        boolean isCalm = way != HotKeys.Method.FREQUENCY && key.percent() < NOTEWORTHY_PERCENT;
+    private String answer(HotKeys.Method method, HotKey key) {
+        boolean isUnremarkable = method != HotKeys.Method.FREQUENCY && key.percent() < NOTEWORTHY_PERCENT;
         String answer = texts.get(
-                "hot." + way,
+                "hot." + method,
                 key.name(),
                 key.node().hostAndPort(),
                 quantities.count(key.load()),
                 Math.round(key.percent()));
-        return isCalm ? texts.get("hot.calm", answer) : answer;
+        return isUnremarkable ? texts.get("hot.calm", answer) : answer;
     }
 
     private String detail(HotKeys found, HotKey hottest) {

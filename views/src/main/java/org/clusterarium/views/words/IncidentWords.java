@@ -21,7 +21,7 @@ public final class IncidentWords {
     private static final long MICROS_PER_MILLI = 1_000;
     private static final int MAX_LISTED = 3;
     /** The maximum number of sentences in a summary. */
-    private static final int BRIEF = 3;
+    private static final int MAX_SUMMARY_SENTENCES = 3;
 
     private final Messages texts;
     private final Quantities quantities;
@@ -55,32 +55,32 @@ public final class IncidentWords {
         return incident.facts().stream()
                 // the slots of the failed master refuse writes for longer
                 .filter(fact -> !(hasRefusal && fact instanceof IncidentFact.ClusterDown))
-                .limit(BRIEF)
+                .limit(MAX_SUMMARY_SENTENCES)
                 .map(fact -> sentence(incident, fact))
                 .collect(Collectors.joining(texts.get("between")));
     }
 
     /** The title of a notification, such as "orders has an outage." */
-    public String title(Notification news) {
-        String key = switch (news.kind()) {
+    public String title(Notification notification) {
+        String key = switch (notification.kind()) {
             case TEST -> "TEST";
-            case RECOVERED -> news.state() == HealthState.HEALTHY ? "RECOVERED" : "RECOVERED.partly";
+            case RECOVERED -> notification.state() == HealthState.HEALTHY ? "RECOVERED" : "RECOVERED.partly";
             case WORSE ->
-                news.state() == HealthState.OUTAGE
-                                && news.incident().refusalMicros().isEmpty()
+                notification.state() == HealthState.OUTAGE
+                                && notification.incident().refusalMicros().isEmpty()
                         ? "OUTAGE.now"
-                        : news.state().name();
+                        : notification.state().name();
         };
-        return texts.get("title." + key, news.deployment(), state(news.state()));
+        return texts.get("title." + key, notification.deployment(), state(notification.state()));
     }
 
     /**
      * Says that a notification did not arrive.
      *
-     * @param way {@code desktop}, {@code webhook} or {@code command}
+     * @param channel {@code desktop}, {@code webhook} or {@code command}
      */
-    public String undelivered(String way, String reason) {
-        return texts.get("undelivered." + way, reason);
+    public String undelivered(String channel, String reason) {
+        return texts.get("undelivered." + channel, reason);
     }
 
     /** The name of a health state, such as "Outage". */

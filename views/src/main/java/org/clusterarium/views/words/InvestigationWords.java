@@ -17,7 +17,7 @@ import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.investigate.ClientList;
 import org.clusterarium.model.investigate.CommandStatistics;
 import org.clusterarium.model.investigate.ConfigurationComparison;
-import org.clusterarium.model.investigate.KeyPlaces;
+import org.clusterarium.model.investigate.KeyPositions;
 import org.clusterarium.model.investigate.LatencyComparison;
 import org.clusterarium.model.investigate.Participation;
 import org.clusterarium.model.investigate.SlowLog;
@@ -105,10 +105,10 @@ public final class InvestigationWords {
     /**
      * Summarises the slow log.
      *
-     * @param keys {@link KeyPlaces#NONE} if keys may not be seen
+     * @param keys {@link KeyPositions#NONE} if keys may not be seen
      * @param thresholds the slow log thresholds in microseconds, of the nodes that reported one; only used if nothing was slow
      */
-    public Summary slowLog(SlowLog log, KeyPlaces keys, Map<NodeAddress, Long> thresholds) {
+    public Summary slowLog(SlowLog log, KeyPositions keys, Map<NodeAddress, Long> thresholds) {
         Optional<SlowLog.Culprit> culprit = log.culprit(keys);
         if (culprit.isEmpty()) {
             return new Summary(texts.get("slow.none"), thresholds(thresholds));
@@ -137,7 +137,7 @@ public final class InvestigationWords {
         }
         return thresholds.values().stream()
                 .max(Long::compare)
-                .map(most -> texts.get("slow.threshold", quantities.micros(most)))
+                .map(max -> texts.get("slow.threshold", quantities.micros(max)))
                 .orElse("");
     }
 

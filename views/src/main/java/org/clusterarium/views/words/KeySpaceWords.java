@@ -59,8 +59,8 @@ public final class KeySpaceWords {
     public String growth(KeyReport before, KeyReport now) {
         return now.prefixGrowth(before).stream()
                 .findFirst()
-                .filter(most -> most.bytes() > 0)
-                .map(most -> texts.get("grown", pattern(most.name()), quantities.bytes(most.bytes())))
+                .filter(top -> top.bytes() > 0)
+                .map(top -> texts.get("grown", pattern(top.name()), quantities.bytes(top.bytes())))
                 .orElseGet(() -> texts.get("grown.nothing"));
     }
 
@@ -72,14 +72,14 @@ public final class KeySpaceWords {
     /** One line for each source that could not be read completely. */
     public List<String> gaps(KeyInventory keys) {
         return keys.sources().stream()
-                .filter(source -> !source.isWhole())
+                .filter(source -> !source.isComplete())
                 .map(source -> texts.get("gap", source.name(), source.problem(), quantities.count(source.keys())))
                 .toList();
     }
 
     /** The progress of the analysis: the current source and the bytes read. */
-    public String progress(ReadingProgress.Place place) {
-        return texts.get("reading", place.source(), place.number(), place.of(), quantities.bytes(place.bytes()));
+    public String progress(ReadingProgress.ReadPosition place) {
+        return texts.get("reading", place.source(), place.number(), place.total(), quantities.bytes(place.bytes()));
     }
 
     /** The part of a prefix that a shorter one does not have. */

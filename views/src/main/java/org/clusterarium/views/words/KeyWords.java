@@ -145,9 +145,9 @@ public final class KeyWords {
      * Summarises the result of a key search.
      *
      * @param seen the number of keys that were scanned
-     * @param isWhole whether it scanned all keys, or found as many as were wanted
+     * @param isComplete whether it scanned all keys, or found as many as were wanted
      */
-    public InvestigationWords.Summary found(KeySearch search, int found, long seen, long all, boolean isWhole) {
+    public InvestigationWords.Summary found(KeySearch search, int found, long seen, long all, boolean isComplete) {
         String answer = found < search.most()
                 ? texts.get(
                         search.slot().isPresent() ? "found.slot" : "found",
@@ -157,6 +157,6 @@ public final class KeyWords {
                 : texts.get("found.most", quantities.count(found));
         return new InvestigationWords.Summary(
                 answer,
-                texts.get(isWhole ? "found.seen" : "found.stopped", quantities.count(seen), quantities.count(all)));
+                texts.get(isComplete ? "found.seen" : "found.stopped", quantities.count(seen), quantities.count(all)));
     }
 }

@@ -11,7 +11,7 @@ import java.util.ResourceBundle;
 public final class Messages {
     private final ResourceBundle bundle;
     private final Locale locale;
-    private final boolean isMac = Keys.isMac();
+    private final boolean isMac = Shortcuts.isMac();
 
     private Messages(ResourceBundle bundle, Locale locale) {
         this.bundle = bundle;

@@ -24,7 +24,7 @@ import org.clusterarium.model.topology.SentinelReports;
  */
 public final class NodeNames {
     /** The maximum length of a host name, in characters. */
-    private static final int LONGEST = 24;
+    private static final int MAX_HOST_NAME_LENGTH = 24;
 
     private static final Pattern IPV4 = Pattern.compile("[0-9]+(\\.[0-9]+){3}");
 
@@ -156,14 +156,15 @@ public final class NodeNames {
         while (start > 0 && Character.isDigit(hostName.charAt(start - 1))) {
             start--;
         }
-        return cut(start == hostName.length() ? hostName : hostName.substring(start));
+        return shorten(start == hostName.length() ? hostName : hostName.substring(start));
     }
 
     /** Shortens a long host name by cutting out its middle, because hosts differ at the beginning and the end. */
-    public static String cut(String hostName) {
-        return hostName.length() <= LONGEST
+    public static String shorten(String hostName) {
+        return hostName.length() <= MAX_HOST_NAME_LENGTH
                 ? hostName
-                : hostName.substring(0, LONGEST / 2) + "…" + hostName.substring(hostName.length() - LONGEST / 2 + 1);
+                : hostName.substring(0, MAX_HOST_NAME_LENGTH / 2) + "…"
+                        + hostName.substring(hostName.length() - MAX_HOST_NAME_LENGTH / 2 + 1);
     }
 
     /** The nodes that are named. */

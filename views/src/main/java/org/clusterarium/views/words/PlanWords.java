@@ -141,10 +141,10 @@ public final class PlanWords {
     public String risk(Risk risk) {
         Object[] arguments = switch (risk) {
             case Risk.Placement(var finding) -> new Object[] {findings.what(finding)};
-            case Risk.Meanwhile(var host, var away, var found) ->
+            case Risk.DuringMaintenance(var host, var away, var found) ->
                 of(
                         host.isEmpty() ? away : host,
-                        String.join("; ", findings.together(found).values()));
+                        String.join("; ", findings.describeGrouped(found).values()));
             case Risk.HeavySlot(var move, var slot, var bytes) ->
                 of(Integer.toString(slot), move.source(), quantities.bytes(bytes));
             case Risk.BigKey big ->
@@ -157,10 +157,10 @@ public final class PlanWords {
             case Risk.KeysUnseen(var seen, var all) -> of(quantities.brief(seen), quantities.brief(all));
             case Risk.ByServers(var slots) -> of(slots);
             case Risk.FunctionsDiffer(var source, var target, var libraries) -> of(source, target, libraries);
-            case Risk.SlowerWay(var grant) -> of(grant);
+            case Risk.SlowerMethod(var grant) -> of(grant);
             case Risk.WaitsForReplicas(var slots, var millis) -> of(slots, quantities.duration(millis));
-            case Risk.Memory(var target, var after, var most, var guess) ->
-                of(target, quantities.bytes(after), quantities.bytes(most));
+            case Risk.Memory(var target, var after, var max, var guess) ->
+                of(target, quantities.bytes(after), quantities.bytes(max));
             case Risk.Lag(var replica, var master, var bytes, var waits) ->
                 of(replica, master, quantities.bytes(bytes));
             case Risk.NoVotes(var replica) -> of(replica);
@@ -169,7 +169,7 @@ public final class PlanWords {
             case Risk.TwoMasters(var old, var replica) -> of(old, replica);
             case Risk.CannotFollow(var node, var version, var master, var ofMaster) ->
                 of(node, version, master, ofMaster);
-            case Risk.WayBackCloses(var step, var version, var newVersion) ->
+            case Risk.RollbackEnds(var step, var version, var newVersion) ->
                 new Object[] {step(step), version, newVersion};
             case Risk.ServerForgotten(var server, var master) -> of(server, master);
             case Risk.KeysDropped(var node, var master, var keys) -> of(node, master, keys);
@@ -182,7 +182,7 @@ public final class PlanWords {
             case Risk.KeysLeftBehind(var node, var slots) -> of(node, slots);
             case Risk.Irreversible(PlanStep.Forget forget) -> of(forget.node());
             case Risk.Irreversible(var step) -> new Object[] {step(step)};
-            case Risk.FullCopy(var replica, var master, var bytes) -> of(replica, master, quantities.bytes(bytes));
+            case Risk.FullSync(var replica, var master, var bytes) -> of(replica, master, quantities.bytes(bytes));
         };
         return texts.get("risk." + WireNames.of(risk) + riskVariant(risk), arguments);
     }
@@ -191,12 +191,12 @@ public final class PlanWords {
         return switch (risk) {
             case Risk.WritesStop stop -> stop.passes() ? ".passes" : "";
             case Risk.Irreversible(PlanStep.Forget forget) -> ".removed";
-            case Risk.WayBackCloses closes -> closes.newVersion().isEmpty() ? ".any" : "";
-            case Risk.Meanwhile away -> away.isOneByOne() ? ".each" : "";
+            case Risk.RollbackEnds closes -> closes.newVersion().isEmpty() ? ".any" : "";
+            case Risk.DuringMaintenance away -> away.isOneByOne() ? ".each" : "";
             case Risk.Setting set -> set.effect() == SettingEffect.NOT_EXAMINED ? "" : "." + set.effect();
             case Risk.Lag lag -> lag.waits() ? ".waits" : ".lost";
             case Risk.Memory memory -> memory.guess() ? ".guess" : "";
-            case Risk.FullCopy copy -> copy.bytes() > 0 ? "" : ".whole";
+            case Risk.FullSync copy -> copy.bytes() > 0 ? "" : ".whole";
             case Risk.BigKey big -> big.outlastsNodes() ? ".fatal" : ".slow";
             default -> "";
         };

@@ -104,15 +104,15 @@ public final class Quantities {
 
     /** An estimated time, e.g. {@code 12 s}, or {@code 1–10 s} where it is a range. */
     public String duration(Estimate time) {
-        String most = duration(time.mostMillis());
+        String max = duration(time.mostMillis());
         if (!time.isRange()) {
-            return most;
+            return max;
         }
         // whole seconds: tenths would suggest more precision than an estimate has
-        String least =
+        String min =
                 time.leastMillis() < 9_950 ? Math.round(time.leastMillis() / 1e3) + " s" : duration(time.leastMillis());
-        int unit = least.lastIndexOf(' ');
-        return (most.endsWith(least.substring(unit)) ? least.substring(0, unit) : least) + "–" + most;
+        int unit = min.lastIndexOf(' ');
+        return (max.endsWith(min.substring(unit)) ? min.substring(0, unit) : min) + "–" + max;
     }
 
     /** An estimated time in its largest unit, e.g. {@code < 0.1 s}, {@code 0.4 s}, {@code 12 s}, {@code 3 min}, {@code 2 h}. */

@@ -12,9 +12,9 @@ public final class TroubleWords {
         this.texts = Messages.of(TroubleWords.class, "Troubles", language);
     }
 
-    /** The English text of {@link #whole}, for the command line and for exceptions. */
+    /** The English text of {@link #full}, for the command line and for exceptions. */
     public static String inEnglish(Trouble trouble) {
-        return new TroubleWords(Locale.ENGLISH).whole(trouble);
+        return new TroubleWords(Locale.ENGLISH).full(trouble);
     }
 
     /** What happened, with the address. */
@@ -28,8 +28,8 @@ public final class TroubleWords {
     }
 
     /** The problem and its remedy in one paragraph, with the underlying error message if there is one. */
-    public String whole(Trouble trouble) {
-        String said = trouble.detail().isBlank() ? "" : " (" + trouble.detail() + ")";
-        return what(trouble) + said + " " + remedy(trouble.kind());
+    public String full(Trouble trouble) {
+        String detailText = trouble.detail().isBlank() ? "" : " (" + trouble.detail() + ")";
+        return what(trouble) + detailText + " " + remedy(trouble.kind());
     }
 }

@@ -51,7 +51,7 @@ class ChaosViewModelTest {
         moment.deployment().set(Optional.of(sample));
 
         assertThat(chaos.hosts().get())
-                .extracting(HostControl::name, HostControl::isCutOff, HostControl::turnsNetwork)
+                .extracting(HostControl::name, HostControl::isCutOff, HostControl::networkToggle)
                 .containsExactly(
                         tuple("host01", true, new Fault.HealPartition()),
                         tuple("host02", false, new Fault.Partition(List.of("host01", "host02"))),

@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.ReplicaFitness.ReplicaComparison;
-import org.clusterarium.model.topology.SentinelNews;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
@@ -31,8 +31,8 @@ class StoryFormatterTest {
                         Optional.of(SampleDeployment.HOST01_6381),
                         Optional.of(SampleDeployment.HOST02_6381),
                         Optional.of(new Fault.KillHost("host01")),
-                        Optional.of(SentinelNews.of("+sdown", "master shop 10.0.0.1 6379")),
-                        Optional.of(new StoryStep.Handicap(ReplicaFitness.FIT, ReplicaComparison.DATA)),
+                        Optional.of(ParsedSentinelEvent.of("+sdown", "master shop 10.0.0.1 6379")),
+                        Optional.of(new StoryStep.RejectionReason(ReplicaFitness.FIT, ReplicaComparison.DATA)),
                         Optional.of(WriteObstacle.PROVEN.get(count % WriteObstacle.PROVEN.size())),
                         count,
                         2,

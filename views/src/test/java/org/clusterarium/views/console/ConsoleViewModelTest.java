@@ -145,15 +145,15 @@ class ConsoleViewModelTest {
 
         shop.switchMode(ConnectionMode.OPERATE, "");
         console.enter("SET k v");
-        assertThat(console.state().get()).isInstanceOf(State.Asking.class);
+        assertThat(console.state().get()).isInstanceOf(State.AwaitingConfirmation.class);
         console.cancel();
         assertThat(servers.got).isEmpty();
         console.enter("SET k v");
         console.enter("SET k other");
         assertThat(shown()).endsWith("> SET k v\nNot sent\n\n> SET k other\n");
-        console.agree();
+        console.confirm();
         assertThat(servers.got).as("only the owner of the key").containsExactly("SET to 1");
-        console.agree();
+        console.confirm();
         assertThat(servers.got).hasSize(1);
     }
 
@@ -170,10 +170,10 @@ class ConsoleViewModelTest {
         console.enter("HGETALL k");
         assertThat(servers.got).containsExactly("MEMORY USAGE to 1");
         assertThat(new ConsoleWords(Locale.ENGLISH)
-                        .question((State.Asking) console.state().get(), "shop (PROD)"))
+                        .question((State.AwaitingConfirmation) console.state().get(), "shop (PROD)"))
                 .startsWith("The value takes 4.0 MiB.")
                 .contains("HGETALL", "shop (PROD)");
-        console.agree();
+        console.confirm();
         console.enter("GET k");
         assertThat(servers.got).containsExactly("MEMORY USAGE to 1", "HGETALL to 1", "GET to 1");
     }

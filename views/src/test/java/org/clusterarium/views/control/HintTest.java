@@ -35,7 +35,7 @@ class HintTest {
         FxStage.onFx(() -> {
             Button button = new Button();
             StackPane box = new StackPane(button);
-            Reasons.explain(box, button, "why");
+            DisabledHints.explain(box, button, "why");
             Event.fireEvent(button, entered());
             assertThat(button.getTooltip().getText()).isEqualTo("why");
             return box;

@@ -18,8 +18,8 @@ import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
-import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.ReplyLatencies;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.words.Messages;
@@ -44,8 +44,8 @@ class DoctorRenderTest {
                 .set(Optional.of(new SampleDeployment(SampleDeployment.START)
                         .offering(new SampleOperations().showing(Damage.manyOpenSlots(SampleDeployment.HOST03_6382)))));
         Messages texts = Messages.of(DoctorView.class, "Doctor", Locale.ENGLISH);
-        HealthViewModel health =
-                new HealthViewModel(moment, new AnswerTimes(moment), Optional::empty, Optional::empty, Runnable::run);
+        HealthViewModel health = new HealthViewModel(
+                moment, new ReplyLatencies(moment), Optional::empty, Optional::empty, Runnable::run);
         DoctorViewModel model = new DoctorViewModel(health, moment, texts, ZoneId.of("UTC"));
         DoctorView view = FxStage.onFx(() -> new DoctorView(model, new SelectionViewModel(), texts));
         FxStage.onFx(() -> pulse(view, health));
@@ -79,8 +79,8 @@ class DoctorRenderTest {
                 .set(Optional.of(
                         new SampleDeployment(SampleDeployment.START).offering(new SampleOperations().showing(survey))));
         Messages texts = Messages.of(DoctorView.class, "Doctor", locale);
-        HealthViewModel health =
-                new HealthViewModel(moment, new AnswerTimes(moment), Optional::empty, Optional::empty, Runnable::run);
+        HealthViewModel health = new HealthViewModel(
+                moment, new ReplyLatencies(moment), Optional::empty, Optional::empty, Runnable::run);
         DoctorViewModel model = new DoctorViewModel(health, moment, texts, ZoneId.of("UTC"));
         model.setOnPlan((plan, seen) -> {});
         DoctorView view = FxStage.onFx(() -> new DoctorView(model, new SelectionViewModel(), texts));

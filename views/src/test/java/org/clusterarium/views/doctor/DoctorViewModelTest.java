@@ -33,8 +33,8 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.doctor.DoctorReport.Condition;
-import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.ReplyLatencies;
 import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class DoctorViewModelTest {
     private final MomentViewModel moment = new MomentViewModel();
     private Optional<OperationState> underWay = Optional.empty();
     private final HealthViewModel health =
-            new HealthViewModel(moment, new AnswerTimes(moment), () -> underWay, Optional::empty, Runnable::run);
+            new HealthViewModel(moment, new ReplyLatencies(moment), () -> underWay, Optional::empty, Runnable::run);
     private final DoctorViewModel doctor = new DoctorViewModel(
             health, moment, Messages.of(DoctorView.class, "Doctor", Locale.ENGLISH), ZoneId.of("UTC"));
 
@@ -290,7 +290,7 @@ class DoctorViewModelTest {
         assertThat(report().accepted())
                 .singleElement()
                 .satisfies(risk -> assertThat(risk.reason()).isEqualTo("a test system"));
-        doctor.takeBack(kind);
+        doctor.revoke(kind);
         assertThat(report().state()).isEqualTo(HealthState.AT_RISK);
     }
 

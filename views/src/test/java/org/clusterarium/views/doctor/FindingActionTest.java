@@ -24,7 +24,7 @@ class FindingActionTest {
     void findingsOfSentinelsAndOfSlowOrFullNodesHaveAButton() {
         assertThat(Stream.of(
                                 new SentinelFinding.MasterDown(
-                                        "main", master, FailoverOutlook.Hindrance.NONE, List.of(), 5_000),
+                                        "main", master, FailoverOutlook.Obstacle.NONE, List.of(), 5_000),
                                 new SentinelFinding.NoFitReplica("main", List.of()),
                                 new SentinelFinding.Dead(master, "main", 3, 2),
                                 new MembershipFinding.SlowNode(master, 650),

@@ -27,8 +27,8 @@ import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
-import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.ReplyLatencies;
 import org.clusterarium.views.scene.SampleShapes;
 import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class HealthViewModelTest {
     private final SampleDeployment sample = new SampleDeployment(SampleDeployment.START).offering(port);
     private final MomentViewModel moment = new MomentViewModel();
     private final HealthViewModel health =
-            new HealthViewModel(moment, new AnswerTimes(moment), Optional::empty, Optional::empty, Runnable::run);
+            new HealthViewModel(moment, new ReplyLatencies(moment), Optional::empty, Optional::empty, Runnable::run);
 
     private void watch(long micros) {
         sample.setNow(micros);
@@ -53,13 +53,13 @@ class HealthViewModelTest {
     }
 
     private HealthState state() {
-        return health.standing().get().orElseThrow().health().state();
+        return health.verdict().get().orElseThrow().health().state();
     }
 
     private String reason() {
         return new HealthWords(Locale.ENGLISH, ZoneId.of("UTC"))
                 .reason(
-                        health.standing().get().orElseThrow(),
+                        health.verdict().get().orElseThrow(),
                         NodeNames.of(moment.snapshot().get()));
     }
 
@@ -118,7 +118,7 @@ class HealthViewModelTest {
         watch(SampleDeployment.START);
         assertThat(port.asked()).as("keys are counted for the doctor only").containsExactly("survey []");
         health.pulse(FRAME);
-        assertThat(health.seen()
+        assertThat(health.diagnosisState()
                         .get()
                         .diagnosis()
                         .orElseThrow()
@@ -185,7 +185,7 @@ class HealthViewModelTest {
     void announcedWorkExplainsARiskUntilItsEnd() {
         watch(SampleDeployment.COVERED + 2_000_000);
         long end = moment.timeMicros().get() + 2_000_000;
-        health.decide(before -> before.withWorkUntil(end));
+        health.updateAllowance(before -> before.withWorkUntil(end));
         assertThat(state()).isEqualTo(HealthState.MAINTENANCE);
         assertThat(reason()).startsWith("Work is announced until 22:13. Meanwhile: 2 nodes are down");
 
@@ -199,7 +199,7 @@ class HealthViewModelTest {
     void anotherDeploymentHasItsOwnHealth() {
         watch(SampleDeployment.COVERED);
         moment.deployment().set(Optional.empty());
-        assertThat(health.standing().get()).isEmpty();
+        assertThat(health.verdict().get()).isEmpty();
     }
 
     private static ClusterSurvey withMinimalReplicas(String number) {

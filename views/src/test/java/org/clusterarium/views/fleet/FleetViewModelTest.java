@@ -83,8 +83,8 @@ class FleetViewModelTest {
         see(HealthState.HEALTHY, HealthState.OUTAGE);
 
         assertThat(names()).containsExactly(lab.name(), "shop");
-        assertThat(words.answer(fleet.rows().get())).isEqualTo(lab.name() + " has an outage.");
-        assertThat(words.rest(fleet.rows().get())).isEqualTo("1 is healthy");
+        assertThat(words.headline(fleet.rows().get())).isEqualTo(lab.name() + " has an outage.");
+        assertThat(words.otherStates(fleet.rows().get())).isEqualTo("1 is healthy");
     }
 
     @Test
@@ -152,23 +152,24 @@ class FleetViewModelTest {
         Incident old = incident(shop.nowMicros() - 30 * 3_600 * SECOND, HealthState.OUTAGE);
         Incident outage = incident(shop.nowMicros() - 6 * 3_600 * SECOND, HealthState.OUTAGE);
 
-        starting.recall(Map.of("shop", new RecordedDay(List.of(), List.of(old, outage), Map.of())), shop.nowMicros());
+        starting.showHistory(
+                Map.of("shop", new RecordedDay(List.of(), List.of(old, outage), Map.of())), shop.nowMicros());
 
         assertThat(FleetIncident.ofLastDay(starting.rows().get())).containsExactly(new FleetIncident("shop", outage));
-        assertThat(words.answer(starting.rows().get())).isEqualTo("Connecting…");
+        assertThat(words.headline(starting.rows().get())).isEqualTo("Connecting…");
     }
 
     @Test
     void aNightWithoutARecordingIsNotCalledCalm() {
-        assertThat(words.night(fleet.rows().get(), true)).isEmpty();
+        assertThat(words.lastDaySummary(fleet.rows().get(), true)).isEmpty();
 
         remember(lastHours(9), List.of());
-        assertThat(words.night(fleet.rows().get(), true))
+        assertThat(words.lastDaySummary(fleet.rows().get(), true))
                 .startsWith("No incident was seen, but 15 of the last 24 hours were not recorded.");
 
         remember(lastHours(24), List.of());
-        assertThat(words.night(fleet.rows().get(), true)).isEqualTo("No incident in the last 24 hours.");
-        assertThat(words.night(fleet.rows().get(), false)).isEmpty();
+        assertThat(words.lastDaySummary(fleet.rows().get(), true)).isEqualTo("No incident in the last 24 hours.");
+        assertThat(words.lastDaySummary(fleet.rows().get(), false)).isEmpty();
     }
 
     private List<DayLog.Slice> lastHours(int hours) {
@@ -205,12 +206,12 @@ class FleetViewModelTest {
         List<FleetRow> rows = FleetRow.byMaster(fleet.rows().get());
 
         assertThat(rows).extracting(FleetRow::name).containsExactly("shop / orders", lab.name(), "shop / carts");
-        assertThat(words.answer(rows)).isEqualTo("shop / orders has an outage.");
+        assertThat(words.headline(rows)).isEqualTo("shop / orders has an outage.");
     }
 
     private static DeploymentStatus named(String name, DeploymentStatus of, List<DeploymentStatus> masters) {
         return new DeploymentStatus(
-                name, of.standing(), 0, of.snapshot(), of.figures(), List.of(), List.of(), List.of(), masters);
+                name, of.verdict(), 0, of.snapshot(), of.figures(), List.of(), List.of(), List.of(), masters);
     }
 
     private static Incident incident(long start, HealthState worst) {
@@ -223,8 +224,8 @@ class FleetViewModelTest {
         see(HealthState.HEALTHY, HealthState.HEALTHY);
 
         assertThat(names()).containsExactly("shop", lab.name());
-        assertThat(words.answer(fleet.rows().get())).isEqualTo("All deployments are healthy.");
-        assertThat(words.rest(fleet.rows().get())).isEmpty();
+        assertThat(words.headline(fleet.rows().get())).isEqualTo("All deployments are healthy.");
+        assertThat(words.otherStates(fleet.rows().get())).isEmpty();
     }
 
     @Test
@@ -232,7 +233,7 @@ class FleetViewModelTest {
         fleet.fleet().set(() -> List.of(status(shop, HealthState.HEALTHY, List.of())));
         fleet.refresh();
 
-        assertThat(words.answer(fleet.rows().get())).isEqualTo("Connecting…");
+        assertThat(words.headline(fleet.rows().get())).isEqualTo("Connecting…");
     }
 
     @Test

@@ -39,8 +39,8 @@ class FuturesViewModelTest {
                         org.clusterarium.model.deployment.ProcessState.KILLED));
     }
 
-    private Future of(Deployment simulation) {
-        futures.look();
+    private FutureSummary of(Deployment simulation) {
+        futures.refresh();
         return futures.futures().get().stream()
                 .filter(future -> future.simulation().equals(simulation))
                 .findFirst()
@@ -49,13 +49,15 @@ class FuturesViewModelTest {
 
     @Test
     void eachSimulationIsFollowedByThoseThatTurnedOffFromIt() {
-        futures.look();
+        futures.refresh();
 
-        assertThat(futures.futures().get()).extracting(Future::simulation).containsExactly(alone, root, late, calm);
-        assertThat(futures.futures().get()).extracting(Future::depth).containsExactly(0, 0, 1, 1);
+        assertThat(futures.futures().get())
+                .extracting(FutureSummary::simulation)
+                .containsExactly(alone, root, late, calm);
+        assertThat(futures.futures().get()).extracting(FutureSummary::depth).containsExactly(0, 0, 1, 1);
         deployments.remove(root);
-        futures.look();
-        assertThat(futures.futures().get()).extracting(Future::depth).containsExactly(0, 0, 0);
+        futures.refresh();
+        assertThat(futures.futures().get()).extracting(FutureSummary::depth).containsExactly(0, 0, 0);
     }
 
     @Test
@@ -78,17 +80,17 @@ class FuturesViewModelTest {
 
     @Test
     void theMomentsAtWhichTwoPartAreNotedOnTheAxis() {
-        futures.look();
-        assertThat(futures.partings()).isEmpty();
+        futures.refresh();
+        assertThat(futures.divergences()).isEmpty();
 
         futures.compareWith(calm);
         assertThat(compared.get()).contains(calm);
-        assertThat(futures.partings()).containsKeys(FORK, SampleDeployment.KILL);
+        assertThat(futures.divergences()).containsKeys(FORK, SampleDeployment.KILL);
         futures.compareWith(late);
         assertThat(of(late).isCompared()).isTrue();
         assertThat(of(calm).isCompared()).isFalse();
         futures.compareWith(late);
         assertThat(compared.get()).isEmpty();
-        assertThat(futures.partings()).isEmpty();
+        assertThat(futures.divergences()).isEmpty();
     }
 }

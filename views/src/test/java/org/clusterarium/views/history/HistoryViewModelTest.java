@@ -60,7 +60,7 @@ class HistoryViewModelTest {
         assertThat(words.answer(read())).isEqualTo("No incident was recorded from 14 Nov 12:13 to 14 Nov 14:13.");
 
         viewModel.choose(LocalDate.of(2023, 10, 28), BERLIN);
-        viewModel.turn(1, BERLIN);
+        viewModel.shiftPeriod(1, BERLIN);
         assertThat(words.answer(read())).isEqualTo("Nothing was recorded on 29 Oct.");
         assertThat(viewModel.period().spanMicros())
                 .as("daylight saving time ended")
@@ -71,7 +71,7 @@ class HistoryViewModelTest {
     void oneQuestionIsUnderWayAndTheLastChoiceWins() {
         viewModel.pulse(0);
         viewModel.choose(Span.WEEK);
-        viewModel.pulse(HistoryViewModel.TIMEOUT_MICROS - 1);
+        viewModel.pulse(HistoryViewModel.PROGRESS_DELAY_MICROS - 1);
         assertThat(viewModel.slow().get()).isFalse();
         viewModel.choose(Span.HOUR);
         viewModel.pulse(1);
@@ -92,7 +92,7 @@ class HistoryViewModelTest {
         shop.setNow(SampleHistory.NOW + Period.MINUTE);
         assertThat(read().period().toMicros()).isEqualTo(shop.nowMicros());
 
-        viewModel.turn(-1, BERLIN);
+        viewModel.shiftPeriod(-1, BERLIN);
         read();
         shop.setNow(SampleHistory.NOW + Period.HOUR);
         viewModel.pulse(0);

@@ -54,7 +54,7 @@ class InvestigationViewModelTest {
         connect();
         page.pulse(FRAME);
         assertThat(answer()).isEqualTo("Answer 1");
-        page.pulse(InvestigationViewModel.REST_MICROS - 1);
+        page.pulse(InvestigationViewModel.REFRESH_MICROS - 1);
         assertThat(asked).isEqualTo(1);
         page.pulse(1);
         assertThat(answer()).isEqualTo("Answer 2");
@@ -64,11 +64,11 @@ class InvestigationViewModelTest {
     void onlyWhatTheUserAskedForMayMoveRowsUnderThePointer() {
         connect();
         page.pulse(FRAME);
-        assertThat(page.state().get().isWanted()).isTrue();
-        page.pulse(InvestigationViewModel.REST_MICROS);
-        assertThat(page.state().get().isWanted()).isFalse();
-        page.ask();
-        assertThat(page.state().get().isWanted()).isTrue();
+        assertThat(page.state().get().isUserRequested()).isTrue();
+        page.pulse(InvestigationViewModel.REFRESH_MICROS);
+        assertThat(page.state().get().isUserRequested()).isFalse();
+        page.refresh();
+        assertThat(page.state().get().isUserRequested()).isTrue();
     }
 
     @Test
@@ -76,7 +76,7 @@ class InvestigationViewModelTest {
         connect();
         page.pulse(FRAME);
         servers.refuseInvestigations();
-        page.ask();
+        page.refresh();
         assertThat(page.state().get().failure()).contains("No node answers.");
         assertThat(answer()).isEqualTo("Answer 1");
     }

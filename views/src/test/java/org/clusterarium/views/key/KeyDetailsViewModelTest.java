@@ -11,7 +11,7 @@ import org.clusterarium.model.key.KeyChange;
 import org.clusterarium.model.key.KeyContent;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleRemote;
-import org.clusterarium.views.key.KeyDetailsViewModel.Made;
+import org.clusterarium.views.key.KeyDetailsViewModel.AppliedChange;
 import org.clusterarium.views.key.KeyDetailsViewModel.Pending;
 import org.clusterarium.views.key.KeyDetailsViewModel.Shown;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -93,7 +93,10 @@ class KeyDetailsViewModelTest {
         otherPage.undo();
 
         assertThat(servers.values()).containsEntry("cart:1", "secret of cart:1");
-        assertThat(key.edits()).singleElement().extracting(Made::change).isInstanceOf(KeyChange.Restore.class);
+        assertThat(key.edits())
+                .singleElement()
+                .extracting(AppliedChange::change)
+                .isInstanceOf(KeyChange.Restore.class);
     }
 
     @Test

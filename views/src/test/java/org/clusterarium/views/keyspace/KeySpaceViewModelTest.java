@@ -86,7 +86,9 @@ class KeySpaceViewModelTest {
                         .of(page.state().get().failure().orElseThrow()))
                 .startsWith("没有副本可以代替 cache-a:7000");
         assertThat(page.state().get().isReading()).isFalse();
-        assertThat(page.place()).get().satisfies(place -> assertThat(place.of()).isEqualTo(3));
+        assertThat(page.place())
+                .get()
+                .satisfies(place -> assertThat(place.total()).isEqualTo(3));
     }
 
     @Test

@@ -30,7 +30,7 @@ class ChallengeViewModelTest {
     private void move() {
         ((RecordedTimeline) lab.timeline())
                 .append(new TraceEvent.FaultInjected(SampleDeployment.END + 1, new Fault.KillHost("host01")));
-        attempt.look();
+        attempt.refresh();
     }
 
     @Test

@@ -65,7 +65,7 @@ class ExperimentViewModelTest {
         moment.deployment().set(Optional.of(sample));
         assertThat(experiment.suggestions("cut")).contains("cut off host01");
         assertThat(experiment.suggestions("until p")).containsExactly("until promoted");
-        experiment.takeDown();
+        experiment.captureSteps();
         assertThat(experiment.text().get()).startsWith("kill host02\n").contains("until promoted");
     }
 }

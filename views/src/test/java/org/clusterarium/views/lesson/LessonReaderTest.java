@@ -96,7 +96,7 @@ class LessonReaderTest {
     private static List<Lesson.Block> goals(Lesson lesson) {
         return lesson.pages().stream()
                 .flatMap(page -> page.blocks().stream())
-                .filter(Lesson.Goal.class::isInstance)
+                .filter(Lesson.ChallengeBlock.class::isInstance)
                 .toList();
     }
 

@@ -25,7 +25,7 @@ class LessonRenderTest {
                 new LessonViewModel(new MomentViewModel(), new SimpleObjectProperty<>(Optional.empty()), Runnable::run);
         LessonView view = FxStage.onFx(() -> {
             lesson.open(LessonCatalog.lesson("a-host-dies", locale));
-            lesson.turn(page);
+            lesson.turnPage(page);
             return new LessonView(lesson, Messages.of(LessonView.class, "Lesson", locale));
         });
         Stage stage = FxStage.show(view, theme, 400, 720);

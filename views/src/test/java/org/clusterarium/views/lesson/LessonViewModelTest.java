@@ -58,7 +58,7 @@ class LessonViewModelTest {
     @Test
     void theLabComesAndGoesWithTheLesson() {
         lesson.open(given());
-        assertThat(asked).containsExactly(given().lab().called("A host dies"));
+        assertThat(asked).containsExactly(given().lab().withTitle("A host dies"));
         assertThat(lesson.isReady()).isFalse();
 
         moment.deployment().set(Optional.of(sample));
@@ -101,7 +101,7 @@ class LessonViewModelTest {
     void theRightAnswerIsShownWhenTheExperimentIsOver() {
         lesson.open(given());
         moment.deployment().set(Optional.of(sample));
-        lesson.turn(1);
+        lesson.turnPage(1);
         lesson.vote(choices().getFirst(), 1);
         lesson.vote(choices().getFirst(), 1);
         lesson.vote(choices().getFirst(), -1);
@@ -128,19 +128,19 @@ class LessonViewModelTest {
     void aRemoteLeadsThroughTheLesson() {
         lesson.open(given());
         moment.deployment().set(Optional.of(sample));
-        lesson.goOn();
+        lesson.goForward();
         assertThat(lesson.page().get()).isEqualTo(1);
         assertThat(lesson.isAsking()).isTrue();
         lesson.vote(2);
         lesson.vote(9);
         assertThat(choices().stream().map(lesson::votes)).containsExactly(0, 1, 0);
 
-        lesson.goOn();
+        lesson.goForward();
         lesson.pulse(1_000_000);
         assertThat(lesson.page().get()).as("the experiment comes first").isEqualTo(1);
         assertThat(sample.injected()).hasSize(1);
 
-        lesson.goOn();
+        lesson.goForward();
         lesson.goBack();
         assertThat(lesson.page().get()).as("pressed too often").isEqualTo(1);
         assertThat(lesson.run(lesson.current().experiment().orElseThrow())
@@ -151,7 +151,7 @@ class LessonViewModelTest {
         sample.setNow(SampleDeployment.END);
         lesson.pulse(1_000_000);
         lesson.pulse(1_000_000);
-        lesson.goOn();
+        lesson.goForward();
         assertThat(lesson.page().get()).isEqualTo(2);
         assertThat(lesson.isAsking()).isFalse();
     }
@@ -160,7 +160,7 @@ class LessonViewModelTest {
     void anExperimentIsNotSkippedWhileItsLabStarts() {
         lesson.open(given());
 
-        IntStream.range(0, 5).forEach(press -> lesson.goOn());
+        IntStream.range(0, 5).forEach(press -> lesson.goForward());
 
         assertThat(lesson.page().get()).isEqualTo(1);
     }
@@ -180,9 +180,9 @@ class LessonViewModelTest {
     @Test
     void theNextLessonIsOneKeyAway() {
         lesson.open(LessonCatalog.lesson("a-host-dies", Locale.SIMPLIFIED_CHINESE));
-        lesson.turn(9);
+        lesson.turnPage(9);
 
-        lesson.goOn();
+        lesson.goForward();
 
         assertThat(lesson.lesson().get()).contains(LessonCatalog.lesson("how-long", Locale.SIMPLIFIED_CHINESE));
     }
@@ -190,7 +190,7 @@ class LessonViewModelTest {
     @Test
     void anOldErrorIsGoneAfterANewStart() {
         lesson.open(given());
-        lesson.tell("There is no node 3 in this lab");
+        lesson.showProblem("There is no node 3 in this lab");
 
         lesson.startAgain();
 
@@ -201,11 +201,11 @@ class LessonViewModelTest {
     void aLessonGoesOnInAnotherLanguage() {
         lesson.open(given());
         moment.deployment().set(Optional.of(sample));
-        lesson.goOn();
+        lesson.goForward();
         lesson.vote(2);
-        lesson.goOn();
+        lesson.goForward();
 
-        lesson.speak(Locale.SIMPLIFIED_CHINESE);
+        lesson.setLanguage(Locale.SIMPLIFIED_CHINESE);
 
         assertThat(lesson.lesson().get()).contains(LessonCatalog.lesson("a-host-dies", Locale.SIMPLIFIED_CHINESE));
         assertThat(choices().stream().map(lesson::votes)).containsExactly(0, 1, 0);
@@ -216,7 +216,7 @@ class LessonViewModelTest {
     void whatNeverComesCanBeSkipped() {
         lesson.open(given());
         moment.deployment().set(Optional.of(sample));
-        lesson.turn(1);
+        lesson.turnPage(1);
         Experiment experiment = lesson.current().experiment().orElseThrow();
         lesson.begin(experiment);
         lesson.pulse(1_000_000);
@@ -234,7 +234,7 @@ class LessonViewModelTest {
         assertThat(lesson.handout(texts, new byte[0])).isEmpty();
         lesson.open(given());
         moment.deployment().set(Optional.of(sample));
-        lesson.turn(1);
+        lesson.turnPage(1);
         lesson.begin(lesson.current().experiment().orElseThrow());
         lesson.pulse(1_000_000);
         sample.setNow(SampleDeployment.END);
@@ -251,14 +251,14 @@ class LessonViewModelTest {
     @Test
     void aChangedLessonKeepsThePage() {
         lesson.open(given());
-        lesson.turn(2);
-        lesson.tell("Line 3: …");
+        lesson.turnPage(2);
+        lesson.showProblem("Line 3: …");
         assertThat(lesson.problem().get()).isEqualTo("Line 3: …");
 
         lesson.revise(given());
         assertThat(lesson.page().get()).isEqualTo(2);
         assertThat(lesson.problem().get()).isEmpty();
-        lesson.turn(-5);
+        lesson.turnPage(-5);
         assertThat(lesson.page().get()).isZero();
     }
 }

@@ -96,7 +96,7 @@ final class FakeMigrations implements Migrations, Migrations.Sides, Migration {
     }
 
     @Override
-    public CompletionStage<Outlook> look() {
+    public CompletionStage<Outlook> inspect() {
         looked = new CompletableFuture<>();
         return looked;
     }

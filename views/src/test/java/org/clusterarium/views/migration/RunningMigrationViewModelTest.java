@@ -20,7 +20,7 @@ class RunningMigrationViewModelTest {
     private static final long SECOND = 1_000_000;
 
     private final FakeMigrations port = new FakeMigrations();
-    private final Awaited awaited = new Awaited(Runnable::run);
+    private final PendingTask awaited = new PendingTask(Runnable::run);
     private final RunningMigrationViewModel model =
             new RunningMigrationViewModel(port, port, preview("old", "new"), awaited);
 
@@ -60,7 +60,7 @@ class RunningMigrationViewModelTest {
     void eachDirectionHasItsOwnCommand() {
         plan(preview("old", "new"));
         switchWith("./use-new.sh");
-        assertThat(model.isWayBack()).isTrue();
+        assertThat(model.isSwitchBack()).isTrue();
 
         plan(preview("new", "old"));
         assertThat(model.redirect().get()).isEmpty();
@@ -105,14 +105,14 @@ class RunningMigrationViewModelTest {
         plan(preview("old", "new"));
         model.switchOver();
         model.stop();
-        assertThat(model.wish()).isEqualTo(Action.STOP);
+        assertThat(model.requestedAction()).isEqualTo(Action.STOP);
 
         port.phase = Phase.STOPPED;
         port.switched.completeExceptionally(new CancellationException());
         port.ended.complete(null);
         assertThat(port.calls).endsWith("stop");
         assertThat(model.hasEnded()).isTrue();
-        assertThat(model.wish()).isEqualTo(Action.NONE);
+        assertThat(model.requestedAction()).isEqualTo(Action.NONE);
         assertThat(awaited.problem().get()).isEmpty();
     }
 }

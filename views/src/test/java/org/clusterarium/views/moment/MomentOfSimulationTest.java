@@ -105,7 +105,7 @@ class MomentOfSimulationTest {
 
     @Test
     void aStepIsShownAndThenTimeStands() {
-        moment.advance(SimulationClock::toNextTurn);
+        moment.advance(SimulationClock::runToNextEvent);
         moment.pulse(16_000);
 
         assertThat(moment.timeMicros().get()).isEqualTo(SampleDeployment.FAIL + 1_000_000);

@@ -8,14 +8,14 @@ import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleRemote;
-import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.ReplyLatencies;
 import org.junit.jupiter.api.Test;
 
 class NodesViewModelTest {
     private final SampleRemote remote = new SampleRemote(ConnectionLabel.NONE);
     private final MomentViewModel moment = new MomentViewModel();
-    private final AnswerTimes answers = new AnswerTimes(moment);
+    private final ReplyLatencies answers = new ReplyLatencies(moment);
     private final NodesViewModel nodes = new NodesViewModel(moment, answers);
 
     private NodeRow row(org.clusterarium.model.topology.NodeId id) {
@@ -55,8 +55,8 @@ class NodesViewModelTest {
 
         NodeRow slow = row(SampleDeployment.HOST03_6381);
         assertThat(slow.isSlow()).isTrue();
-        assertThat(slow.answer()).as("what the slower answers take").hasValue(400_000);
-        assertThat(slow.worstAnswer()).hasValue(400_000);
+        assertThat(slow.p95Latency()).as("what the slower answers take").hasValue(400_000);
+        assertThat(slow.maxLatency()).hasValue(400_000);
         assertThat(nodes.rows().get()).filteredOn(NodeRow::isSlow).containsExactly(slow);
     }
 
@@ -72,7 +72,7 @@ class NodesViewModelTest {
         remote.sent(new CommandLog.Entry(
                 1, remote.nowMicros() - 7_000_000, hung.address(), "INFO", true, false, Optional.empty()));
 
-        assertThat(row(hung.id()).answer()).hasValue(7_000_000);
+        assertThat(row(hung.id()).p95Latency()).hasValue(7_000_000);
     }
 
     /** As right after the start, when this program is still slow itself. */
@@ -120,7 +120,7 @@ class NodesViewModelTest {
     void whereNobodyMeasuresAnswersTheyAreUnknown() {
         moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.START)));
 
-        assertThat(row(SampleDeployment.HOST01_6381).answer()).isEmpty();
+        assertThat(row(SampleDeployment.HOST01_6381).p95Latency()).isEmpty();
         assertThat(row(SampleDeployment.HOST01_6381).slots()).isEqualTo(5_461);
     }
 }

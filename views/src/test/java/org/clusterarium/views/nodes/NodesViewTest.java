@@ -19,8 +19,8 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.NodeVitals;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
-import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.ReplyLatencies;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.words.Messages;
@@ -43,7 +43,7 @@ class NodesViewTest {
         moment.deployment()
                 .set(Optional.of(new SampleDeployment(SampleDeployment.START + 1_000_000).toldBy(told::get)));
         NodesView view = FxStage.onFx(() -> new NodesView(
-                new NodesViewModel(moment, new AnswerTimes(moment)),
+                new NodesViewModel(moment, new ReplyLatencies(moment)),
                 new SelectionViewModel(),
                 Messages.of(NodesView.class, "Nodes", Locale.ENGLISH)));
         Stage stage = FxStage.show(view, Theme.DARK, 1_600, 300);
@@ -67,7 +67,7 @@ class NodesViewTest {
                 .set(Optional.of(new SampleDeployment(SampleDeployment.START + 1_000_000)
                         .toldBy(() -> Map.of(SampleDeployment.HOST01_6381, VITALS))));
         NodesView view = FxStage.onFx(() -> new NodesView(
-                new NodesViewModel(moment, new AnswerTimes(moment)),
+                new NodesViewModel(moment, new ReplyLatencies(moment)),
                 new SelectionViewModel(),
                 Messages.of(NodesView.class, "Nodes", Locale.ENGLISH)));
         Stage stage = FxStage.show(view, Theme.DARK, 600, 300);

@@ -85,7 +85,7 @@ class DragViewModelTest {
         drag.drop();
 
         assertThat(staged.staged().get()).isEmpty();
-        assertThat(staged.looking().get()).isFalse();
+        assertThat(staged.surveying().get()).isFalse();
     }
 
     @Test

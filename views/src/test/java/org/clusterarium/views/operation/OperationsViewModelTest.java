@@ -47,8 +47,8 @@ class OperationsViewModelTest {
     void observingIsEnoughToPlanButNotToApply() {
         SampleRemote remote = connect(ConnectionLabel.DEV);
         operations.staged().stageSlots(SOME, HOST01_6381);
-        assertThat(operations.toPlan()).isEmpty();
-        assertThat(operations.toApply()).contains(Obstacle.OBSERVE);
+        assertThat(operations.obstacleToPlan()).isEmpty();
+        assertThat(operations.obstacleToApply()).contains(Obstacle.OBSERVE);
         operations.apply();
         assertThat(port.started()).isEmpty();
 
@@ -60,7 +60,7 @@ class OperationsViewModelTest {
         assertThat(operations.staged().staged().get()).isEmpty();
         assertThat(operations.running().isUnderWay()).isTrue();
         operations.staged().stageSlots(SOME, HOST01_6381);
-        assertThat(operations.toApply()).contains(Obstacle.UNDER_WAY);
+        assertThat(operations.obstacleToApply()).contains(Obstacle.UNDER_WAY);
     }
 
     @Test
@@ -69,12 +69,12 @@ class OperationsViewModelTest {
         operations.staged().stageSlots(SOME, HOST01_6381);
 
         operations.apply();
-        assertThat(operations.asking().get().orElseThrow().production()).isTrue();
+        assertThat(operations.confirmation().get().orElseThrow().production()).isTrue();
         operations.typed().set("shup");
         operations.confirm();
         assertThat(port.started()).isEmpty();
         operations.decline();
-        assertThat(operations.asking().get()).isEmpty();
+        assertThat(operations.confirmation().get()).isEmpty();
 
         operations.apply();
         operations.typed().set(" shop ");
@@ -95,7 +95,7 @@ class OperationsViewModelTest {
         connect(ConnectionLabel.PROD).switchMode(ConnectionMode.OPERATE, "shop");
         operations.staged().stageSlots(SOME, HOST01_6381);
         operations.apply();
-        assertThat(operations.asking().get().orElseThrow().needsName())
+        assertThat(operations.confirmation().get().orElseThrow().needsName())
                 .as("for another connection")
                 .isTrue();
     }
@@ -119,14 +119,14 @@ class OperationsViewModelTest {
         operations.staged().stage(setting(PlanKind.CONFIGURE, option, first));
         operations.accept(Harm.LOSE_WRITES, true);
         operations.apply();
-        assertThat(operations.toApply()).contains(Obstacle.UNACCEPTED);
-        assertThat(operations.asking().get()).isEmpty();
+        assertThat(operations.obstacleToApply()).contains(Obstacle.UNACCEPTED);
+        assertThat(operations.confirmation().get()).isEmpty();
 
         operations.accept(harm, true);
-        assertThat(operations.toApply()).isEmpty();
+        assertThat(operations.obstacleToApply()).isEmpty();
 
         operations.staged().stage(setting(PlanKind.CONFIGURE, option, second));
-        assertThat(operations.toApply()).contains(Obstacle.UNACCEPTED);
+        assertThat(operations.obstacleToApply()).contains(Obstacle.UNACCEPTED);
     }
 
     private Plan setting(PlanKind kind, String option, String value) {
@@ -147,7 +147,7 @@ class OperationsViewModelTest {
 
         operations.apply();
 
-        assertThat(operations.asking().get().orElseThrow().dangerous()).isTrue();
+        assertThat(operations.confirmation().get().orElseThrow().dangerous()).isTrue();
         assertThat(port.started()).isEmpty();
     }
 
@@ -169,12 +169,12 @@ class OperationsViewModelTest {
 
     @Test
     void everyObstacleIsNamed() {
-        assertThat(operations.toPlan()).contains(Obstacle.NO_DEPLOYMENT);
+        assertThat(operations.obstacleToPlan()).contains(Obstacle.NO_DEPLOYMENT);
         moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.START)));
-        assertThat(operations.toPlan()).contains(Obstacle.NO_OPERATIONS);
+        assertThat(operations.obstacleToPlan()).contains(Obstacle.NO_OPERATIONS);
         connect(ConnectionLabel.DEV);
-        assertThat(operations.toApply()).contains(Obstacle.NOTHING_STAGED);
+        assertThat(operations.obstacleToApply()).contains(Obstacle.NOTHING_STAGED);
         moment.seek(SampleDeployment.KILL);
-        assertThat(operations.toPlan()).contains(Obstacle.NOT_LIVE);
+        assertThat(operations.obstacleToPlan()).contains(Obstacle.NOT_LIVE);
     }
 }

@@ -115,7 +115,7 @@ class RunningOperationViewModelTest {
                 .isEmpty();
         assertThat(new WizardGate(moment, Locale.ENGLISH).obstacle(WizardKind.RESHARD))
                 .isEmpty();
-        assertThat(operations.toApply()).isEmpty();
+        assertThat(operations.obstacleToApply()).isEmpty();
     }
 
     @Test
@@ -127,7 +127,7 @@ class RunningOperationViewModelTest {
         assertThat(shown().lines().getFirst().reason()).contains(Reason.of(PlanObstacle.SAID, "BUSYKEY"));
 
         moved(SlotSet.of(new SlotRange(0, 127)));
-        running.takeBack();
+        running.stageUndo();
 
         assertThat(port.asked()).contains("cancel");
         assertThat(operations.staged().staged().get().orElseThrow().plan().moves())
@@ -142,7 +142,7 @@ class RunningOperationViewModelTest {
         assertThat(running.isUnderWay()).isFalse();
 
         moved(SLOTS);
-        running.takeBack();
+        running.stageUndo();
 
         StagedPlan back = operations.staged().staged().get().orElseThrow();
         assertThat(back.plan().kind()).isEqualTo(PlanKind.UNDO);
@@ -161,7 +161,7 @@ class RunningOperationViewModelTest {
                 new ClusterSurvey(seen.timeMicros(), seen.observation(), seen.picture(), holdings, seen.troubles()));
         port.finishSteps(4);
         running.pulse(0);
-        assertThat(running.keysLeft().get()).as("no repair").isEmpty();
+        assertThat(running.strayKeys().get()).as("no repair").isEmpty();
 
         port.start(
                 new Plan(
@@ -172,14 +172,14 @@ class RunningOperationViewModelTest {
                                 HOST02_6381, HOST01_6381, SlotSet.of(new SlotRange(3, 3)), false))),
                 OperationPace.FULL);
         running.refresh();
-        assertThat(running.keysLeft().get()).as("not over yet").isEmpty();
+        assertThat(running.strayKeys().get()).as("not over yet").isEmpty();
         port.finishSteps(1);
         running.refresh();
-        assertThat(running.keysLeft().get())
+        assertThat(running.strayKeys().get())
                 .containsExactly(new SlotFinding.StrayKeys(HOST02_6381, SlotSet.of(new SlotRange(3, 3)), 4));
 
         running.dismiss();
-        assertThat(running.keysLeft().get()).isEmpty();
+        assertThat(running.strayKeys().get()).isEmpty();
     }
 
     @Test
@@ -237,7 +237,7 @@ class RunningOperationViewModelTest {
                         new SlotMove(HOST01_6381, HOST02_6381, SlotSet.of(new SlotRange(0, 85))))));
 
         assertThat(shown().progress().doneSlots()).isZero();
-        assertThat(shown().progress().seenIn(later).doneSlots()).isEqualTo(86);
+        assertThat(shown().progress().reconciledWith(later).doneSlots()).isEqualTo(86);
     }
 
     @Test
@@ -251,6 +251,6 @@ class RunningOperationViewModelTest {
         running.refresh();
 
         assertThat(shown().phase()).isEqualTo(OperationPhase.DONE);
-        assertThat(shown().canBeTakenBack()).isFalse();
+        assertThat(shown().canBeUndone()).isFalse();
     }
 }

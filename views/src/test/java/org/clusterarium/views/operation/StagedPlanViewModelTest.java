@@ -104,13 +104,13 @@ class StagedPlanViewModelTest {
     @Test
     void theLookAtTheKeysCanBeCalledOffAndThePlanStays() {
         staged.stageSlots(SOME, HOST02_6381);
-        assertThat(staged.lookingAtKeys().get()).isFalse();
+        assertThat(staged.scanningKeys().get()).isFalse();
         port.hold();
         staged.stageSlots(SOME, HOST03_6381);
-        assertThat(staged.lookingAtKeys().get()).isTrue();
+        assertThat(staged.scanningKeys().get()).isTrue();
 
-        staged.stopLookingAtKeys();
-        assertThat(staged.lookingAtKeys().get()).isFalse();
+        staged.stopKeyScan();
+        assertThat(staged.scanningKeys().get()).isFalse();
         assertThat(plan().plan().movedSlots()).isEqualTo(SOME);
         assertThat(plan().preview().keysSeen()).isFalse();
     }
@@ -154,11 +154,11 @@ class StagedPlanViewModelTest {
         port.hold();
         staged.stageSlots(SOME, HOST02_6381);
         staged.stageReplica(HOST03_6382, HOST02_6381);
-        assertThat(staged.looking().get()).isTrue();
+        assertThat(staged.surveying().get()).isTrue();
         assertThat(staged.staged().get()).isEmpty();
 
         port.release();
-        assertThat(staged.looking().get()).isFalse();
+        assertThat(staged.surveying().get()).isFalse();
         assertThat(plan().plan().steps()).hasSize(4);
 
         staged.clear();
@@ -188,7 +188,7 @@ class StagedPlanViewModelTest {
                 .contains(new StagingProblem(
                         StagingProblem.Kind.SURVEY_FAILED,
                         Optional.of(Reason.of(PlanObstacle.SAID, "no node answers"))));
-        assertThat(staged.looking().get()).isFalse();
+        assertThat(staged.surveying().get()).isFalse();
     }
 
     @Test
@@ -216,7 +216,7 @@ class StagedPlanViewModelTest {
         assertThat(plan().staleness().isBlocking()).isTrue();
 
         port.showing(SampleOperations.survey(moment.snapshot().get()));
-        staged.lookAgain();
+        staged.resurvey();
         assertThat(plan().staleness().isBlocking()).isFalse();
         assertThat(plan().plan().moves().getFirst().source()).isEqualTo(SampleDeployment.HOST01_6382);
     }

@@ -19,7 +19,7 @@ class UnfinishedOperationsViewModelTest {
     private final MomentViewModel moment = new MomentViewModel();
     private final OperationsViewModel operations =
             new OperationsViewModel(moment, new SelectionViewModel(), Runnable::run);
-    private final UnfinishedOperationsViewModel left = operations.left();
+    private final UnfinishedOperationsViewModel left = operations.unfinished();
 
     UnfinishedOperationsViewModelTest() {
         moment.deployment().set(Optional.of(remote));
@@ -27,18 +27,18 @@ class UnfinishedOperationsViewModelTest {
 
     @Test
     void whatWasLeftIsFoundWhenTheDeploymentIsOpenedAndHoldsBackOtherWork() {
-        assertThat(left.left().get()).hasSize(1);
+        assertThat(left.pending().get()).hasSize(1);
         remote.switchMode(ConnectionMode.OPERATE, "");
         operations
                 .staged()
-                .stage(left.left().get().getFirst().state().operation().plan());
+                .stage(left.pending().get().getFirst().state().operation().plan());
 
-        assertThat(operations.toApply()).contains(Obstacle.LEFT_BEHIND);
+        assertThat(operations.obstacleToApply()).contains(Obstacle.LEFT_BEHIND);
     }
 
     @Test
     void whileOnlyObservingItIsNotResumed() {
-        operations.resume(left.left().get().getFirst());
+        operations.resume(left.pending().get().getFirst());
 
         assertThat(port.asked()).containsExactly("left");
     }
@@ -47,34 +47,34 @@ class UnfinishedOperationsViewModelTest {
     void resumingItShowsItRunning() {
         remote.switchMode(ConnectionMode.OPERATE, "");
 
-        operations.resume(left.left().get().getFirst());
+        operations.resume(left.pending().get().getFirst());
 
         assertThat(port.asked()).containsExactly("left", "resumeLeft earlier", "left");
-        assertThat(left.left().get()).isEmpty();
+        assertThat(left.pending().get()).isEmpty();
         assertThat(operations.running().isUnderWay()).isTrue();
     }
 
     @Test
     void rollingItBackAndLeavingItReachThePort() {
         remote.switchMode(ConnectionMode.OPERATE, "");
-        operations.rollBack(left.left().get().getFirst());
+        operations.rollBack(left.pending().get().getFirst());
         assertThat(port.asked()).contains("rollBackLeft earlier");
 
         port.leftBehind(SampleLeft.halfMoved());
-        left.ask();
-        left.leave(left.left().get().getFirst());
+        left.reload();
+        left.leave(left.pending().get().getFirst());
         assertThat(port.asked()).contains("leave earlier");
-        assertThat(left.left().get()).isEmpty();
+        assertThat(left.pending().get()).isEmpty();
     }
 
     @Test
     void aDecisionThatFailsIsToldAndCanBeTakenAgain() {
         port.refusing("the journal is locked");
-        left.leave(left.left().get().getFirst());
+        left.leave(left.pending().get().getFirst());
 
         assertThat(left.problem().get().orElseThrow().reason())
                 .contains(Reason.of(PlanObstacle.SAID, "the journal is locked"));
-        assertThat(left.left().get()).hasSize(1);
+        assertThat(left.pending().get()).hasSize(1);
         assertThat(left.busy().get()).isFalse();
     }
 }

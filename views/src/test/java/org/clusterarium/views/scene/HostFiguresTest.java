@@ -12,9 +12,9 @@ class HostFiguresTest {
 
     @Test
     void theButtonOfAGapLeavesTheOtherGapsAsTheyAre() {
-        assertThat(HostFigures.turning(HOSTS, 1, Set.of())).isEqualTo(new Fault.Partition(List.of("a")));
-        assertThat(HostFigures.turning(HOSTS, 2, Set.of("a"))).isEqualTo(new Fault.Partition(List.of("b")));
-        assertThat(HostFigures.turning(HOSTS, 1, Set.of("b"))).isEqualTo(new Fault.Partition(List.of("c")));
-        assertThat(HostFigures.turning(HOSTS, 2, Set.of("c"))).isEqualTo(new Fault.HealPartition());
+        assertThat(HostFigures.toggleCut(HOSTS, 1, Set.of())).isEqualTo(new Fault.Partition(List.of("a")));
+        assertThat(HostFigures.toggleCut(HOSTS, 2, Set.of("a"))).isEqualTo(new Fault.Partition(List.of("b")));
+        assertThat(HostFigures.toggleCut(HOSTS, 1, Set.of("b"))).isEqualTo(new Fault.Partition(List.of("c")));
+        assertThat(HostFigures.toggleCut(HOSTS, 2, Set.of("c"))).isEqualTo(new Fault.HealPartition());
     }
 }

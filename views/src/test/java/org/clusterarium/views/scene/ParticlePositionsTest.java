@@ -63,8 +63,8 @@ class ParticlePositionsTest {
         Particle flying = ParticlePositions.at(lost, SENT + 100_000).orElseThrow();
         Particle dying = ParticlePositions.at(lost, SENT + 600_000).orElseThrow();
 
-        assertThat(flying.death()).isZero();
-        assertThat(dying.death()).isBetween(0.2, 0.8);
+        assertThat(flying.fadeOut()).isZero();
+        assertThat(dying.fadeOut()).isBetween(0.2, 0.8);
         assertThat(dying.progress()).isLessThan(0.6);
         assertThat(ParticlePositions.at(lost, SENT + 1_000_000)).isEmpty();
     }

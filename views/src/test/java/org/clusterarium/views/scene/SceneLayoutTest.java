@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,7 +54,7 @@ class SceneLayoutTest {
                 .spots()
                 .forEach(spot -> taken.add(Box.around(spot.x(), spot.y(), 2 * spot.radius(), 2 * spot.radius())));
         scene.switches().forEach(one -> taken.add(one.box()));
-        for (Figure.Words words : Scenes.words(scene)) {
+        for (Figure.Text words : Scenes.words(scene)) {
             assertThat(words.box().width()).isGreaterThanOrEqualTo(Scenes.measure(words.text(), words.face()) - 0.5);
             boolean isName = scene.layout().spots().stream()
                     .anyMatch(spot -> Math.hypot(

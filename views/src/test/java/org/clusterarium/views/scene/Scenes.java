@@ -45,21 +45,21 @@ public final class Scenes {
     }
 
     /** All texts of a scene. */
-    public static List<Figure.Words> words(LiveScene scene) {
+    public static List<Figure.Text> words(LiveScene scene) {
         return Stream.concat(scene.figures().stream(), scene.labels().stream())
-                .flatMap(figure -> figure instanceof Figure.Words words ? Stream.of(words) : Stream.empty())
+                .flatMap(figure -> figure instanceof Figure.Text words ? Stream.of(words) : Stream.empty())
                 .toList();
     }
 
     public static List<String> texts(LiveScene scene) {
-        return words(scene).stream().map(Figure.Words::text).toList();
+        return words(scene).stream().map(Figure.Text::text).toList();
     }
 
     /** The words on the messages. */
     public static List<String> texts(Motion motion) {
         return motion.sprites().stream()
                 .flatMap(sprite -> sprite.figures().stream())
-                .flatMap(figure -> figure instanceof Figure.Words words ? Stream.of(words.text()) : Stream.empty())
+                .flatMap(figure -> figure instanceof Figure.Text words ? Stream.of(words.text()) : Stream.empty())
                 .toList();
     }
 }

@@ -20,13 +20,13 @@ class StepPaceTest {
         long shown = 0;
         while (shown < 2 * SECOND) {
             shown = pace.advance(() -> steps, shown + FRAME, FRAME);
-            pace.resting().ifPresent(step -> rests.merge(step, FRAME, Long::sum));
+            pace.pausedStep().ifPresent(step -> rests.merge(step, FRAME, Long::sum));
         }
 
         assertThat(rests.keySet())
                 .containsExactly(
                         new StepPace.Step(SECOND, 0), new StepPace.Step(SECOND, 1), new StepPace.Step(SECOND + 1, 0));
-        assertThat(rests.values()).containsOnly(StepPace.REST_MICROS);
+        assertThat(rests.values()).containsOnly(StepPace.PAUSE_MICROS);
     }
 
     @Test
@@ -36,6 +36,6 @@ class StepPaceTest {
 
         assertThat(pace.advance(() -> steps, present, FRAME)).isStrictlyBetween(FRAME, SECOND);
         assertThat(pace.advance(() -> steps, present, SECOND)).isEqualTo(2 * SECOND);
-        assertThat(pace.advance(() -> steps, present, StepPace.REST_MICROS)).isEqualTo(present);
+        assertThat(pace.advance(() -> steps, present, StepPace.PAUSE_MICROS)).isEqualTo(present);
     }
 }

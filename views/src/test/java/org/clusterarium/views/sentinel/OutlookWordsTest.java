@@ -15,7 +15,7 @@ class OutlookWordsTest {
         List<NodeAddress> addresses =
                 Stream.of(heirs).map(host -> new NodeAddress(host, 6379, 0)).toList();
         return new OutlookWords(language)
-                .verdict(new FailoverOutlook(FailoverOutlook.Hindrance.NONE, 3, 3, 2, 2, 1, addresses, Map.of()));
+                .verdict(new FailoverOutlook(FailoverOutlook.Obstacle.NONE, 3, 3, 2, 2, 1, addresses, Map.of()));
     }
 
     @Test

@@ -34,11 +34,12 @@ public final class SampleSentinels {
         RecordedTimeline timeline = new RecordedTimeline();
         timeline.append(snapshot());
         for (int i = 1; i <= 2; i++) {
-            timeline.append(new TraceEvent.SentinelSaid(
+            timeline.append(new TraceEvent.SentinelPublished(
                     AT - 2_000_000 + i, id(i), "+odown", "master shop 10.0.0.1 6379 #quorum 2/2"));
         }
-        timeline.append(new TraceEvent.SentinelSaid(AT - 1_000_000, id(1), "+vote-for-leader", id(2).value() + " 7"));
-        timeline.append(new TraceEvent.SentinelSaid(AT - 500_000, id(1), "+no-such-event", ""));
+        timeline.append(
+                new TraceEvent.SentinelPublished(AT - 1_000_000, id(1), "+vote-for-leader", id(2).value() + " 7"));
+        timeline.append(new TraceEvent.SentinelPublished(AT - 500_000, id(1), "+no-such-event", ""));
         return new RecordedDeployment(Recording.of("shop", timeline, AT - 5_000_000, AT));
     }
 

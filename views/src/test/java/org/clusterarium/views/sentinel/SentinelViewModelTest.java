@@ -41,8 +41,10 @@ class SentinelViewModelTest {
     @Test
     void theOpinionThatDiffersStandsOut() {
         assertThat(card().rows()).hasSize(3);
-        assertThat(card().rows().getFirst().cells()).filteredOn(Cell::isOdd).containsExactly(new Cell("SDOWN", true));
-        assertThat(card().rows().getLast().cells()).noneMatch(Cell::isOdd);
+        assertThat(card().rows().getFirst().cells())
+                .filteredOn(Cell::isAbnormal)
+                .containsExactly(new Cell("SDOWN", true));
+        assertThat(card().rows().getLast().cells()).noneMatch(Cell::isAbnormal);
     }
 
     @Test

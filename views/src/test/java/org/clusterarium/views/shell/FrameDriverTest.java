@@ -74,7 +74,7 @@ class FrameDriverTest {
     void pulsesEndWhilePicturesAreRare() {
         display.run(10 * SECOND);
 
-        assertThat(driver.isCalm()).isTrue();
+        assertThat(driver.isIdle()).isTrue();
         assertThat(pictures).hasSizeBetween(95, 100);
         assertThat(display.pulses).isZero();
     }
@@ -89,7 +89,7 @@ class FrameDriverTest {
 
         assertThat(pictures.getFirst() - touched).isLessThanOrEqualTo(2 * PULSE);
         assertThat(pictures).hasSizeGreaterThan(25);
-        assertThat(driver.isCalm()).isFalse();
+        assertThat(driver.isIdle()).isFalse();
     }
 
     @Test

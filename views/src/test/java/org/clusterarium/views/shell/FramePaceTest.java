@@ -25,7 +25,7 @@ class FramePaceTest {
         assertThat(pause(pace, 0, Audience.SOMEBODY)).isEqualTo(25);
         assertThat(pause(pace, 2 * MINUTE, Audience.SOMEBODY)).isEqualTo(100);
         assertThat(pause(pace, 6 * MINUTE, Audience.SOMEBODY)).isEqualTo(250);
-        pace.stir();
+        pace.recordActivity();
         assertThat(pause(pace, 7 * MINUTE, Audience.SOMEBODY)).isEqualTo(25);
     }
 
@@ -38,14 +38,14 @@ class FramePaceTest {
     @Test
     void nobodyAsksForPulsesWhilePicturesAreRare() {
         assertThat(pace.isDue(0, MINUTE, Audience.SOMEBODY)).isTrue();
-        assertThat(pace.rest(MINUTE, MINUTE, Audience.SOMEBODY)).isZero();
-        assertThat(pace.rest(3 * MINUTE, 3 * MINUTE + 30 * MILLI, Audience.SOMEBODY))
+        assertThat(pace.sleepNanos(MINUTE, MINUTE, Audience.SOMEBODY)).isZero();
+        assertThat(pace.sleepNanos(3 * MINUTE, 3 * MINUTE + 30 * MILLI, Audience.SOMEBODY))
                 .isEqualTo(70 * MILLI);
-        assertThat(pace.isCalm(3 * MINUTE, Audience.SOMEBODY)).isTrue();
-        assertThat(pace.isCalm(3 * MINUTE, Audience.CLASS)).isFalse();
-        pace.stir();
-        assertThat(pace.rest(3 * MINUTE, 3 * MINUTE, Audience.SOMEBODY)).isZero();
-        assertThat(pace.isCalm(3 * MINUTE, Audience.SOMEBODY)).isFalse();
+        assertThat(pace.isIdle(3 * MINUTE, Audience.SOMEBODY)).isTrue();
+        assertThat(pace.isIdle(3 * MINUTE, Audience.CLASS)).isFalse();
+        pace.recordActivity();
+        assertThat(pace.sleepNanos(3 * MINUTE, 3 * MINUTE, Audience.SOMEBODY)).isZero();
+        assertThat(pace.isIdle(3 * MINUTE, Audience.SOMEBODY)).isFalse();
     }
 
     @Test
@@ -66,7 +66,7 @@ class FramePaceTest {
     void aMinimisedWindowLooksRarelyOnceNothingHappens() {
         assertThat(pause(pace, 0, Audience.NOBODY)).isEqualTo(1_000);
         assertThat(pause(pace, 2 * MINUTE, Audience.NOBODY)).isEqualTo(5_000);
-        pace.stir();
+        pace.recordActivity();
         assertThat(pause(pace, 3 * MINUTE, Audience.NOBODY)).isEqualTo(1_000);
     }
 

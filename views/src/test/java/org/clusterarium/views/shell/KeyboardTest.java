@@ -137,7 +137,7 @@ class KeyboardTest {
         focus(PICTURE);
         robot.push(KeyCode.SHORTCUT, KeyCode.ENTER);
         until(() -> !operations.started().isEmpty()
-                || window.operations().asking().get().isPresent());
+                || window.operations().confirmation().get().isPresent());
     }
 
     @Test

@@ -33,7 +33,7 @@ class LessonFitTest {
             Stage stage = new Stage();
             stage.setScene(new Scene(view, 1280, 720));
             stage.show();
-            window.present();
+            window.togglePresentation();
             try {
                 return LessonCatalog.IDS.stream()
                         .flatMap(id -> hiddenStarts(id, view).stream())
@@ -52,7 +52,7 @@ class LessonFitTest {
         Lesson given = LessonCatalog.lesson(id, view.viewModel().language().get());
         List<String> hidden = new ArrayList<>();
         lesson.open(given);
-        for (int page = 1; page <= given.pages().size(); page++, lesson.turn(1)) {
+        for (int page = 1; page <= given.pages().size(); page++, lesson.turnPage(1)) {
             if (lesson.current().experiment().isPresent()) {
                 view.applyCss();
                 view.layout();

@@ -19,7 +19,7 @@ import javafx.stage.Stage;
 import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.theme.Theme;
-import org.clusterarium.views.words.Keys;
+import org.clusterarium.views.words.Shortcuts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -40,7 +40,7 @@ class MacWindowTest {
     void open() {
         // TestFX would report here what other tests have thrown on the JavaFX thread
         WaitForAsyncUtils.clearExceptions();
-        System.setProperty(Keys.MAC_PROPERTY, "true");
+        System.setProperty(Shortcuts.MAC_PROPERTY, "true");
         view = FxStage.onFx(() -> {
             window.watch(new SampleDeployment(SampleDeployment.START + 1_000_000));
             return new WindowView(window);
@@ -60,7 +60,7 @@ class MacWindowTest {
 
     @AfterEach
     void close() {
-        System.clearProperty(Keys.MAC_PROPERTY);
+        System.clearProperty(Shortcuts.MAC_PROPERTY);
         FxStage.onFx(() -> {
             view.dispose();
             stage.close();
@@ -127,7 +127,7 @@ class MacWindowTest {
     void theMenusFollowTheLanguageAndOtherSystemsHaveNone() {
         FxStage.onFx(() -> window.language().set(Locale.SIMPLIFIED_CHINESE));
         assertThat(bar().getMenus()).map(Menu::getText).containsExactly("文件", "显示", "帮助");
-        System.clearProperty(Keys.MAC_PROPERTY);
+        System.clearProperty(Shortcuts.MAC_PROPERTY);
         FxStage.onFx(() -> window.language().set(Locale.ENGLISH));
         assertThat(bar() != null).isEqualTo(OS.MAC.isCurrentOs());
     }

@@ -83,7 +83,7 @@ class SimulatingViewModelTest {
         SimulatingViewModel.WhatIf english = simulating.whatIf(Locale.ENGLISH);
         english.losses().toggleHost("host02");
         english.losses().chooseFullCoverage(false);
-        english.losses().answers().set(true);
+        english.losses().showsHostDamage().set(true);
         english.durations().timeoutMillis().set(2_000);
         english.durations().cut().set(true);
 
@@ -91,7 +91,7 @@ class SimulatingViewModelTest {
         assertThat(chinese.losses().lost()).containsExactly("host02");
         assertThat(chinese.losses().outlook().get().orElseThrow().headline()).contains("个槽");
         assertThat(chinese.losses().requiresFullCoverage()).isFalse();
-        assertThat(chinese.losses().answers().get()).isTrue();
+        assertThat(chinese.losses().showsHostDamage().get()).isTrue();
         assertThat(chinese.durations().timeoutMillis().get()).isEqualTo(2_000);
         assertThat(chinese.durations().cut().get()).isTrue();
     }

@@ -93,7 +93,7 @@ class TimeTravelTest {
 
         FxStage.onFx(() -> window.moment().seek(SampleDeployment.BOOT - 1_000_000));
         await(() -> window.health()
-                .standing()
+                .verdict()
                 .get()
                 .filter(now -> now.health().state() == HealthState.AT_RISK)
                 .isPresent());

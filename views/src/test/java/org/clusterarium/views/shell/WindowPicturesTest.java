@@ -118,7 +118,7 @@ class WindowPicturesTest {
                 Theme.LIGHT,
                 Locale.ENGLISH,
                 SampleDeployment.COVERED + 150_000,
-                window -> window.tell(
+                window -> window.showNotice(
                         new Notice(Notice.Severity.WARNING, "Kill host02 did not work: host02 is killed already")),
                 "palette");
     }
@@ -194,7 +194,7 @@ class WindowPicturesTest {
                 Theme.DARK,
                 Locale.ENGLISH,
                 SampleDeployment.COVERED + 150_000,
-                WindowViewModel::present);
+                WindowViewModel::togglePresentation);
     }
 
     @Test

@@ -39,16 +39,18 @@ class ThemeTokensTest {
             for (String text : List.of("-cl-text", "-cl-muted")) {
                 assertThat(Contrast.of(colours.get(text), surface))
                         .as(sheet + text)
-                        .isGreaterThanOrEqualTo(Contrast.OF_TEXT);
+                        .isGreaterThanOrEqualTo(Contrast.MIN_FOR_TEXT);
             }
             for (String state : List.of("ok", "warn", "danger", "info")) {
                 assertThat(Contrast.of(colours.get("-cl-" + state), colours.get("-cl-" + state + "-surface")))
                         .as(sheet + state)
-                        .isGreaterThanOrEqualTo(Contrast.OF_TEXT);
+                        .isGreaterThanOrEqualTo(Contrast.MIN_FOR_TEXT);
             }
             colours.forEach((name, colour) -> {
                 if (name.startsWith("-cl-shard-") || name.startsWith("-cl-message-")) {
-                    assertThat(Contrast.of(colour, surface)).as(sheet + name).isGreaterThanOrEqualTo(Contrast.OF_MARKS);
+                    assertThat(Contrast.of(colour, surface))
+                            .as(sheet + name)
+                            .isGreaterThanOrEqualTo(Contrast.MIN_FOR_MARKS);
                 }
             });
         }
@@ -72,7 +74,7 @@ class ThemeTokensTest {
                         .as(theme + " on " + ground)
                         .allMatch(text -> Contrast.of(palette.color(text), palette.color(ground)) >= 7);
                 assertThat(Contrast.of(palette.color(Token.LINE), palette.color(ground)))
-                        .isGreaterThanOrEqualTo(Contrast.OF_MARKS);
+                        .isGreaterThanOrEqualTo(Contrast.MIN_FOR_MARKS);
             }
         }
     }

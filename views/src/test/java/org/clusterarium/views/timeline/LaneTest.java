@@ -14,7 +14,7 @@ class LaneTest {
     private static Lane seen(long now, Mark... marks) {
         List<Lane.Segment> segments = List.of(new Lane.Segment(0, now, MASTER));
         return new Lane(SampleDeployment.HOST01_6382, segments, List.of(marks))
-                .seenIn(new TimeWindow(now - 28 * SECOND, 30 * SECOND));
+                .relativeTo(new TimeWindow(now - 28 * SECOND, 30 * SECOND));
     }
 
     @Test

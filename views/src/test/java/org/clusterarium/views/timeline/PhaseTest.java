@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.clusterarium.model.topology.SentinelNews;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.Timeline;
@@ -112,14 +112,14 @@ class PhaseTest {
     }
 
     private static StoryStep said(String event, String text, long micros) {
-        return step(StoryKind.SENTINEL_EVENT, micros, 0, Optional.of(SentinelNews.of(event, text)));
+        return step(StoryKind.SENTINEL_EVENT, micros, 0, Optional.of(ParsedSentinelEvent.of(event, text)));
     }
 
     private static StoryStep step(StoryKind kind, long micros, int count) {
         return step(kind, micros, count, Optional.empty());
     }
 
-    private static StoryStep step(StoryKind kind, long micros, int count, Optional<SentinelNews> news) {
+    private static StoryStep step(StoryKind kind, long micros, int count, Optional<ParsedSentinelEvent> news) {
         return new StoryStep(
                 kind,
                 micros,

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.clusterarium.views.SampleDeployment;
-import org.clusterarium.views.control.WordPlaces.Box;
+import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.scene.LiveScene;
@@ -136,7 +136,7 @@ class TopologyViewModelTest {
         assertThat(motion.messageAt(
                         request.getValue().middleX(), request.getValue().middleY(), 6))
                 .contains(request.getKey());
-        assertThat(words.tell(request.getKey(), topology.moment().timeline().orElseThrow()))
+        assertThat(words.describe(request.getKey(), topology.moment().timeline().orElseThrow()))
                 .contains("01:6382 →", "asks for votes", "bytes");
         assertThat(motion.messageAt(1, 1, 6)).isEmpty();
     }

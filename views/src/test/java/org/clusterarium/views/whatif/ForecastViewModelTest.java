@@ -255,7 +255,7 @@ class ForecastViewModelTest {
         String english = forecast.problem().get();
         forecast.ask();
 
-        forecast.speak(Messages.of(WhatIfView.class, "Forecast", Locale.SIMPLIFIED_CHINESE));
+        forecast.setTexts(Messages.of(WhatIfView.class, "Forecast", Locale.SIMPLIFIED_CHINESE));
         assertThat(forecast.answers().get())
                 .extracting(Answer::title)
                 .containsExactly("host02", "host02 · 节点超时 2000 毫秒");

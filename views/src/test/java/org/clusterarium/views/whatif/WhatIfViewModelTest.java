@@ -62,11 +62,11 @@ class WhatIfViewModelTest {
     @Test
     void aClassMayGuessBeforeItIsTold() {
         watch();
-        assertThat(whatIf.answers().get())
+        assertThat(whatIf.showsHostDamage().get())
                 .as("of servers of others")
                 .isEqualTo(sample.lab().isEmpty());
         moment.deployment().set(Optional.empty());
-        assertThat(whatIf.answers().get()).isTrue();
+        assertThat(whatIf.showsHostDamage().get()).isTrue();
     }
 
     @Test
@@ -95,7 +95,7 @@ class WhatIfViewModelTest {
                 survey.holdings(),
                 List.of()));
         watch();
-        assertThat(whatIf.knowledge().get()).isEqualTo(WhatIfViewModel.Knowledge.CONFIGURED);
+        assertThat(whatIf.coverageSource().get()).isEqualTo(WhatIfViewModel.CoverageSource.CONFIGURED);
         whatIf.toggleNode(HOST02_6381);
         whatIf.toggleNode(SampleDeployment.HOST01_6382);
 
@@ -110,7 +110,7 @@ class WhatIfViewModelTest {
         sample.setNow(SampleDeployment.END);
         watch();
         moment.seek(SampleDeployment.KILL + 1_000_000);
-        whatIf.pulse(WhatIfViewModel.REST_MICROS);
+        whatIf.pulse(WhatIfViewModel.MIN_INTERVAL_MICROS);
         whatIf.toggleNode(HOST01_6381);
 
         assertThat(outlook().headline()).contains("no majority");

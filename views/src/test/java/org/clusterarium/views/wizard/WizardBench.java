@@ -66,17 +66,18 @@ public final class WizardBench {
 
     /** The plan as it stands; fails unless there is one. */
     public Plan plan() {
-        if (frame.told().get().draft() instanceof WizardDraft.Made(Plan plan)) {
+        if (frame.currentPreview().get().draft() instanceof WizardDraft.Planned(Plan plan)) {
             return plan;
         }
-        throw new AssertionError("No plan but " + frame.told().get().draft());
+        throw new AssertionError("No plan but " + frame.currentPreview().get().draft());
     }
 
     /** What stands in the way, as {@code field: words}; fails if nothing does. */
     public String problem() {
-        if (frame.told().get().draft() instanceof WizardDraft.Problem(String field, String text)) {
+        if (frame.currentPreview().get().draft() instanceof WizardDraft.Problem(String field, String text)) {
             return field + ": " + text;
         }
-        throw new AssertionError("No problem but " + frame.told().get().draft());
+        throw new AssertionError(
+                "No problem but " + frame.currentPreview().get().draft());
     }
 }

@@ -37,8 +37,8 @@ class WizardViewModelTest {
         bench.open(make(WizardKind.REBALANCE, Optional.empty(), RebalanceViewModel.class));
         assertThat(bench.frame().failure().get()).isEqualTo("host02 does not answer");
         bench.operations().agreeing();
-        bench.frame().look();
-        assertThat(bench.frame().looking().get()).isEqualTo(WizardViewModel.SurveyState.READY);
+        bench.frame().refresh();
+        assertThat(bench.frame().surveyState().get()).isEqualTo(WizardViewModel.SurveyState.READY);
     }
 
     @Test

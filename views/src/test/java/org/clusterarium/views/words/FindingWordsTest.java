@@ -112,8 +112,9 @@ class FindingWordsTest {
                 SampleDeployment.HOST01_6381, "7001",
                 SampleDeployment.HOST02_6381, "7002",
                 SampleDeployment.HOST03_6381, "7003");
-        Map<List<Finding>, String> told =
-                new FindingWords(Locale.ENGLISH, id -> Objects.requireNonNull(names.get(id)), 3).together(findings);
+        Map<List<Finding>, String> told = new FindingWords(
+                        Locale.ENGLISH, id -> Objects.requireNonNull(names.get(id)), 3)
+                .describeGrouped(findings);
         assertThat(told.values())
                 .containsExactly(
                         "Masters 7001, 7002 and all their replicas are on one host, db1",

@@ -63,7 +63,7 @@ public abstract class BaseCommand implements Callable<Integer> {
     protected void close() {}
 
     /** Returns the error for a wrong argument, which picocli prints with the usage. */
-    protected final ParameterException bad(String message) {
+    protected final ParameterException usageError(String message) {
         return new ParameterException(spec.commandLine(), message);
     }
 
@@ -76,7 +76,7 @@ public abstract class BaseCommand implements Callable<Integer> {
         try {
             return typed.get();
         } catch (IllegalArgumentException e) {
-            throw bad(String.valueOf(e.getMessage()));
+            throw usageError(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -57,8 +57,8 @@ public final class FixHints {
                         && alone.master().equals(master));
     }
 
-    public static Optional<String> of(PlanObstacle left) {
-        return switch (left) {
+    public static Optional<String> of(PlanObstacle obstacle) {
+        return switch (obstacle) {
             case OWNER_REPLACEABLE -> Optional.of(TAKE_OVER);
             case OWNER_SILENT, TARGET_SILENT -> Optional.of(GIVE_UP);
             case HEIR_EMPTIED -> Optional.of(EMPTY);

@@ -77,16 +77,17 @@ public final class HealthReport {
                 .filter(node -> down.contains(node.id()))
                 .map(node -> routes.reachable(node.id(), node.address()).hostAndPort())
                 .collect(Collectors.toSet());
-        List<Trouble> untold = troubles.stream()
+        List<Trouble> unexplained = troubles.stream()
                 .filter(trouble -> !down.contains(AddressId.of(routes.announced(trouble.node())))
                         && !places.contains(trouble.node().hostAndPort()))
                 .toList();
-        Health.Circumstances circumstances = Health.Circumstances.of(allowance, WallClock.micros(), !untold.isEmpty());
-        return new HealthReport(Health.of(findings, circumstances), untold, words);
+        Health.Circumstances circumstances =
+                Health.Circumstances.of(allowance, WallClock.micros(), !unexplained.isEmpty());
+        return new HealthReport(Health.of(findings, circumstances), unexplained, words);
     }
 
     /** Adds the findings of an earlier survey. The report advises waiting only for findings that have improved since then. */
-    public HealthReport after(List<Finding> found) {
+    public HealthReport withEarlierFindings(List<Finding> found) {
         earlier = List.copyOf(found);
         return this;
     }
@@ -104,11 +105,13 @@ public final class HealthReport {
     public void print(Console console, Runnable details, String healthy) {
         Map<Boolean, List<Finding>> byOutage = health.findings().stream()
                 .collect(Collectors.partitioningBy(finding -> finding.state() == HealthState.OUTAGE));
-        Set<String> told = new HashSet<>();
-        print(console, byOutage.getOrDefault(true, List.of()), told);
-        troubles.forEach(trouble -> console.println("[ERR] " + new TroubleWords(Locale.ENGLISH).whole(trouble)));
-        print(console, byOutage.getOrDefault(false, List.of()), told);
-        words.together(health.accepted()).values().forEach(what -> console.println("[NOTE] Accepted: " + what + "."));
+        Set<String> printedAdvice = new HashSet<>();
+        print(console, byOutage.getOrDefault(true, List.of()), printedAdvice);
+        troubles.forEach(trouble -> console.println("[ERR] " + new TroubleWords(Locale.ENGLISH).full(trouble)));
+        print(console, byOutage.getOrDefault(false, List.of()), printedAdvice);
+        words.describeGrouped(health.accepted())
+                .values()
+                .forEach(what -> console.println("[NOTE] Accepted: " + what + "."));
         if (canBeFixed()) {
             console.println("cluster fix --dry-run shows a plan that repairs this.");
         }
@@ -123,19 +126,19 @@ public final class HealthReport {
         return health.findings().stream().anyMatch(finding -> finding.remedy() == Finding.Remedy.FIX);
     }
 
-    /** @param told advice that was already printed; this method adds to it */
-    private void print(Console console, List<Finding> findings, Set<String> told) {
-        words.together(findings).forEach((alike, what) -> {
+    /** @param printedAdvice advice that was already printed; this method adds to it */
+    private void print(Console console, List<Finding> findings, Set<String> printedAdvice) {
+        words.describeGrouped(findings).forEach((alike, what) -> {
             Finding finding = alike.get(0);
             console.println(mark(finding.state()) + what + ".");
             // no advice if cluster fix repairs it, or if waiting will not help until that repair is done
-            boolean isTold =
+            boolean isCoveredByFix =
                     finding.remedy() == Finding.Remedy.FIX || canBeFixed() && finding.remedy() == Finding.Remedy.WAIT;
             String help = words.help(finding, Progress.isImproving(finding, earlier))
                     + FixHints.of(finding, health.findings())
                             .map(hint -> " (" + hint + ".)")
                             .orElse("");
-            if (!isTold && told.add(help)) {
+            if (!isCoveredByFix && printedAdvice.add(help)) {
                 console.println("  " + help);
             }
         });

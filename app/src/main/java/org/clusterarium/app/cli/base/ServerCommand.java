@@ -161,7 +161,7 @@ public abstract class ServerCommand extends BaseCommand {
 
     /** Opens sessions with these logins. Warnings go to the console. */
     protected final Sessions sessions(Environment logins) {
-        return new Sessions(logins, console::complain, TroubleWords::inEnglish);
+        return new Sessions(logins, console::warn, TroubleWords::inEnglish);
     }
 
     protected final Session keep(Session session) {
@@ -176,7 +176,8 @@ public abstract class ServerCommand extends BaseCommand {
                 && !damaged.findings().isEmpty()) {
             FindingWords words = FindingWords.ofAddresses(damaged.topology(), Locale.ENGLISH);
             why += (why.endsWith(" ") ? "" : "; ")
-                    + String.join("; ", words.together(damaged.findings()).values());
+                    + String.join(
+                            "; ", words.describeGrouped(damaged.findings()).values());
         }
         for (Session session : open) {
             why = session.withAddresses(why);
@@ -192,7 +193,7 @@ public abstract class ServerCommand extends BaseCommand {
     }
 
     /** Whether the option is a connection option declared in this class. */
-    public static boolean isOneOf(OptionSpec option) {
+    public static boolean isConnectionOption(OptionSpec option) {
         return option.userObject() instanceof Field field
                 && field.getDeclaringClass() == ServerCommand.class
                 && !option.usageHelp();
@@ -200,7 +201,7 @@ public abstract class ServerCommand extends BaseCommand {
 
     /** Returns the connection request, or empty if the user named neither a node nor a saved connection. */
     protected final Optional<ConnectionRequest> requestIfNamed(List<String> texts) {
-        return texts.isEmpty() && !isNamed() ? Optional.empty() : Optional.of(request(texts));
+        return texts.isEmpty() && !isServerNamed() ? Optional.empty() : Optional.of(request(texts));
     }
 
     /**
@@ -217,11 +218,11 @@ public abstract class ServerCommand extends BaseCommand {
         // name:password@host, without the redis:// that would make it an address
         boolean hasLogin = texts.stream().anyMatch(text -> text.contains("@") && !text.contains("://"));
         if (refused != null || hasLogin) {
-            throw bad(NO_PASSWORDS);
+            throw usageError(NO_PASSWORDS);
         }
         SeedText.Parsed parsed = SeedText.parse(String.join(" ", texts));
         if (parsed.password().isPresent()) {
-            throw bad(NO_PASSWORDS);
+            throw usageError(NO_PASSWORDS);
         }
         List<NodeAddress> seeds = new ArrayList<>(parsed.seeds());
         if (host != null || port != null) {
@@ -230,7 +231,7 @@ public abstract class ServerCommand extends BaseCommand {
                     .seeds());
         }
         if (seeds.isEmpty() && saved == null) {
-            throw bad("Name a node of the deployment (host:port, a redis:// URI, -h and -p) or --connection.");
+            throw usageError("Name a node of the deployment (host:port, a redis:// URI, -h and -p) or --connection.");
         }
         ConnectionSettings settings = new ConnectionSettings(
                 saved == null ? seeds.get(0).hostAndPort() : saved,
@@ -252,7 +253,7 @@ public abstract class ServerCommand extends BaseCommand {
     }
 
     /** Whether a node or a saved connection is named by an option. */
-    protected final boolean isNamed() {
+    protected final boolean isServerNamed() {
         return host != null || port != null || saved != null;
     }
 
@@ -260,14 +261,14 @@ public abstract class ServerCommand extends BaseCommand {
     protected final NodeAddress address(String text) {
         List<NodeAddress> addresses = checked(() -> SeedText.parse(text).seeds());
         if (addresses.size() != 1) {
-            throw bad("One address is needed, as HOST:PORT: " + text);
+            throw usageError("One address is needed, as HOST:PORT: " + text);
         }
         return addresses.get(0);
     }
 
     /** Returns the seed addresses of a command whose last word names a node: the words before it, or that node's address if no other is given. */
-    protected final List<String> besidesNode(List<String> words) {
-        boolean isAlone = words.size() == 1 && !isNamed() && words.get(0).contains(":");
+    protected final List<String> seedsBeforeNode(List<String> words) {
+        boolean isAlone = words.size() == 1 && !isServerNamed() && words.get(0).contains(":");
         return isAlone ? words : beforeLast(words);
     }
 
@@ -278,7 +279,8 @@ public abstract class ServerCommand extends BaseCommand {
 
     private TlsSettings tls(boolean encrypted) {
         if (skipsNameCheck && caFile.isEmpty()) {
-            throw bad("--tls-skip-name-check needs --cacert: public authorities sign certificates for every web site.");
+            throw usageError(
+                    "--tls-skip-name-check needs --cacert: public authorities sign certificates for every web site.");
         }
         Verification verification =
                 insecure ? Verification.NOTHING : skipsNameCheck ? Verification.CHAIN : Verification.FULL;
@@ -294,7 +296,7 @@ public abstract class ServerCommand extends BaseCommand {
     protected final SshSettings ssh(String where, String login) {
         int at = login.lastIndexOf('@');
         if (at < 1) {
-            throw bad(where + " needs USER@HOST: " + login);
+            throw usageError(where + " needs USER@HOST: " + login);
         }
         boolean hasPort = login.indexOf(':', at) >= 0;
         NodeAddress server = SeedText.parse(login.substring(at + 1) + (hasPort ? "" : ":" + SshSettings.DEFAULT_PORT))
@@ -308,7 +310,7 @@ public abstract class ServerCommand extends BaseCommand {
         for (String pair : addresses) {
             List<NodeAddress> both = SeedText.parse(pair.replace('=', ' ')).seeds();
             if (both.size() != 2) {
-                throw bad("--address-map needs ANNOUNCED=REACHABLE: " + pair);
+                throw usageError("--address-map needs ANNOUNCED=REACHABLE: " + pair);
             }
             entries.add(new AddressMap.Entry(Optional.empty(), both.get(0), both.get(1)));
         }

@@ -39,7 +39,7 @@ public final class SourceLogin {
      */
     public ConnectionRequest.OtherServer at(Optional<NodeAddress> address, BaseCommand command) {
         if (refused != null) {
-            throw command.bad(ServerCommand.NO_PASSWORDS);
+            throw command.usageError(ServerCommand.NO_PASSWORDS);
         }
         return new ConnectionRequest.OtherServer(address, user, passwordFile, ask);
     }

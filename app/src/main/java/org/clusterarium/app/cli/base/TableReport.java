@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 /** Writes an answer and its table. Its options say how the table is sorted, filtered and written. */
 public final class TableReport {
     /** Maximum column width. Longer cells push the rest of their row to the right. */
-    private static final int WIDEST = 40;
+    private static final int MAX_COLUMN_WIDTH = 40;
 
     @Option(names = "--sort", paramLabel = "COLUMN", defaultValue = "", description = "Sort by this column of --csv.")
     private String sort = "";
@@ -31,7 +31,7 @@ public final class TableReport {
 
     public void validate(BaseCommand command) {
         if (csv && command.console.json()) {
-            throw command.bad("Choose --csv or --json.");
+            throw command.usageError("Choose --csv or --json.");
         }
     }
 
@@ -40,13 +40,13 @@ public final class TableReport {
      *
      * @param notes remarks, for example about missing data
      */
-    public void tell(Console console, InvestigationWords.Summary summary, Table whole, List<String> notes) {
+    public void write(Console console, InvestigationWords.Summary summary, Table whole, List<String> notes) {
         Table sorted = sort.isEmpty() ? whole : whole.sortedBy(sort);
         Table table = filter.isEmpty() ? sorted : sorted.matching(filter);
         if (!console.json()) {
-            notes.forEach(console::complain);
+            notes.forEach(console::warn);
         }
-        console.tell(() -> new Document(summary.answer(), summary.detail(), notes, rows(table)), () -> {
+        console.printResult(() -> new Document(summary.answer(), summary.detail(), notes, rows(table)), () -> {
             if (csv) {
                 console.println(table.csv());
             } else {
@@ -76,7 +76,7 @@ public final class TableReport {
     private static void print(Console console, Table table) {
         InvestigationWords words = new InvestigationWords(Locale.ENGLISH);
         int[] columns = IntStream.range(0, table.columns().size())
-                .filter(i -> table.rows().stream().anyMatch(row -> !isNothing(row.get(i))))
+                .filter(i -> table.rows().stream().anyMatch(row -> !isEmptyCell(row.get(i))))
                 .toArray();
         List<List<String>> lines = new ArrayList<>();
         lines.add(IntStream.of(columns)
@@ -90,7 +90,7 @@ public final class TableReport {
         int[] widths = IntStream.range(0, columns.length)
                 .map(i -> lines.stream()
                         .mapToInt(line -> line.get(i).length())
-                        .filter(width -> width <= WIDEST)
+                        .filter(width -> width <= MAX_COLUMN_WIDTH)
                         .max()
                         .orElse(0))
                 .toArray();
@@ -108,7 +108,7 @@ public final class TableReport {
         }
     }
 
-    private static boolean isNothing(Object cell) {
+    private static boolean isEmptyCell(Object cell) {
         return cell.equals(Table.UNKNOWN) || cell.equals(0L);
     }
 }

@@ -67,7 +67,7 @@ public final class CallCommand extends ServerCommand {
     protected int run() throws IOException {
         int seeds = isNode(words.get(0)) ? 1 : 0;
         if (words.size() == seeds) {
-            throw bad("Which command shall be sent? It comes last, such as: " + words.get(0) + " DBSIZE");
+            throw usageError("Which command shall be sent? It comes last, such as: " + words.get(0) + " DBSIZE");
         }
         NodeCommand command = NodeCommand.of(
                 words.get(seeds), words.subList(seeds + 1, words.size()).toArray(String[]::new));
@@ -83,9 +83,9 @@ public final class CallCommand extends ServerCommand {
         if (verdict == Verdict.UNKNOWN && !described.isOk()) {
             return console.failed("The server does not describe " + command.words() + ": " + described.complaint());
         } else if (!verdict.isPermitted()) {
-            String wayOut = verdict == Verdict.READ_ONLY ? " --operate permits it." : "";
+            String hint = verdict == Verdict.READ_ONLY ? " --operate permits it." : "";
             return console.failed(
-                    new CommandWords(Locale.ENGLISH).refusal(verdict, command) + " Nothing was sent." + wayOut);
+                    new CommandWords(Locale.ENGLISH).refusal(verdict, command) + " Nothing was sent." + hint);
         }
         boolean failed = !session.troubles().isEmpty();
         List<NodeId> owners = TargetNodes.of(command, table, session.topology()).stream()
@@ -107,7 +107,7 @@ public final class CallCommand extends ServerCommand {
             }
         }
         session.troubles().forEach(trouble -> console.note(trouble.detail()));
-        console.tell(() -> replies, () -> {});
+        console.printResult(() -> replies, () -> {});
         return failed ? 1 : 0;
     }
 

@@ -80,9 +80,10 @@ public final class CheckCommand extends ServerCommand {
         SettledCheck check = SettledCheck.ofServers(session);
         HealthEvidence evidence = check.evidence()
                 .with(new StoredFacts(
-                        StoredFactsReader.openJournals(environment.journals(console::complain), session.topology()),
+                        StoredFactsReader.openJournals(environment.journals(console::warn), session.topology()),
                         missing));
-        return tell(check, evidence, environment.settings(request).allowance().with(accepted.kinds));
+        return printReport(
+                check, evidence, environment.settings(request).allowance().with(accepted.kinds));
     }
 
     @Override
@@ -91,14 +92,14 @@ public final class CheckCommand extends ServerCommand {
         return HealthReport.UNKNOWN;
     }
 
-    private int tell(SettledCheck check, HealthEvidence evidence, Allowance allowance) {
+    private int printReport(SettledCheck check, HealthEvidence evidence, Allowance allowance) {
         Session session = check.session();
         NodeList nodes = new NodeList(session);
         ClusterTopology topology = nodes.topology;
         List<Trouble> troubles = new ArrayList<>(session.troubles());
         if (deep) {
             ClusterSurvey counted = session.survey(Set.of(Measure.KEYS));
-            evidence.deepened(counted);
+            evidence.withDeepCheck(counted);
             counted.holdings()
                     .silent()
                     .flatMap(topology::node)
@@ -113,8 +114,8 @@ public final class CheckCommand extends ServerCommand {
                         session.gateway().routes(),
                         allowance,
                         words)
-                .after(check.firstFindings());
-        console.tell(
+                .withEarlierFindings(check.firstFindings());
+        console.printResult(
                 () -> nodes.document(report.document(finding -> slots(finding, topology))),
                 () -> report.print(console, () -> nodes.print(console), healthy(session, topology)));
         return report.exitCode();
@@ -151,7 +152,7 @@ public final class CheckCommand extends ServerCommand {
         @Override
         protected int run() throws IOException {
             NodeList nodes = new NodeList(observe(seeds.all));
-            console.tell(() -> nodes.document(null), () -> nodes.print(console));
+            console.printResult(() -> nodes.document(null), () -> nodes.print(console));
             return 0;
         }
     }
@@ -206,13 +207,13 @@ public final class CheckCommand extends ServerCommand {
                 console.println("[OK] " + keys + " keys in " + Counted.of(counted, "master") + ".");
             }
             printDenied(console);
-            if (topology.has(Capability.SLOTS) && areCounted()) {
+            if (topology.has(Capability.SLOTS) && areKeysCounted()) {
                 console.printf("%.2f keys per slot on average.%n", (double) keys / HashSlot.COUNT);
             }
         }
 
         /** Whether the key count of every master with slots is known. A master without slots counts as empty, even if it does not answer. */
-        private boolean areCounted() {
+        private boolean areKeysCounted() {
             return topology.masters().stream()
                     .filter(master -> !master.slots().isEmpty())
                     .allMatch(master -> keys(master).isPresent());

@@ -46,7 +46,7 @@ public final class CreateCommand extends OperationCommand {
     @Override
     protected ConnectionRequest servers() {
         if (Set.copyOf(nodes).size() < nodes.size()) {
-            throw bad("A node is named twice.");
+            throw usageError("A node is named twice.");
         }
         return request(nodes);
     }
@@ -62,7 +62,7 @@ public final class CreateCommand extends OperationCommand {
 
     /** Clears up after an unfinished {@code cluster create}, so that it does not block the next attempt. */
     private void clearFailedCreate(Session session) throws IOException {
-        for (Path path : environment.journals(console::complain).unfinished(session.topology())) {
+        for (Path path : environment.journals(console::warn).unfinished(session.topology())) {
             if (!JournalFile.isInUse(path)
                     && OperationRun.left(path).operation().plan().kind() == PlanKind.CREATE) {
                 try (OperationRun left = OperationRun.reopen(

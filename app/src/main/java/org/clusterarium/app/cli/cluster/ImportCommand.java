@@ -59,7 +59,7 @@ public final class ImportCommand extends OperationCommand.Throttled {
     protected ConnectionRequest servers() {
         NodeAddress source = address(from);
         if (database != null && database < 0) {
-            throw bad("--from-db needs a number from 0.");
+            throw usageError("--from-db needs a number from 0.");
         }
         return request(seeds.all).with(login.at(Optional.of(source), this));
     }
@@ -100,8 +100,8 @@ public final class ImportCommand extends OperationCommand.Throttled {
 
     /** Refuses a database number that the source does not have. Skips the check if the source does not report its number of databases. */
     private static void requireDatabase(Surveyed cluster, NodeAddress source, int database) {
-        NodeReply told = cluster.session().ask(source, "CONFIG", "GET", "databases");
-        told.parameter().filter(number -> database >= number).ifPresent(number -> {
+        NodeReply reply = cluster.session().ask(source, "CONFIG", "GET", "databases");
+        reply.parameter().filter(number -> database >= number).ifPresent(number -> {
             throw new RefusedException(PlanObstacle.NO_SUCH_DATABASE, source.hostAndPort(), number - 1, database);
         });
     }

@@ -54,10 +54,10 @@ public abstract class InvestigationCommand extends ServerCommand {
     final int ask(Report.Arrangement arrangement, BiFunction<Reporter, Investigator, Report> question)
             throws IOException {
         Session session = connect(ConnectionMode.OBSERVE, "");
-        return tell(session, question.apply(new Reporter(Locale.ENGLISH), investigator(session)), arrangement);
+        return printReport(session, question.apply(new Reporter(Locale.ENGLISH), investigator(session)), arrangement);
     }
 
-    final int tell(Session session, Report report, Report.Arrangement arrangement) {
+    final int printReport(Session session, Report report, Report.Arrangement arrangement) {
         List<String> missing = missing(session, report.participation());
         int answered = report.participation().answered();
         if (answered == 0) {
@@ -68,7 +68,7 @@ public abstract class InvestigationCommand extends ServerCommand {
         int all = session.answers().size() + session.troubles().size();
         Table rows = report.tables()
                 .getOrDefault(arrangement, report.tables().firstEntry().getValue());
-        table.tell(
+        table.write(
                 console, new InvestigationWords(Locale.ENGLISH).partly(report.summary(), answered, all), rows, notes);
         return missing.isEmpty() ? 0 : 1;
     }
@@ -118,7 +118,7 @@ public abstract class InvestigationCommand extends ServerCommand {
         @Override
         protected int run() throws IOException {
             if (byCommand && byKey) {
-                throw bad("Choose --by-command or --by-key.");
+                throw usageError("Choose --by-command or --by-key.");
             }
             SlowCommand.Arguments arguments = shown == Shown.VALUES
                     ? SlowCommand.Arguments.VALUES
@@ -168,15 +168,15 @@ public abstract class InvestigationCommand extends ServerCommand {
                         byAddress ? Report.Arrangement.BY_ADDRESS : Report.Arrangement.BY_CLIENT,
                         (reporter, nodes) -> reporter.clients(nodes, all));
             } else if (who.isBlank()) {
-                throw bad("--kill needs an address or the name of a client.");
+                throw usageError("--kill needs an address or the name of a client.");
             }
             return kill(connect(ConnectionMode.OPERATE, confirmation.name), who);
         }
 
         private int kill(Session session, String name) {
             Investigator nodes = investigator(session);
-            List<ClientConnection> found = nodes.clients(all).called(name);
-            missing(session, nodes.participation()).forEach(console::complain);
+            List<ClientConnection> found = nodes.clients(all).matching(name);
+            missing(session, nodes.participation()).forEach(console::warn);
             if (found.isEmpty()) {
                 return console.failed("No client has the address or name " + name + ".");
             }
@@ -193,10 +193,9 @@ public abstract class InvestigationCommand extends ServerCommand {
             ClosedConnections result = nodes.close(found);
             String done = "Closed " + result.closed() + " of " + sessions + ".";
             new TableReport()
-                    .tell(console, new InvestigationWords.Summary(done, ""), new ClientList(found).each(), List.of());
+                    .write(console, new InvestigationWords.Summary(done, ""), new ClientList(found).each(), List.of());
 
-            result.refusals()
-                    .forEach((node, reason) -> console.complain(node.hostAndPort() + " refuses it: " + reason));
+            result.refusals().forEach((node, reason) -> console.warn(node.hostAndPort() + " refuses it: " + reason));
             return result.closed() > 0 && result.refusals().isEmpty() ? 0 : 1;
         }
     }
@@ -261,21 +260,21 @@ public abstract class InvestigationCommand extends ServerCommand {
         @Override
         protected int run() throws IOException {
             if (seconds < 1 || seconds > MAX_SECONDS) {
-                throw bad("--seconds can be 1 to " + MAX_SECONDS + ".");
+                throw usageError("--seconds can be 1 to " + MAX_SECONDS + ".");
             }
             Session session = connect(ConnectionMode.OPERATE, confirmation.name);
             Investigator nodes = investigator(session);
-            HotKeys.Method way = clients ? HotKeys.Method.MONITOR : nodes.hotKeyWay();
-            console.note(new HotKeyWords(Locale.ENGLISH).cost(way, seconds));
+            HotKeys.Method method = clients ? HotKeys.Method.MONITOR : nodes.hotKeyMethod();
+            console.note(new HotKeyWords(Locale.ENGLISH).cost(method, seconds));
             if (!yes && !console.isConfirmed("Start? Type yes: ")) {
                 return console.failed("Nothing was started. --yes starts without asking.");
             }
             AtomicBoolean isStopped = new AtomicBoolean();
             try (SafeStop ignored =
                     new SafeStop(() -> isStopped.set(true), "Stopped. The servers will soon end the extra work.")) {
-                HotKeySearch search = new HotKeySearch(way, Duration.ofSeconds(seconds), isStopped::get);
+                HotKeySearch search = new HotKeySearch(method, Duration.ofSeconds(seconds), isStopped::get);
                 Report report = new Reporter(Locale.ENGLISH).hotKeys(nodes, search);
-                return tell(session, report, Report.Arrangement.BY_KEY);
+                return printReport(session, report, Report.Arrangement.BY_KEY);
             }
         }
     }

@@ -156,7 +156,7 @@ public final class NodeCommands {
 
         @Override
         protected ConnectionRequest servers() {
-            return request(besidesNode(words));
+            return request(seedsBeforeNode(words));
         }
 
         @Override
@@ -199,7 +199,7 @@ public final class NodeCommands {
 
         @Override
         protected ConnectionRequest servers() {
-            return request(besidesNode(words));
+            return request(seedsBeforeNode(words));
         }
 
         @Override
@@ -232,7 +232,7 @@ public final class NodeCommands {
 
         @Override
         protected ConnectionRequest servers() {
-            return request(besidesNode(words));
+            return request(seedsBeforeNode(words));
         }
 
         @Override
@@ -315,7 +315,7 @@ public final class NodeCommands {
         @Override
         protected ConnectionRequest servers() {
             if (!words.getLast().matches("(?s)[\\w.-]+=.*")) {
-                throw bad("The option comes last, as OPTION=VALUE: " + words.getLast());
+                throw usageError("The option comes last, as OPTION=VALUE: " + words.getLast());
             }
             return request(beforeLast(words));
         }
@@ -323,15 +323,15 @@ public final class NodeCommands {
         @Override
         protected PreviewedPlan plan(Surveyed cluster) {
             Set<NodeId> chosen = nodes.stream().map(cluster::node).collect(Collectors.toSet());
-            Predicate<NodeId> isMeant = node -> chosen.isEmpty() || chosen.contains(node);
+            Predicate<NodeId> isChosen = node -> chosen.isEmpty() || chosen.contains(node);
             String[] setting = words.getLast().split("=", 2);
             return cluster.with(ConfigurationChange.plan(
                     cluster.session().gateway().forPolling(),
                     cluster.picture(),
                     cluster.session().answers().stream()
-                            .filter(answer -> isMeant.test(answer.id().orElseThrow()))
+                            .filter(answer -> isChosen.test(answer.id().orElseThrow()))
                             .toList(),
-                    isMeant,
+                    isChosen,
                     setting[0].toLowerCase(Locale.ROOT),
                     setting[1]));
         }

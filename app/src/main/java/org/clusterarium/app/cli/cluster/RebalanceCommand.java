@@ -56,11 +56,11 @@ public final class RebalanceCommand extends OperationCommand.Throttled {
     protected ConnectionRequest servers() {
         weights.forEach((node, weight) -> {
             if (!(weight >= 0)) {
-                throw bad("A weight must be 0 or more, not " + weight + " for " + node);
+                throw usageError("A weight must be 0 or more, not " + weight + " for " + node);
             }
         });
         if (!(threshold >= 0)) {
-            throw bad("A threshold must be 0 or more percent, not " + threshold);
+            throw usageError("A threshold must be 0 or more percent, not " + threshold);
         }
         return request(seeds.all);
     }
@@ -81,11 +81,11 @@ public final class RebalanceCommand extends OperationCommand.Throttled {
         weights.forEach((node, weight) -> byId.put(cluster.node(node), weight));
         Plan plan = RebalancePlanner.plan(
                 cluster.picture(), new RebalanceRequest(measure, byId, threshold, useEmptyMasters));
-        return cluster.with(plan, plan.isEmpty() ? balanced(cluster.topology()) : List.of());
+        return cluster.with(plan, plan.isEmpty() ? emptyMasterNotes(cluster.topology()) : List.of());
     }
 
     /** Returns a note for an empty plan that points out masters without slots, which the user may have expected to get some. */
-    private List<String> balanced(ClusterTopology now) {
+    private List<String> emptyMasterNotes(ClusterTopology now) {
         List<String> empty = now.masters().stream()
                 .filter(master -> master.isUsable() && master.slots().isEmpty())
                 .map(ClusterNode::name)

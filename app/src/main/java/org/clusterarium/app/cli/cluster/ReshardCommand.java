@@ -42,13 +42,13 @@ public final class ReshardCommand extends OperationCommand.Throttled {
 
     @ArgGroup(exclusive = true, multiplicity = "1")
     @SuppressWarnings("NullAway.Init")
-    private Which which;
+    private SlotSelection selection;
 
     @Override
     protected ConnectionRequest servers() {
-        Amount amount = which.amount;
+        Amount amount = selection.amount;
         if (amount != null && (amount.slots < 1 || amount.slots > HashSlot.COUNT)) {
-            throw bad("--slots must be 1 to " + HashSlot.COUNT + ", not " + amount.slots);
+            throw usageError("--slots must be 1 to " + HashSlot.COUNT + ", not " + amount.slots);
         }
         return request(seeds.all);
     }
@@ -61,7 +61,7 @@ public final class ReshardCommand extends OperationCommand.Throttled {
     @Override
     protected PreviewedPlan plan(Surveyed cluster) {
         NodeId target = cluster.node(to);
-        Amount amount = which.amount;
+        Amount amount = selection.amount;
         if (amount != null) {
             List<NodeId> sources = amount.from.contains("all")
                     ? List.of()
@@ -69,17 +69,18 @@ public final class ReshardCommand extends OperationCommand.Throttled {
             return cluster.with(
                     ReshardPlanner.plan(cluster.picture(), new ReshardRequest.Number(target, amount.slots, sources)));
         }
-        Plan plan = ReshardPlanner.plan(cluster.picture(), new ReshardRequest.Chosen(target, which.chosen));
-        SlotSet stay = which.chosen.minus(plan.movedSlots());
-        String there = Reason.of(PlanObstacle.OWNS_ALREADY, to, stay).text();
+        Plan plan = ReshardPlanner.plan(cluster.picture(), new ReshardRequest.Chosen(target, selection.chosen));
+        SlotSet alreadyOwned = selection.chosen.minus(plan.movedSlots());
+        String alreadyOwnedNote =
+                Reason.of(PlanObstacle.OWNS_ALREADY, to, alreadyOwned).text();
         if (plan.isEmpty()) {
-            throw new RefusedException(PlanObstacle.OWNS_ALREADY, to, stay);
+            throw new RefusedException(PlanObstacle.OWNS_ALREADY, to, alreadyOwned);
         }
-        return cluster.with(plan, stay.isEmpty() ? List.of() : List.of(there));
+        return cluster.with(plan, alreadyOwned.isEmpty() ? List.of() : List.of(alreadyOwnedNote));
     }
 
     /** The slots to move: either a number of slots or explicit ranges. */
-    static final class Which {
+    static final class SlotSelection {
         @ArgGroup(exclusive = false)
         private @Nullable Amount amount;
 

@@ -59,7 +59,8 @@ public final class SetTimeoutCommand extends ServerCommand {
     protected int run() throws IOException {
         String typed = words.getLast();
         if (!typed.matches("[0-9]{1,9}") || Integer.parseInt(typed) < MIN_TIMEOUT_MILLIS) {
-            throw bad("The node timeout comes last, as milliseconds from " + MIN_TIMEOUT_MILLIS + " on: " + typed);
+            throw usageError(
+                    "The node timeout comes last, as milliseconds from " + MIN_TIMEOUT_MILLIS + " on: " + typed);
         }
         long millis = Long.parseLong(typed);
         Session session = connect(request(beforeLast(words)), ConnectionMode.OPERATE, confirmation.name);
@@ -73,7 +74,7 @@ public final class SetTimeoutCommand extends ServerCommand {
             List<NodeAddress> unsaved = nodes.stream()
                     .filter(node -> !session.ask(node, "CONFIG", "REWRITE").equals(OK))
                     .toList();
-            tell(millis, before, unsaved);
+            printResult(millis, before, unsaved);
         }
         return 0;
     }
@@ -106,7 +107,7 @@ public final class SetTimeoutCommand extends ServerCommand {
             // a node that did not reply may still have applied the change
             changed.put(node, old);
             if (!reply.equals(OK)) {
-                throw takenBack(session, node, reply, changed);
+                throw rollBack(session, node, reply, changed);
             }
         });
     }
@@ -119,24 +120,24 @@ public final class SetTimeoutCommand extends ServerCommand {
         throw new RefusedException(PlanObstacle.TELLS_NOTHING, node.hostAndPort(), reply.complaint());
     }
 
-    private static RefusedException takenBack(
+    private static RefusedException rollBack(
             Session session, NodeAddress node, NodeReply reply, Map<NodeAddress, String> changed) {
-        List<String> left = new ArrayList<>();
+        List<String> notRestored = new ArrayList<>();
         changed.forEach((one, old) -> {
             if (!session.ask(one, "CONFIG", "SET", NAME, old).equals(OK)) {
-                left.add(one.hostAndPort());
+                notRestored.add(one.hostAndPort());
             }
         });
         RefusedException refused =
                 new RefusedException(PlanObstacle.REFUSES, node.hostAndPort(), "CONFIG SET " + NAME, reply.complaint());
-        String rest = left.isEmpty()
+        String rest = notRestored.isEmpty()
                 ? " All nodes have their former timeout."
-                : " These could not be set back and may have the new one: " + String.join(", ", left) + ".";
+                : " These could not be set back and may have the new one: " + String.join(", ", notRestored) + ".";
         return new RefusedException(refused.getMessage() + rest, refused.reason());
     }
 
-    private void tell(long millis, Map<NodeAddress, String> before, List<NodeAddress> unsaved) {
-        console.tell(
+    private void printResult(long millis, Map<NodeAddress, String> before, List<NodeAddress> unsaved) {
+        console.printResult(
                 () -> new Document(
                         true,
                         millis,

@@ -56,19 +56,19 @@ public abstract class IncidentCommand extends BaseCommand {
     final IncidentWords words = new IncidentWords(Locale.ENGLISH, ZoneId.systemDefault());
 
     /** Prints incidents, each with the name of its deployment. Returns the exit code. */
-    abstract int tell(List<Map.Entry<String, Incident>> found, History history) throws IOException;
+    abstract int printIncidents(List<Map.Entry<String, Incident>> found, History history) throws IOException;
 
     /** Reads the incidents of the last days, and prints them. */
     final int read(int days) throws IOException {
         HistorySource source = new HistorySource(from);
         if (!source.isValid()) {
-            throw bad("--from needs http://HOST:PORT or ssh://USER@HOST, without a password.");
+            throw usageError("--from needs http://HOST:PORT or ssh://USER@HOST, without a password.");
         }
 
         try (HistoryStore local = new HistoryStore(environment.history(), Clock.systemUTC());
                 Tunnel tunnel = source.ssh().enabled() ? environment.ssh(source.ssh(), "") : Tunnel.NONE) {
             History history = source.isLocal() ? local : new CollectorHistory(source, tunnel, List::of);
-            return tell(read(history, days), history);
+            return printIncidents(read(history, days), history);
         }
     }
 
@@ -119,14 +119,14 @@ public abstract class IncidentCommand extends BaseCommand {
         @Override
         protected int run() throws IOException {
             if (days < 1) {
-                throw bad("--days needs at least 1.");
+                throw usageError("--days needs at least 1.");
             }
             return read(days);
         }
 
         @Override
-        int tell(List<Map.Entry<String, Incident>> found, History history) {
-            console.tell(() -> IncidentDocument.of(found, words), () -> {
+        int printIncidents(List<Map.Entry<String, Incident>> found, History history) {
+            console.printResult(() -> IncidentDocument.of(found, words), () -> {
                 PrintWriter out = console.out();
                 String period = days == 1 ? "24 hours" : days + " days";
                 out.println((found.isEmpty()
@@ -150,7 +150,7 @@ public abstract class IncidentCommand extends BaseCommand {
         private static final int DAYS_KEPT = 366;
 
         /** Time that the charts show before and after the incident. */
-        private static final long AROUND_MICROS = 30 * Period.MINUTE;
+        private static final long MARGIN_MICROS = 30 * Period.MINUTE;
 
         @Parameters(
                 paramLabel = "ID",
@@ -173,7 +173,7 @@ public abstract class IncidentCommand extends BaseCommand {
         }
 
         @Override
-        int tell(List<Map.Entry<String, Incident>> found, History history) throws IOException {
+        int printIncidents(List<Map.Entry<String, Incident>> found, History history) throws IOException {
             List<Map.Entry<String, Incident>> named = id.equals(LAST)
                     ? found.stream().limit(1).toList()
                     : found.stream()
@@ -195,7 +195,7 @@ public abstract class IncidentCommand extends BaseCommand {
                         named.getFirst().getValue());
             }
             // one host may fail for several deployments in the same second
-            console.tell(() -> IncidentDocument.of(named, words), () -> {
+            console.printResult(() -> IncidentDocument.of(named, words), () -> {
                 named.forEach(this::print);
                 out.ifPresent(saved -> console.println("Saved as " + saved + "."));
             });
@@ -211,9 +211,9 @@ public abstract class IncidentCommand extends BaseCommand {
         /** Saves the report: as Markdown if the name of the file says so, otherwise as HTML. */
         private void save(Path file, History history, String deployment, Incident incident) throws IOException {
             long nowMicros = WallClock.micros();
-            long end = Math.min(nowMicros, incident.endMicros().orElse(nowMicros) + AROUND_MICROS);
+            long end = Math.min(nowMicros, incident.endMicros().orElse(nowMicros) + MARGIN_MICROS);
             Period period =
-                    new Period(incident.startMicros() - AROUND_MICROS, Math.max(end, incident.startMicros() + 1));
+                    new Period(incident.startMicros() - MARGIN_MICROS, Math.max(end, incident.startMicros() + 1));
             Report report = Report.gather(
                     new Report.Subject(
                             history, deployment, Optional.empty(), period, Optional.of(incident.startMicros())),

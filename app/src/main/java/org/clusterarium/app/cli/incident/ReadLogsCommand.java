@@ -70,7 +70,7 @@ public final class ReadLogsCommand extends BaseCommand {
     protected int run() throws IOException {
         ZoneId zone = zoneName.map(this::zone).orElseGet(ZoneId::systemDefault);
         LogFiles read = LogFiles.read(files, zone);
-        read.complaints().forEach(console::complain);
+        read.complaints().forEach(console::warn);
         if (read.files().isEmpty()) {
             return console.failed("There is nothing to tell. Name log files of Redis or Valkey servers.");
         }
@@ -80,41 +80,42 @@ public final class ReadLogsCommand extends BaseCommand {
         if (out.isPresent()) {
             RecordingStore.save(report.recording(), out.get());
         }
-        Story told = Story.of(report);
+        Story failoverStory = Story.of(report);
         LogGapWords gaps = new LogGapWords(Locale.ENGLISH, zone);
-        console.tell(
+        console.printResult(
                 () -> new Document(
                         List.copyOf(report.servers()),
-                        told.sentences().stream()
-                                .map(one -> new Line(told.at(one), one.text()))
+                        failoverStory.sentences().stream()
+                                .map(one -> new Line(failoverStory.at(one), one.text()))
                                 .toList(),
                         report.gaps().stream().map(gaps::of).toList()),
                 () -> {
-                    print(report, read.files(), told, zone);
+                    print(report, read.files(), failoverStory, zone);
                     report.gaps().forEach(gap -> console.println(gaps.of(gap)));
                     out.ifPresent(file -> console.println("Saved as " + file + "."));
                 });
         return 0;
     }
 
-    private void print(LogReport report, List<LogFile> files, Story told, ZoneId zone) {
+    private void print(LogReport report, List<LogFile> files, Story failoverStory, ZoneId zone) {
 
         long lines = files.stream().mapToLong(LogFile::lines).sum();
         console.println(
                 Counted.of(lines, "line") + " of " + Counted.of(report.servers().size(), "server") + " read.");
-        if (told.sentences().isEmpty()) {
+        if (failoverStory.sentences().isEmpty()) {
             console.println("No server failed, and no replica took over.");
         }
-        told.sentences()
+        failoverStory
+                .sentences()
                 .forEach(sentence ->
-                        console.println(TIME.format(told.at(sentence).atZone(zone)) + "  " + sentence.text()));
+                        console.println(TIME.format(failoverStory.at(sentence).atZone(zone)) + "  " + sentence.text()));
     }
 
     private ZoneId zone(String name) {
         try {
             return ZoneId.of(name);
         } catch (java.time.DateTimeException e) {
-            throw bad("There is no time zone " + name + ".");
+            throw usageError("There is no time zone " + name + ".");
         }
     }
 

@@ -81,7 +81,7 @@ public final class EditKeyCommand extends KeyCommand {
     @Override
     protected int run() throws IOException {
         if (changes.expire != null && changes.expire < 1) {
-            throw bad("--expire needs at least 1 second. --persist lets a key never expire.");
+            throw usageError("--expire needs at least 1 second. --persist lets a key never expire.");
         }
         ConnectionRequest request = request(key.seeds());
         KeyService service = service(request, ConnectionMode.OPERATE, confirmation.name);
@@ -106,13 +106,13 @@ public final class EditKeyCommand extends KeyCommand {
         KeyChange.Done done = apply(service, change);
         String text = words.done(change, done);
         Optional<String> undo = done.undo()
-                .flatMap(back -> option(back, copy, details))
-                .map(option -> "clusterarium cluster edit-key " + place(request) + " "
+                .flatMap(undoChange -> undoOption(undoChange, copy, details))
+                .map(undoOption -> "clusterarium cluster edit-key " + serverArguments(request) + " "
                         + quoted(done.key().name())
                         + (done.key().database() == 0
                                 ? ""
-                                : " --database " + done.key().database()) + " " + option);
-        console.tell(() -> new Document(true, done.key().name(), text, undo), () -> {
+                                : " --database " + done.key().database()) + " " + undoOption);
+        console.printResult(() -> new Document(true, done.key().name(), text, undo), () -> {
             console.println(text);
             undo.ifPresent(command -> console.println("To undo it, run: " + command));
         });
@@ -151,25 +151,25 @@ public final class EditKeyCommand extends KeyCommand {
         }
     }
 
-    private static void save(KeyService service, Path file, KeyId key, KeyChange back) throws IOException {
+    private static void save(KeyService service, Path file, KeyId key, KeyChange undoChange) throws IOException {
         try {
-            if (back instanceof KeyChange.Restore restore) {
+            if (undoChange instanceof KeyChange.Restore restore) {
                 Files.writeString(
                         file,
                         Json.write(new Copy(
                                 restore.expiresAtMillis(), restore.dump().bytes())));
-            } else if (back instanceof KeyChange.Put put && put.after().isPresent()) {
+            } else if (undoChange instanceof KeyChange.Put put && put.after().isPresent()) {
                 Files.write(file, put.after().get().bytes());
             } else {
                 BusyFiles.delete(file);
             }
         } catch (IOException notSaved) {
-            await(service.change(key, back));
+            await(service.change(key, undoChange));
             throw notSaved;
         }
     }
 
-    private String place(ConnectionRequest request) {
+    private String serverArguments(ConnectionRequest request) {
         return request.saved().isPresent()
                 ? "--connection " + quoted(request.saved().get())
                 : request.seeds().getFirst().hostAndPort();
@@ -180,9 +180,9 @@ public final class EditKeyCommand extends KeyCommand {
     }
 
     /** The option of the command that undoes a change; empty if a copy is needed and missing. */
-    private Optional<String> option(KeyChange back, Optional<Path> copy, KeyDetails before) {
+    private Optional<String> undoOption(KeyChange undoChange, Optional<Path> copy, KeyDetails before) {
         Optional<String> file = copy.map(path -> quoted(path.toString()));
-        return switch (back) {
+        return switch (undoChange) {
             case KeyChange.Expire expire -> Optional.of("--persist");
             case KeyChange.ExpireAt expire ->
                 before.facts()

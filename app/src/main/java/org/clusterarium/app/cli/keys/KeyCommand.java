@@ -107,7 +107,7 @@ public abstract class KeyCommand extends ServerCommand {
             })
     public static final class Show extends KeyCommand {
         /** Maximum number of characters printed per value. A longer value would fill the terminal. */
-        private static final int LONGEST = 2_000;
+        private static final int MAX_VALUE_LENGTH = 2_000;
 
         @Mixin
         private final KeyArguments key = new KeyArguments();
@@ -120,12 +120,13 @@ public abstract class KeyCommand extends ServerCommand {
             KeyService service = service(request(key.seeds()), ConnectionMode.OBSERVE, "");
             KeyDetails details = await(service.describe(key.id()));
             if (details.facts().isEmpty()) {
-                console.tell(() -> Document.of(details, List.of()), () -> console.println(words.missing(details)));
+                console.printResult(
+                        () -> Document.of(details, List.of()), () -> console.println(words.missing(details)));
                 return 1;
             }
             KeyType type = details.facts().get().type();
             KeyContent content = isShown ? content(service, details, key.element) : new KeyContent(List.of());
-            console.tell(() -> Document.of(details, content.elements()), () -> {
+            console.printResult(() -> Document.of(details, content.elements()), () -> {
                 console.println(details.key().name());
                 print(words.facts(details));
                 if (isShown) {
@@ -158,8 +159,9 @@ public abstract class KeyCommand extends ServerCommand {
             for (KeyContent.Element element : content.elements()) {
                 boolean hasName = type != KeyType.STRING && type != KeyType.SET;
                 String value = element.value().text();
-                String shown =
-                        value.length() <= LONGEST ? value : value.substring(0, LONGEST) + "… (--json shows more)";
+                String shown = value.length() <= MAX_VALUE_LENGTH
+                        ? value
+                        : value.substring(0, MAX_VALUE_LENGTH) + "… (--json shows more)";
                 console.println((hasName ? element.name() + "  " : "") + shown);
             }
             String gap = words.gap(type, content);
@@ -211,7 +213,7 @@ public abstract class KeyCommand extends ServerCommand {
                 "It is slow on purpose, so that clients do not notice it. Ctrl-C ends it and shows what was found."
             })
     public static final class Find extends KeyCommand implements KeySearch.Listener {
-        private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+        private static final long PROGRESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
         @Mixin
         private final Seeds seeds = new Seeds();
@@ -234,7 +236,7 @@ public abstract class KeyCommand extends ServerCommand {
                 paramLabel = "NUMBER",
                 defaultValue = "100",
                 description = "Stop after this many keys (default 100).")
-        private int most;
+        private int maxKeys;
 
         @Option(names = "--database", paramLabel = "NUMBER", description = "Database of the keys (default 0).")
         private int database;
@@ -242,7 +244,7 @@ public abstract class KeyCommand extends ServerCommand {
         @Option(
                 names = "--rate",
                 paramLabel = "NUMBER",
-                defaultValue = "" + KeySearch.GENTLE,
+                defaultValue = "" + KeySearch.GENTLE_RATE,
                 description = "SCAN commands per second on each master (default 15). Each reads about 1,000 keys.")
         private int rate;
 
@@ -250,7 +252,7 @@ public abstract class KeyCommand extends ServerCommand {
         private final TableReport table = new TableReport();
 
         private final List<KeySearch.Match> found = new ArrayList<>();
-        private long toldNanos;
+        private long lastProgressNanos;
         private long seen;
         private long all;
         private volatile boolean isStopped;
@@ -260,7 +262,7 @@ public abstract class KeyCommand extends ServerCommand {
                     pattern,
                     slot == null ? OptionalInt.empty() : OptionalInt.of(slot),
                     database,
-                    most,
+                    maxKeys,
                     rate,
                     slot != null);
         }
@@ -268,13 +270,13 @@ public abstract class KeyCommand extends ServerCommand {
         /** Returns 1 if nothing was found, or the search did not reach its end. */
         @Override
         protected int run() throws IOException {
-            if (most < 1 || rate < 1) {
-                throw bad("--limit and --rate must be at least 1.");
+            if (maxKeys < 1 || rate < 1) {
+                throw usageError("--limit and --rate must be at least 1.");
             }
             ConnectionRequest request = request(seeds.all);
             table.validate(this);
             KeyService service = service(request, ConnectionMode.OBSERVE, "");
-            toldNanos = System.nanoTime();
+            lastProgressNanos = System.nanoTime();
             try (SafeStop ignored = new SafeStop(() -> isStopped = true, "Stopped. Nothing was changed.")) {
                 Optional<KeyRefusedException> gap = Optional.empty();
                 try {
@@ -282,13 +284,13 @@ public abstract class KeyCommand extends ServerCommand {
                 } catch (KeyRefusedException refused) {
                     gap = Optional.of(refused);
                 }
-                table.tell(
+                table.write(
                         console,
                         words.found(search(), found.size(), seen, all, !isStopped),
                         KeySearch.table(found),
                         List.of());
                 // the keys of the other masters are still worth showing
-                gap.map(words::problem).ifPresent(console::complain);
+                gap.map(words::problem).ifPresent(console::warn);
                 return found.isEmpty() || isStopped || gap.isPresent() ? 1 : 0;
             }
         }
@@ -303,8 +305,8 @@ public abstract class KeyCommand extends ServerCommand {
             seen = seenNow;
             all = allNow;
             long now = System.nanoTime();
-            if (now - toldNanos > PAUSE_NANOS && Terminal.showsProgress()) {
-                toldNanos = now;
+            if (now - lastProgressNanos > PROGRESS_INTERVAL_NANOS && Terminal.showsProgress()) {
+                lastProgressNanos = now;
                 console.note(
                         words.found(search(), found.size(), seen, all, true).detail());
             }

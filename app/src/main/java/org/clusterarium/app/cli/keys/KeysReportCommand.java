@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
 public final class KeysReportCommand extends ServerCommand {
     private static final Pattern ON_SERVER = Pattern.compile("ssh://([^/]+)(/.+)");
 
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long PROGRESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     @Parameters(
             paramLabel = "FILE",
@@ -79,12 +79,12 @@ public final class KeysReportCommand extends ServerCommand {
 
     private final Quantities quantities = new Quantities(Locale.ENGLISH);
 
-    private final KeyReading reading = new KeyReading(this::tellProgress);
+    private final KeyReading reading = new KeyReading(this::printProgress);
 
     /** The cluster whose keys are read. */
     private Optional<ClusterPicture> origin = Optional.empty();
 
-    private long toldNanos = System.nanoTime();
+    private long lastProgressNanos = System.nanoTime();
 
     /**
      * A file with keys.
@@ -98,7 +98,7 @@ public final class KeysReportCommand extends ServerCommand {
     protected int run() throws IOException {
         Optional<ConnectionRequest> from = requestIfNamed(servers);
         if (files.isEmpty() && from.isEmpty()) {
-            throw bad("Name an RDB file, or a server with --from.");
+            throw usageError("Name an RDB file, or a server with --from.");
         }
         List<File> named = files.stream().map(this::file).toList();
         try (SafeStop ignored = new SafeStop(reading::stop, "Stopped. Nothing was changed.")) {
@@ -109,7 +109,7 @@ public final class KeysReportCommand extends ServerCommand {
             if (from.isPresent()) {
                 readServers(from.get());
             }
-            return tell(reading.result(), before);
+            return printReport(reading.result(), before);
         }
     }
 
@@ -119,7 +119,7 @@ public final class KeysReportCommand extends ServerCommand {
         }
         Matcher parts = ON_SERVER.matcher(text);
         if (!parts.matches()) {
-            throw bad("A file on another machine is named as ssh://USER@HOST/PATH: " + text);
+            throw usageError("A file on another machine is named as ssh://USER@HOST/PATH: " + text);
         }
         return new File(text, Optional.of(checked(() -> ssh("ssh://", parts.group(1)))), parts.group(2));
     }
@@ -132,7 +132,7 @@ public final class KeysReportCommand extends ServerCommand {
         if (source.bytes() == 0) {
             return ReportDocument.read(file);
         }
-        if (!source.isWhole()) {
+        if (!source.isComplete()) {
             throw new IOException(file + " cannot be compared, because a part is missing: " + source.problem());
         }
         return read.report();
@@ -162,7 +162,7 @@ public final class KeysReportCommand extends ServerCommand {
             SshSettings host = file.host().orElseThrow();
             Trouble trouble =
                     new Trouble(NodeAddress.of(host.host(), host.port()), e.kind(), String.valueOf(e.getMessage()), 0);
-            throw new IOException(new TroubleWords(Locale.ENGLISH).whole(trouble), e);
+            throw new IOException(new TroubleWords(Locale.ENGLISH).full(trouble), e);
         }
     }
 
@@ -195,26 +195,26 @@ public final class KeysReportCommand extends ServerCommand {
         }
     }
 
-    private int tell(KeyInventory keys, Optional<KeyReport> before) {
+    private int printReport(KeyInventory keys, Optional<KeyReport> before) {
         if (keys.isNothing()) {
             return console.failed(keys.sources().stream()
                     .map(source -> source.name() + ": " + sentence(source.problem()))
                     .collect(Collectors.joining(System.lineSeparator())));
         }
-        console.tell(() -> ReportDocument.of(keys, before), () -> {
-            if (!keys.sources().stream().allMatch(KeySource::isWhole)) {
+        console.printResult(() -> ReportDocument.of(keys, before), () -> {
+            if (!keys.sources().stream().allMatch(KeySource::isComplete)) {
                 console.println("This report is incomplete, because not all keys could be read.");
             }
             ReportText text = new ReportText(console.out());
             text.print(keys.report());
-            keys.report().heavySlot().ifPresent(this::tellOfMove);
+            keys.report().heavySlot().ifPresent(this::printMoveHint);
             before.ifPresent(old -> text.printGrowth(old, keys.report()));
         });
         boolean isWhole = true;
         for (KeySource source : keys.sources()) {
-            if (!source.isWhole()) {
+            if (!source.isComplete()) {
                 isWhole = false;
-                console.complain(source.name() + " was not read to its end: " + sentence(source.problem()) + " "
+                console.warn(source.name() + " was not read to its end: " + sentence(source.problem()) + " "
                         + quantities.count(source.keys()) + " keys before that are in the report.");
             }
         }
@@ -222,7 +222,7 @@ public final class KeysReportCommand extends ServerCommand {
     }
 
     /** Prints a command that moves a heavy slot to the master with the least data, if the keys come from a cluster with several masters. */
-    private void tellOfMove(KeyGroup slot) {
+    private void printMoveHint(KeyGroup slot) {
         Optional<ClusterNode> target = origin.flatMap(picture -> picture.topology().masters().stream()
                 .filter(picture.topology()::isServing)
                 .filter(master -> !picture.topology().slotsOf(master.id()).contains(Integer.parseInt(slot.name())))
@@ -241,10 +241,10 @@ public final class KeysReportCommand extends ServerCommand {
         return problem.endsWith(".") ? problem : problem + ".";
     }
 
-    private synchronized void tellProgress(String name, long bytes, long size) {
+    private synchronized void printProgress(String name, long bytes, long size) {
         long now = System.nanoTime();
-        if (now - toldNanos > PAUSE_NANOS && Terminal.showsProgress()) {
-            toldNanos = now;
+        if (now - lastProgressNanos > PROGRESS_INTERVAL_NANOS && Terminal.showsProgress()) {
+            lastProgressNanos = now;
             String all = size == Long.MAX_VALUE ? "" : " of " + quantities.bytes(size);
             console.note("Read " + quantities.bytes(bytes) + all + " of " + name + ".");
         }

@@ -116,12 +116,12 @@ public final class ReportText {
      *
      * @param all total bytes, for the percentage of each group; 0 to print no percentages
      */
-    private void table(String heading, List<KeyGroup> groups, int most, long all) {
+    private void table(String heading, List<KeyGroup> groups, int maxRows, long all) {
         if (groups.isEmpty()) {
             return;
         }
         heading(heading, "keys");
-        for (KeyGroup group : groups.subList(0, Math.min(most, groups.size()))) {
+        for (KeyGroup group : groups.subList(0, Math.min(maxRows, groups.size()))) {
             String share = all == 0 ? "" : String.format(Locale.ENGLISH, "%.1f %%", 100.0 * group.bytes() / all);
             row(
                     group.name().isEmpty() ? "(other names)" : group.name(),
@@ -129,8 +129,8 @@ public final class ReportText {
                     group.bytes(),
                     share);
         }
-        if (groups.size() > most) {
-            out.println("and " + (groups.size() - most) + " more; --json lists all");
+        if (groups.size() > maxRows) {
+            out.println("and " + (groups.size() - maxRows) + " more; --json lists all");
         }
     }
 

@@ -41,7 +41,7 @@ public final class LabArguments {
     @Option(
             names = "--sentinel",
             description = "Start a master with two replicas and three Sentinels instead of a cluster.")
-    private boolean isWatched;
+    private boolean useSentinels;
 
     @Option(names = "--sentinels", paramLabel = "N", description = "Number of Sentinels (default: one per host).")
     private @Nullable Integer sentinels;
@@ -60,7 +60,7 @@ public final class LabArguments {
 
     /** @throws IllegalArgumentException if a value is out of its range */
     public LabOptions options() {
-        boolean hasSentinels = isWatched || sentinels != null;
+        boolean hasSentinels = useSentinels || sentinels != null;
         LabOptions usual = hasSentinels ? LabOptions.SENTINELS : LabOptions.DEFAULT;
         return new LabOptions(
                 hosts,

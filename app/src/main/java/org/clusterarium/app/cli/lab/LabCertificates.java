@@ -63,11 +63,11 @@ final class LabCertificates {
     }
 
     private void write(LabTls tls) throws IOException, GeneralSecurityException {
-        ExtensionsGenerator signs = new ExtensionsGenerator();
-        signs.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
-        signs.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
-        ExtensionsGenerator serves = new ExtensionsGenerator();
-        serves.addExtension(Extension.subjectAlternativeName, false, loopbackNames());
+        ExtensionsGenerator caExtensions = new ExtensionsGenerator();
+        caExtensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
+        caExtensions.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
+        ExtensionsGenerator nodeExtensions = new ExtensionsGenerator();
+        nodeExtensions.addExtension(Extension.subjectAlternativeName, false, loopbackNames());
         KeyPair nodes = newKeys();
 
         Files.createDirectories(tls.folder());
@@ -76,8 +76,8 @@ final class LabCertificates {
                     tls.key(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         }
         pem(tls.key(), "PRIVATE KEY", nodes.getPrivate().getEncoded());
-        pem(tls.authority(), "CERTIFICATE", certificate(AUTHORITY, authority, signs));
-        pem(tls.certificate(), "CERTIFICATE", certificate(NODES, nodes, serves));
+        pem(tls.authority(), "CERTIFICATE", certificate(AUTHORITY, authority, caExtensions));
+        pem(tls.certificate(), "CERTIFICATE", certificate(NODES, nodes, nodeExtensions));
     }
 
     private static KeyPair newKeys() throws GeneralSecurityException {

@@ -60,7 +60,8 @@ public final class LabRunCommand extends BaseCommand {
         long start = System.nanoTime();
         try (EmbeddedLab lab = start(options, transport)) {
             long nanos = System.nanoTime() - start;
-            console.tell(() -> document(lab, options, transport, nanos), () -> print(lab, options, transport, nanos));
+            console.printResult(
+                    () -> document(lab, options, transport, nanos), () -> print(lab, options, transport, nanos));
             if (!TrainingCommands.run(environment, lab.seeds().get(0))) {
                 new CountDownLatch(1).await();
             }

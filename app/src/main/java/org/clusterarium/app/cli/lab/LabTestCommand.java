@@ -197,7 +197,7 @@ public final class LabTestCommand extends BaseCommand {
         } else if (outcomes.isEmpty()) {
             return console.failed(problem.orElseThrow());
         }
-        problem.ifPresent(console::complain);
+        problem.ifPresent(console::warn);
         return save(new LabTestReport(options, limits(), servers, outcomes, problem));
     }
 
@@ -235,7 +235,7 @@ public final class LabTestCommand extends BaseCommand {
         Path page = Files.writeString(folder.resolve(PAGE), LabTestPage.html(report));
         Files.writeString(folder.resolve(JSON), Json.write(report.document()) + "\n");
         Files.writeString(folder.resolve(XML), report.junitXml());
-        console.tell(report::document, () -> {
+        console.printResult(report::document, () -> {
             console.progress("");
             console.progress(report.answer());
             console.progress("The report is " + page + ".");

@@ -156,24 +156,24 @@ final class MigrateCommand extends ServerCommand {
 
     @Override
     protected int run() throws IOException {
-        if (isNamed() || rate < 0 || confirmations.size() > 2) {
-            throw bad(
+        if (isServerNamed() || rate < 0 || confirmations.size() > 2) {
+            throw usageError(
                     "Name the sides by SOURCE and TARGET only, with at most one --confirm for each. --rate cannot be negative.");
         } else if (finish ? switchAsked : reopen) {
-            throw bad("--reopen needs --finish, and --finish cannot be combined with --switch.");
+            throw usageError("--reopen needs --finish, and --finish cannot be combined with --switch.");
         } else if (target.isEmpty() && !reopen) {
-            throw bad("Name the TARGET too.");
+            throw usageError("Name the TARGET too.");
         } else if (!switchAsked && (keepFollowing || !redirect.isEmpty())) {
-            throw bad("--redirect and --keep-following need --switch.");
+            throw usageError("--redirect and --keep-following need --switch.");
         }
         List<String> names = confirmations.isEmpty() ? List.of("") : confirmations;
         ConnectionRequest.OtherServer own = login.at(Optional.empty(), this);
         MigrateJob job = new MigrateJob(this);
         if (target.isEmpty()) {
-            return job.reopen(side(environment, named(source), source, sourceMaster, names.getFirst()));
+            return job.reopen(side(environment, requestFor(source), source, sourceMaster, names.getFirst()));
         }
-        ConnectionRequest to = named(target);
-        ConnectionRequest given = named(source);
+        ConnectionRequest to = requestFor(target);
+        ConnectionRequest given = requestFor(source);
         boolean hasOwnLogin =
                 !own.user().isEmpty() || own.passwordFile().isPresent() || own.ask() || environment.hasOtherPassword();
         boolean sharesLogin = !hasOwnLogin && given.saved().isEmpty() && needsLogin(given);
@@ -207,7 +207,7 @@ final class MigrateCommand extends ServerCommand {
      *
      * @param word the name of a saved connection, or addresses separated by commas
      */
-    private ConnectionRequest named(String word) {
+    private ConnectionRequest requestFor(String word) {
         return environment.saved().stream()
                 .filter(saved -> saved.name().equals(word))
                 .findFirst()

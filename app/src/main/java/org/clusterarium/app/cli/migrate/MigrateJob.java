@@ -37,8 +37,8 @@ final class MigrateJob {
     private final Console console;
     private final MigrationWords words = new MigrationWords(Locale.ENGLISH);
 
-    private Optional<MigrationStatus> told = Optional.empty();
-    private long toldNanos;
+    private Optional<MigrationStatus> lastStatus = Optional.empty();
+    private long lastPrintedNanos;
     private volatile boolean isStopping;
 
     MigrateJob(MigrateCommand command) {
@@ -66,21 +66,21 @@ final class MigrateJob {
         preview.switchRisk()
                 .filter(risk -> switches && !accepted.contains(risk.kind().acceptedAs()))
                 .ifPresent(obstacles::add);
-        say(words.preview(preview, command.rate));
+        printLines(words.preview(preview, command.rate));
         Stream.concat(preview.notices().stream(), preview.switchRisk().stream())
                 .filter(notice -> !obstacles.contains(notice))
-                .forEach(notice -> say(List.of("[NOTE] " + words.of(notice))));
+                .forEach(notice -> printLines(List.of("[NOTE] " + words.of(notice))));
         if (switches) {
-            say(words.switchPlan(preview, command.redirect));
+            printLines(words.switchPlan(preview, command.redirect));
         } else if (command.switchAsked) {
-            say(List.of("The applications were already switched to " + target.name() + "."));
+            printLines(List.of("The applications were already switched to " + target.name() + "."));
         }
         if (!obstacles.isEmpty()) {
             return console.failed(
                     obstacles.stream().map(MigrateJob::sentence).collect(Collectors.joining(System.lineSeparator()))
                             + System.lineSeparator() + "Nothing was changed.");
         } else if (command.dryRun) {
-            console.tell(() -> document(preview, Optional.empty()), () -> {});
+            console.printResult(() -> document(preview, Optional.empty()), () -> {});
             return 0;
         } else if (!isConfirmed(service.earlier().isPresent() && !switches)) {
             return console.failed("Nothing was changed. Answer yes at a terminal, or add --yes.");
@@ -101,12 +101,12 @@ final class MigrateJob {
                     "After --finish, the way back needs a new copy. Nothing was changed. Answer yes at a terminal, or add --yes.");
         }
         List<Notice> notes = work.get();
-        notes.forEach(note -> say(List.of("[NOTE] " + words.of(note))));
+        notes.forEach(note -> printLines(List.of("[NOTE] " + words.of(note))));
         boolean isVerified = isVerified(notes)
                 && !(command.reopen && notes.stream().anyMatch(note -> note.kind() == Kind.STILL_READ_ONLY));
         String checks = " Checked: its keys, its login and its files are gone."
                 + (command.reopen ? " The users have their previous rights." : "");
-        console.tell(
+        console.printResult(
                 () -> new FinishedDocument(
                         true, isVerified, notes.stream().map(this::note).toList()),
                 () -> console.println(mark(isVerified) + "The migration is finished." + (isVerified ? checks : "")));
@@ -114,7 +114,7 @@ final class MigrateJob {
     }
 
     private static boolean isVerified(List<Notice> notes) {
-        return notes.stream().noneMatch(note -> note.kind().isDoubt());
+        return notes.stream().noneMatch(note -> note.kind().meansUnverified());
     }
 
     private static String mark(boolean isVerified) {
@@ -123,13 +123,13 @@ final class MigrateJob {
 
     private int follow(Migration migration, MigrationPreview preview, boolean switches) {
         CompletableFuture<Void> ended = migration.ended().toCompletableFuture();
-        CompletableFuture<Void> go = new CompletableFuture<>();
+        CompletableFuture<Void> switchConfirmed = new CompletableFuture<>();
         CompletableFuture<Void> switched = switches
-                ? go.thenCompose(now -> migration.switchOver(
+                ? switchConfirmed.thenCompose(now -> migration.switchOver(
                         command.redirect, command.accepted().contains(Kind.WRITES_NOT_STOPPED)))
                 : CompletableFuture.completedFuture(null);
         if (command.yes) {
-            go.complete(null);
+            switchConfirmed.complete(null);
         }
         boolean endsWithSwitch = command.switchAsked && !command.keepFollowing;
         Runnable stop = () -> {
@@ -144,13 +144,15 @@ final class MigrateJob {
         try (var signal =
                 new SafeStop(stop, "The migration did not stop in time. Nothing is lost: --resume continues it.")) {
             while (!ended.isDone()) {
-                tell(
+                printStatus(
                         migration.status(),
                         !(endsWithSwitch && migration.status().pauseMillis().isPresent()));
-                if (!switched.isDone() && !go.isDone() && migration.status().phase() == Phase.FOLLOWING) {
+                if (!switched.isDone()
+                        && !switchConfirmed.isDone()
+                        && migration.status().phase() == Phase.FOLLOWING) {
                     // replication continues during the prompt, so the user can choose when to switch
                     if (console.isConfirmed("Type yes to switch now: ")) {
-                        go.complete(null);
+                        switchConfirmed.complete(null);
                     } else {
                         stop.run();
                         ended.exceptionally(failure -> null).join();
@@ -159,15 +161,15 @@ final class MigrateJob {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
             }
             MigrationStatus last = migration.status();
-            tell(last, false);
+            printStatus(last, false);
             Optional<Notice> failure = last.phase() == Phase.FAILED ? last.trouble() : failure(switched);
-            String wayOn = "Applications must use " + last.from() + ". With --resume, " + last.to()
+            String nextSteps = "Applications must use " + last.from() + ". With --resume, " + last.to()
                     + " follows it again. --finish ends the migration.";
             if (failure.isPresent()) {
-                return console.failed(sentence(failure.get()) + System.lineSeparator() + wayOn);
+                return console.failed(sentence(failure.get()) + System.lineSeparator() + nextSteps);
             }
             String mark = last.pauseMillis().isPresent() ? mark(isVerified(last.notes())) : "[STOPPED] ";
-            console.tell(() -> document(preview, Optional.of(last)), () -> console.println(mark + wayOn));
+            console.printResult(() -> document(preview, Optional.of(last)), () -> console.println(mark + nextSteps));
             return 0;
         }
     }
@@ -180,20 +182,24 @@ final class MigrateJob {
     }
 
     /** Prints what has changed since the last status, and repeats the progress line every 10 seconds. */
-    private void tell(MigrationStatus now, boolean isRunning) {
+    private void printStatus(MigrationStatus now, boolean isRunning) {
         List<String> lines = new ArrayList<>();
         now.notes().stream()
-                .skip(told.map(before -> before.notes().size()).orElse(0))
+                .skip(lastStatus.map(before -> before.notes().size()).orElse(0))
                 .forEach(note -> lines.add("[NOTE] " + words.of(note)));
         now.comparison().examples().stream()
-                .skip(told.map(before -> before.comparison().examples().size()).orElse(0))
+                .skip(lastStatus
+                        .map(before -> before.comparison().examples().size())
+                        .orElse(0))
                 .forEach(difference -> lines.add("[WARNING] " + words.of(difference)));
         if (now.pauseMillis().isPresent()
-                && told.filter(before -> before.pauseMillis().equals(now.pauseMillis()))
+                && lastStatus
+                        .filter(before -> before.pauseMillis().equals(now.pauseMillis()))
                         .isEmpty()) {
             lines.add(words.switched(now));
         }
-        boolean isNew = told.filter(before -> before.phase() == now.phase()
+        boolean isNew = lastStatus
+                .filter(before -> before.phase() == now.phase()
                         && before.trouble()
                                 .map(Notice::kind)
                                 .equals(now.trouble().map(Notice::kind)))
@@ -201,17 +207,17 @@ final class MigrateJob {
         if (isRunning
                 && !isStopping
                 && now.phase().compareTo(Phase.STOPPED) < 0
-                && (isNew || System.nanoTime() - toldNanos > TimeUnit.SECONDS.toNanos(REPEAT_SECONDS))) {
-            toldNanos = System.nanoTime();
+                && (isNew || System.nanoTime() - lastPrintedNanos > TimeUnit.SECONDS.toNanos(REPEAT_SECONDS))) {
+            lastPrintedNanos = System.nanoTime();
             lines.add(now.trouble()
                     .map(trouble -> "[WARNING] " + words.of(trouble))
                     .orElseGet(() -> words.state(now)));
         }
-        told = Optional.of(now);
-        say(lines);
+        lastStatus = Optional.of(now);
+        printLines(lines);
     }
 
-    private void say(List<String> lines) {
+    private void printLines(List<String> lines) {
         lines.forEach(console::progress);
     }
 

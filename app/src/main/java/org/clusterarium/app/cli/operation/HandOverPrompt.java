@@ -31,7 +31,7 @@ final class HandOverPrompt implements OperationListener {
     private String question = "";
 
     private boolean needsYes;
-    private boolean reads;
+    private boolean isReading;
 
     HandOverPrompt(Console console, InputStream in, OperationRun run) {
         this.run = run;
@@ -50,8 +50,8 @@ final class HandOverPrompt implements OperationListener {
         }
         console.note(question);
         notifyAll();
-        if (!reads) {
-            reads = true;
+        if (!isReading) {
+            isReading = true;
             Thread.ofVirtual().name("hand-over").start(this::read);
         }
     }
@@ -65,18 +65,18 @@ final class HandOverPrompt implements OperationListener {
     }
 
     private static String handedOver(Progress progress, Plan plan) {
-        OperationStep yours = progress.state().steps(StepStatus.BEGUN).stream()
+        OperationStep currentStep = progress.state().steps(StepStatus.BEGUN).stream()
                 .filter(HandOverPrompt::isHandOver)
                 .findFirst()
                 .orElseThrow();
         List<OperationStep> all = progress.state().operation().steps().stream()
                 .filter(HandOverPrompt::isHandOver)
                 .toList();
-        String turn = all.size() == 1 ? "" : (all.indexOf(yours) + 1) + " of " + all.size() + ": ";
-        if (yours.step() instanceof SentinelStep.Restart sentinel) {
+        String turn = all.size() == 1 ? "" : (all.indexOf(currentStep) + 1) + " of " + all.size() + ": ";
+        if (currentStep.step() instanceof SentinelStep.Restart sentinel) {
             return turn + "Restart the Sentinel " + sentinel.sentinel().hostAndPort() + " now, then press Enter.";
         }
-        PlanStep.HandOver work = (PlanStep.HandOver) yours.step();
+        PlanStep.HandOver work = (PlanStep.HandOver) currentStep.step();
         String nodes = work.nodes().stream()
                 .flatMap(id -> plan.node(id).stream())
                 .map(node -> node.address().hostAndPort())
@@ -99,7 +99,7 @@ final class HandOverPrompt implements OperationListener {
                 line = lines.readLine();
             }
             synchronized (this) {
-                reads = false;
+                isReading = false;
             }
             if (line == null) {
                 run.pause();

@@ -176,25 +176,25 @@ public abstract class OperationCommand extends ServerCommand {
     protected final int run() throws IOException {
         ConnectionRequest request = servers();
         if (timeoutMillis < MIN_TIMEOUT_MILLIS) {
-            throw bad("--timeout needs at least " + MIN_TIMEOUT_MILLIS + " ms.");
+            throw usageError("--timeout needs at least " + MIN_TIMEOUT_MILLIS + " ms.");
         } else if (openSlots < 1) {
-            throw bad("--pipeline needs at least one slot.");
+            throw usageError("--pipeline needs at least one slot.");
         }
         Session session = open(request);
         if (session.views().isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_NODE_ANSWERS);
         }
-        requireNothingLeft(session.topology());
+        requireNoUnfinishedOperation(session.topology());
         // a recent change takes time to reach all nodes, so retry a refused plan until the deadline
         long deadline = System.nanoTime() + Session.SETTLING_NANOS;
         PreviewedPlan planned = tryToPlan(session, deadline);
         while (planned == null) {
             LockSupport.parkNanos(Session.POLL_NANOS);
-            session = session.again();
+            session = session.refresh();
             planned = tryToPlan(session, deadline);
         }
         if (movesSlots() && session.topology().has(Capability.SLOTS)) {
-            complainOfDead(session.topology());
+            warnAboutFailedNodes(session.topology());
         }
         return perform(
                 session,
@@ -204,7 +204,7 @@ public abstract class OperationCommand extends ServerCommand {
     /** @param needsServers false if it is enough that Sentinels answer */
     protected final Session connect(ConnectionRequest request, boolean needsServers) throws IOException {
         Session session = connect(request, options(needsServers));
-        session.troubles().stream().map(TroubleWords::inEnglish).forEach(console::complain);
+        session.troubles().stream().map(TroubleWords::inEnglish).forEach(console::warn);
         return session;
     }
 
@@ -220,17 +220,17 @@ public abstract class OperationCommand extends ServerCommand {
         return session.context(environment.backups());
     }
 
-    private void requireNothingLeft(ClusterTopology now) throws IOException {
+    private void requireNoUnfinishedOperation(ClusterTopology now) throws IOException {
         List<Path> open =
-                dryRun ? List.of() : environment.journals(console::complain).unfinished(now);
+                dryRun ? List.of() : environment.journals(console::warn).unfinished(now);
         for (Path path : open) {
             if (!mayRunBeside(path)) {
-                throw new IllegalStateException(inTheWay(path));
+                throw new IllegalStateException(blockedMessage(path));
             }
         }
     }
 
-    private static String inTheWay(Path journal) {
+    private static String blockedMessage(Path journal) {
         return JournalFile.holder(journal)
                 .map(holder ->
                         new RefusedException(PlanObstacle.OTHER_PROCESS, journal.getFileName(), holder).getMessage())
@@ -243,7 +243,7 @@ public abstract class OperationCommand extends ServerCommand {
         List<NodeView> views = session.views();
         try {
             if (movesSlots() && MergedView.of(views).has(Capability.SLOTS)) {
-                Preflight.requireWhole(views);
+                Preflight.requireHealthy(views);
             }
             PreviewedPlan planned =
                     plan(new Surveyed(session, session.survey(measures()))).at(pace());
@@ -310,7 +310,7 @@ public abstract class OperationCommand extends ServerCommand {
             Rights.require(context(session), planned.plan(), planned.topology());
             return true;
         } catch (RefusedException refused) {
-            console.complain("it could not begin now: " + refused.getMessage());
+            console.warn("it could not begin now: " + refused.getMessage());
             return refused.reason().what() != PlanObstacle.NO_COMMAND;
         }
     }
@@ -319,22 +319,23 @@ public abstract class OperationCommand extends ServerCommand {
         OperationContext context = prepare(session);
         Plan plan = planned.plan();
         ClusterTopology now = planned.topology();
-        RunnerOptions options = RunnerOptions.DEFAULT.with(openSlots, yes ? accepted() : RunnerOptions.HARM);
+        RunnerOptions options =
+                RunnerOptions.DEFAULT.with(openSlots, yes ? accepted() : RunnerOptions.ACCEPTABLE_RISKS);
         OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, plan.nodes()));
-        try (OperationRun run = OperationRun.begin(
-                context, environment.journals(console::complain), plan, now, options, pace(), report)) {
+        try (OperationRun run =
+                OperationRun.begin(context, environment.journals(console::warn), plan, now, options, pace(), report)) {
             untilBegun.close();
             if (yes) {
                 PlanWords words = PlanWords.ofAddresses(now, Locale.ENGLISH);
-                run.slowerWay().map(words::risk).ifPresent(console::complain);
+                run.slowerMoveRisk().map(words::risk).ifPresent(console::warn);
             }
             return report.follow(session, run, () -> {
                 OperationState end = run.run(now);
-                boolean isUnmade = plan.kind() == PlanKind.CREATE && end.phase() == OperationPhase.FAILED;
-                return isUnmade ? clear(session, run) : OperationReport.settled(run, end);
+                boolean isFailedCreate = plan.kind() == PlanKind.CREATE && end.phase() == OperationPhase.FAILED;
+                return isFailedCreate ? clear(session, run) : OperationReport.cancelIfNothingChanged(run, end);
             });
         } catch (RefusedException refused) {
-            String wayOut = switch (refused.reason().what()) {
+            String hint = switch (refused.reason().what()) {
                 case KEY_STALLS -> " Nothing was changed; --big-keys moves it all the same.";
                 case TARGET_EVICTS, TARGET_FILLS, IMPORT_EVICTS ->
                     " Nothing was changed; --evict moves them all the same.";
@@ -343,7 +344,7 @@ public abstract class OperationCommand extends ServerCommand {
                 default -> "";
             };
             String words = new PlainNames(now, plan.nodes()).in(String.valueOf(refused.getMessage()));
-            throw new RefusedException(words + wayOut, refused.reason());
+            throw new RefusedException(words + hint, refused.reason());
         }
     }
 
@@ -356,15 +357,15 @@ public abstract class OperationCommand extends ServerCommand {
     }
 
     /** Warns about failed nodes that do not block moving slots, and prints the command that removes them. */
-    private void complainOfDead(ClusterTopology now) {
+    private void warnAboutFailedNodes(ClusterTopology now) {
         PlainNames names = new PlainNames(now, List.of());
         String seed = now.masters().stream()
                 .filter(ClusterNode::isUsable)
                 .map(master -> master.address().hostAndPort())
                 .findFirst()
                 .orElse("");
-        for (NodeId dead : Preflight.deadAside(now)) {
-            console.complain("node " + names.in(dead.value())
+        for (NodeId dead : Preflight.failedWithoutSlots(now)) {
+            console.warn("node " + names.in(dead.value())
                     + " has failed. Slots can be moved without it; if it does not come back, remove it: clusterarium"
                     + " cluster del-node " + seed + " " + dead.value());
         }
@@ -390,7 +391,7 @@ public abstract class OperationCommand extends ServerCommand {
             return new JoinCandidates(
                     session.gateway().forPolling(),
                     session.gateway().routes(),
-                    way -> session.gateway().routes(session.gateway().routes().with(List.of(way))));
+                    route -> session.gateway().routes(session.gateway().routes().with(List.of(route))));
         }
 
         public PreviewedPlan with(Plan plan) {

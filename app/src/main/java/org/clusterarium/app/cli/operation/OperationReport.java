@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 /** Runs an operation for a command and prints its progress and result. On a terminal, the progress line rewrites itself. */
 final class OperationReport implements OperationListener {
     private static final long REWRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long TELL_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(15);
-    private static final long TELL_NEWS_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long REPEAT_REASON_NANOS = TimeUnit.SECONDS.toNanos(15);
+    private static final long NEW_REASON_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final int BAR = 30;
     private static final int MAX_DOUBTS = 5;
     private static final int MAX_EXAMPLES = 3;
@@ -58,13 +58,13 @@ final class OperationReport implements OperationListener {
     private long written = began;
 
     private final PlainNames names;
-    private long toldOfWaiting;
-    private List<Object> toldAbout = List.of();
+    private long waitPrintedNanos;
+    private List<Object> lastReasonKey = List.of();
     private int slots;
     private long keys;
     private long foundKeys;
 
-    private @Nullable OperationRun served;
+    private @Nullable OperationRun currentRun;
     private @Nullable HandOverPrompt prompt;
 
     /** @param in the input on which the user confirms that a host is back */
@@ -84,19 +84,19 @@ final class OperationReport implements OperationListener {
     /** Does the work until it ends, or until Ctrl-C stops it at a safe point. Returns the exit code. */
     int follow(Session session, OperationRun run, Work work) throws IOException {
         synchronized (this) {
-            served = run;
+            currentRun = run;
         }
         int exit;
         try (SafeStop ignored = new SafeStop(run::pause, INTERRUPTED)) {
             exit = end(work.run(), run.journal());
         }
-        return exit == 0 && run.state().operation().plan().mayLeaveStrayKeys() && complainOfKeysLeft(session)
+        return exit == 0 && run.state().operation().plan().mayLeaveStrayKeys() && warnAboutStrayKeys(session)
                 ? 1
                 : exit;
     }
 
     /** Cancels an operation that failed before its first change, so that it does not block the next one. */
-    static OperationState settled(OperationRun run, OperationState end) throws IOException {
+    static OperationState cancelIfNothingChanged(OperationRun run, OperationState end) throws IOException {
         if (end.phase() == OperationPhase.FAILED && end.hasChangedNothing()) {
             run.cancel();
         }
@@ -104,8 +104,8 @@ final class OperationReport implements OperationListener {
     }
 
     private synchronized void prompt(Progress progress) {
-        if (prompt == null && served != null && progress.waitsForPerson()) {
-            prompt = new HandOverPrompt(console, in, served);
+        if (prompt == null && currentRun != null && progress.waitsForPerson()) {
+            prompt = new HandOverPrompt(console, in, currentRun);
         }
         if (prompt != null) {
             prompt.progressed(progress);
@@ -120,7 +120,7 @@ final class OperationReport implements OperationListener {
         foundKeys = progress.count().found();
         long now = System.nanoTime();
         if (!progress.waitsForPerson()) {
-            progress.awaited().ifPresent(why -> tellOfWaiting(why, now));
+            progress.awaited().ifPresent(why -> printWaiting(why, now));
         }
         if (terminal && now - written > REWRITE_NANOS && !progress.waitsForPerson()) {
             written = now;
@@ -129,20 +129,20 @@ final class OperationReport implements OperationListener {
     }
 
     /** Prints why the operation waits, also without a terminal, because a long silent wait looks like a hang. Repeats after 15 s, or 3 s for a new reason. */
-    private void tellOfWaiting(Reason why, long now) {
-        List<Object> about = about(why);
-        long pause = about.equals(toldAbout) ? TELL_AGAIN_NANOS : TELL_NEWS_NANOS;
-        if (toldAbout.isEmpty() || now - toldOfWaiting > pause) {
-            toldAbout = about;
-            toldOfWaiting = now;
+    private void printWaiting(Reason why, long now) {
+        List<Object> reasonKey = reasonKey(why);
+        long pause = reasonKey.equals(lastReasonKey) ? REPEAT_REASON_NANOS : NEW_REASON_NANOS;
+        if (lastReasonKey.isEmpty() || now - waitPrintedNanos > pause) {
+            lastReasonKey = reasonKey;
+            waitPrintedNanos = now;
             console.note((terminal ? "\r" : "") + "Waiting: " + names.in(why.text()) + ".");
         }
     }
 
     /** Returns the kind and first fact of a reason, to recognize repeats. Later facts, such as the remaining time or node lists, change with every poll. */
-    private static List<Object> about(Reason why) {
+    private static List<Object> reasonKey(Reason why) {
         Object first = why.facts().isEmpty() ? "" : why.facts().getFirst();
-        return List.of(why.what(), first instanceof Reason inner ? about(inner) : first);
+        return List.of(why.what(), first instanceof Reason inner ? reasonKey(inner) : first);
     }
 
     private void rewrite(Progress progress, double seconds) {
@@ -194,7 +194,7 @@ final class OperationReport implements OperationListener {
         OperationPhase phase = state.phase();
         double seconds = (System.nanoTime() - began) / NANOS_PER_SECOND;
         if (console.json()) {
-            console.tell(() -> document(state, journal, seconds), () -> {});
+            console.printResult(() -> document(state, journal, seconds), () -> {});
         } else {
             String mark = mark(state);
             boolean moves = !state.operation().plan().moves().isEmpty();
@@ -207,7 +207,7 @@ final class OperationReport implements OperationListener {
                             + (foundKeys > 0 ? ", " + Counted.of(foundKeys, "key") + " already there" : "");
             console.printf("%s %s in %.2f s.%n", mark, what, seconds);
             if (phase == OperationPhase.DONE) {
-                texts(state.doubts()).stream()
+                texts(state.unverifiedReasons()).stream()
                         .limit(MAX_DOUBTS)
                         .forEach(doubt -> console.println("Not verified: " + doubt + "."));
                 texts(state.unsaved()).forEach(unsaved -> console.println("Not saved: " + unsaved + "."));
@@ -221,7 +221,7 @@ final class OperationReport implements OperationListener {
                 console.println("No cluster was made. All nodes are empty again, so that it can be tried anew.");
             } else if (phase != OperationPhase.DONE) {
                 remedies(state).forEach(console::println);
-                console.println(wayOut(state));
+                console.println(nextSteps(state));
             }
         }
 
@@ -237,7 +237,7 @@ final class OperationReport implements OperationListener {
         return isSaved ? "[OK]" : "[WARNING] Done, not saved:";
     }
 
-    private static String wayOut(OperationState state) {
+    private static String nextSteps(OperationState state) {
         if (!state.losses().isEmpty()) {
             return "No more keys move. To end the operation, run clusterarium cluster resume with --leave or --roll-back.";
         }
@@ -292,11 +292,11 @@ final class OperationReport implements OperationListener {
     }
 
     /** Names keys that a repair could not bring to their owner. Returns whether there are any. */
-    private boolean complainOfKeysLeft(Session session) {
-        ClusterSurvey now = session.again().survey(Set.of(Measure.KEYS));
+    private boolean warnAboutStrayKeys(Session session) {
+        ClusterSurvey now = session.refresh().survey(Set.of(Measure.KEYS));
         List<Finding> left = FixPlanner.strayKeys(now.observation(), now.holdings());
         FindingWords words = FindingWords.ofAddresses(now.picture().topology(), Locale.ENGLISH);
-        left.forEach(finding -> console.complain(words.what(finding) + examples(finding, session) + "."
+        left.forEach(finding -> console.warn(words.what(finding) + examples(finding, session) + "."
                 + FixHints.of(finding, List.of()).map(hint -> " " + hint + ".").orElse("")));
         return !left.isEmpty();
     }
@@ -331,7 +331,7 @@ final class OperationReport implements OperationListener {
                 state.phase() == OperationPhase.DONE,
                 state.isVerified(),
                 texts(state.checks()),
-                texts(state.doubts()),
+                texts(state.unverifiedReasons()),
                 state.phase(),
                 slots,
                 keys,

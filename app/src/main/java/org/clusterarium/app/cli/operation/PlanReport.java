@@ -46,17 +46,17 @@ final class PlanReport {
 
     /** Prints a plan with its preview. */
     static void print(Console console, PreviewedPlan planned) {
-        new PlanReport(console, planned.plan(), planned.topology()).whole(planned);
+        new PlanReport(console, planned.plan(), planned.topology()).printWithPreview(planned);
     }
 
     /** Prints only the steps, without a preview. */
     void steps() {
-        console.tell(() -> document(null), this::printSteps);
+        console.printResult(() -> document(null), this::printSteps);
     }
 
-    private void whole(PreviewedPlan planned) {
+    private void printWithPreview(PreviewedPlan planned) {
         PlanPreview preview = planned.preview();
-        console.tell(() -> document(preview(preview, planned.notes())), () -> {
+        console.printResult(() -> document(preview(preview, planned.notes())), () -> {
             boolean isExplained = plan.isEmpty() && !planned.notes().isEmpty();
             if (plan.kind() == PlanKind.FIX && isExplained) {
                 console.println("Nothing can be repaired now without a person's decision:");

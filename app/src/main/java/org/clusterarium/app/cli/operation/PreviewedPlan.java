@@ -65,7 +65,7 @@ public record PreviewedPlan(
         SlotSet byServers = found.risks().stream()
                 .map(risk -> risk instanceof Risk.ByServers moved ? moved.slots() : SlotSet.EMPTY)
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
-        return PlanPreview.of(plan, found.in(survey.picture()), rates, byServers)
+        return PlanPreview.of(plan, found.applyTo(survey.picture()), rates, byServers)
                 .with(found);
     }
 
@@ -120,8 +120,8 @@ public record PreviewedPlan(
             case Risk.WritesNotPaused(var master) -> refused("--lose-writes", PlanObstacle.WRITES_NOT_PAUSED, master);
             case Risk.KeysMissing lack ->
                 refused("--lose-writes", PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());
-            case Risk.Memory(var successor, var used, var most, var guess) ->
-                refused("--evict", PlanObstacle.HEIR_TOO_SMALL, successor, most >> 20, used >> 20);
+            case Risk.Memory(var successor, var used, var maxBytes, var guess) ->
+                refused("--evict", PlanObstacle.HEIR_TOO_SMALL, successor, maxBytes >> 20, used >> 20);
             case Risk.Setting set
             when harm == Harm.EVICT -> refused("--evict", PlanObstacle.SETTING_FILLS, set.option(), set.nodes());
             case Risk.Setting set ->
@@ -146,7 +146,7 @@ public record PreviewedPlan(
 
         private final Console console;
         private final Quantities quantities = new Quantities(Locale.ENGLISH);
-        private long toldNanos = System.nanoTime();
+        private long lastProgressNanos = System.nanoTime();
 
         KeyProgress(Console console) {
             this.console = console;
@@ -155,8 +155,8 @@ public record PreviewedPlan(
         @Override
         public synchronized void reached(Counts counts) {
             long now = System.nanoTime();
-            if (now - toldNanos > PAUSE_NANOS) {
-                toldNanos = now;
+            if (now - lastProgressNanos > PAUSE_NANOS) {
+                lastProgressNanos = now;
                 console.note("Checking the keys that would move: " + quantities.count(counts.questions()) + " so far.");
             }
         }

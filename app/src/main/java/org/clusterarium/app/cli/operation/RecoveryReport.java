@@ -33,8 +33,8 @@ final class RecoveryReport {
     }
 
     /** Reports that no unfinished operation was found. Returns 1 if a journal was unreadable, because it may hold one. */
-    int nothing(List<Path> unreadable) {
-        console.tell(() -> new NothingDocument(unreadable.isEmpty(), unreadable), () -> {
+    int printNothingLeft(List<Path> unreadable) {
+        console.printResult(() -> new NothingDocument(unreadable.isEmpty(), unreadable), () -> {
             if (unreadable.isEmpty()) {
                 console.println("Nothing is left to do: every operation on this cluster was brought to its end.");
             }
@@ -44,7 +44,7 @@ final class RecoveryReport {
 
     /** Reports the unreadable journals that were put aside and no longer block anything. Returns 0. */
     int putAside(List<Path> unreadable) {
-        console.tell(() -> new PutAsideDocument(true, unreadable), () -> {
+        console.printResult(() -> new PutAsideDocument(true, unreadable), () -> {
             unreadable.forEach(path -> console.println("Put aside: " + path.getFileName()));
             console.println("clusterarium cluster check " + seed + " tells whether slots were left open.");
         });
@@ -52,13 +52,13 @@ final class RecoveryReport {
     }
 
     /** Prints the state of each step that is not done. Returns 1 if something is left to do. */
-    int tell(Recovery recovery, Path journal, boolean isInUse) {
-        console.tell(() -> document(recovery, journal, isInUse), () -> {
+    int printRemaining(Recovery recovery, Path journal, boolean isInUse) {
+        console.printResult(() -> document(recovery, journal, isInUse), () -> {
             console.println(journal.getFileName() + (isInUse ? " is being carried out by another process" : ""));
             recovery.steps().stream()
                     .filter(advice -> advice.verdict() != StepAdvice.Verdict.ALREADY_DONE)
                     .forEach(advice -> console.println(verdict(advice) + ": " + words.step(advice.resumeAs())
-                            + advice.reason().map(why -> ": " + told(why)).orElse("")));
+                            + advice.reason().map(why -> ": " + describe(why)).orElse("")));
             warn(recovery.left());
         });
         return recovery.isComplete() ? 0 : 1;
@@ -76,9 +76,12 @@ final class RecoveryReport {
 
     /** Reports that the operation counts as cancelled. If something stays half done, prints how to repair it and returns 1. */
     int left(List<Reason> left, Path journal) {
-        console.tell(
+        console.printResult(
                 () -> new AbandonedDocument(
-                        left.isEmpty(), journal, left.stream().map(this::told).toList(), OperationPhase.CANCELLED),
+                        left.isEmpty(),
+                        journal,
+                        left.stream().map(this::describe).toList(),
+                        OperationPhase.CANCELLED),
                 () -> {
                     warn(left);
                     // cluster fix cannot reach a node that all members have forgotten
@@ -93,11 +96,11 @@ final class RecoveryReport {
     }
 
     private void warn(List<Reason> left) {
-        left.forEach(reason -> console.println("[WARNING] " + told(reason)));
+        left.forEach(reason -> console.println("[WARNING] " + describe(reason)));
     }
 
     /** Returns the text of the reason, with readable node names instead of ids. */
-    private String told(Reason reason) {
+    private String describe(Reason reason) {
         return names.in(reason.text());
     }
 
@@ -105,7 +108,7 @@ final class RecoveryReport {
         return new Document(
                 recovery.isComplete(),
                 journal,
-                recovery.left().stream().map(this::told).toList(),
+                recovery.left().stream().map(this::describe).toList(),
                 recovery.irreversible().stream().map(words::step).toList(),
                 isInUse,
                 recovery.canResume(),
@@ -113,7 +116,7 @@ final class RecoveryReport {
                         .map(one -> new Step(
                                 one.step().number(),
                                 one.verdict(),
-                                one.reason().map(this::told).orElse("")))
+                                one.reason().map(this::describe).orElse("")))
                         .toList());
     }
 

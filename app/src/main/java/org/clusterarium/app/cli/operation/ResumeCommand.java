@@ -46,7 +46,7 @@ public final class ResumeCommand extends ServerCommand {
     private final Seeds seeds = new Seeds();
 
     @ArgGroup(exclusive = true)
-    private @Nullable EndingOptions routes;
+    private @Nullable EndingOptions ending;
 
     @Option(
             names = "--dry-run",
@@ -79,32 +79,32 @@ public final class ResumeCommand extends ServerCommand {
     /** Returns 1 if something is left to do. */
     @Override
     protected int run() throws IOException {
-        boolean rollsBack = routes != null && routes.rollBack;
-        boolean leaves = routes != null && routes.leave && !dryRun;
+        boolean rollsBack = ending != null && ending.rollBack;
+        boolean leaves = ending != null && ending.leave && !dryRun;
         ConnectionRequest request = request(seeds.all).with(login.at(Optional.empty(), this));
         Session session = connect(request, dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, confirmation.name);
-        session.troubles().stream().map(TroubleWords::inEnglish).forEach(console::complain);
-        OperationJournals journals = environment.journals(console::complain);
+        session.troubles().stream().map(TroubleWords::inEnglish).forEach(console::warn);
+        OperationJournals journals = environment.journals(console::warn);
         List<NodeView> views = session.views();
         ClusterTopology now = MergedView.of(views);
         List<Path> open = journals.unfinished(now);
         RecoveryReport recoveries = new RecoveryReport(console, now);
         if (open.isEmpty()) {
-            List<Path> aside = leaves ? journals.leaveUnreadable() : List.of();
-            return aside.isEmpty() ? recoveries.nothing(journals.unreadable()) : recoveries.putAside(aside);
+            List<Path> aside = leaves ? journals.archiveUnreadable() : List.of();
+            return aside.isEmpty() ? recoveries.printNothingLeft(journals.unreadable()) : recoveries.putAside(aside);
         }
         Path path = open.get(0);
         // discover the Sentinels first, because they may need a different login
         session.sentinels();
         if (dryRun && !rollsBack) {
-            return recoveries.tell(
+            return recoveries.printRemaining(
                     RecoveryAdvisor.advise(OperationRun.left(path), views), path, JournalFile.isInUse(path));
         }
         if (dryRun) {
             Recovery recovery = RecoveryAdvisor.advise(OperationRun.left(path), views);
-            complainOfLasting(recovery, now);
-            new PlanReport(console, recovery.wayBack(), now).steps();
-            return recovery.wayBack().isEmpty() ? 0 : 1;
+            warnAboutIrreversibleSteps(recovery, now);
+            new PlanReport(console, recovery.requireRollBack(), now).steps();
+            return recovery.requireRollBack().isEmpty() ? 0 : 1;
         }
         environment.logInAtSource(
                 session, request, OperationRun.left(path).operation().plan());
@@ -119,9 +119,10 @@ public final class ResumeCommand extends ServerCommand {
             if (leaves) {
                 return leave(run, run.settle(views));
             }
-            return orLeave(() -> rollsBack
+            return withLeaveHint(() -> rollsBack
                     ? rollBack(session, run, run.settle(views))
-                    : report.follow(session, run, () -> OperationReport.settled(run, run.resume(views))));
+                    : report.follow(
+                            session, run, () -> OperationReport.cancelIfNothingChanged(run, run.resume(views))));
         }
     }
 
@@ -131,9 +132,9 @@ public final class ResumeCommand extends ServerCommand {
     }
 
     /** Runs the action and adds a hint at {@code --leave} if it is refused. A permanently lost node blocks resume and rollback, and so all later operations. */
-    private static int orLeave(Ending way) throws IOException {
+    private static int withLeaveHint(Ending action) throws IOException {
         try {
-            return way.go();
+            return action.go();
         } catch (RefusedException refused) {
             throw new RefusedException(
                     refused.getMessage() + (String.valueOf(refused.getMessage()).endsWith(".") ? "" : ".")
@@ -143,29 +144,29 @@ public final class ResumeCommand extends ServerCommand {
     }
 
     private int leave(OperationRun run, List<NodeView> views) throws IOException {
-        return new RecoveryReport(console, MergedView.of(views)).left(run.leave(views), run.journal());
+        return new RecoveryReport(console, MergedView.of(views)).left(run.abandon(views), run.journal());
     }
 
     private int rollBack(Session session, OperationRun run, List<NodeView> views) throws IOException {
         ClusterTopology now = MergedView.of(views);
         Recovery recovery = run.recovery(views);
-        complainOfLasting(recovery, now);
-        if (recovery.wayBack().isEmpty()) {
+        warnAboutIrreversibleSteps(recovery, now);
+        if (recovery.requireRollBack().isEmpty()) {
             return leave(run, views);
         }
         OperationReport report = new OperationReport(console, environment.in(), new PlainNames(now, List.of()));
-        try (OperationRun back = run.wayBack(environment.journals(console::complain), recovery, now, report)) {
+        try (OperationRun back = run.beginRollback(environment.journals(console::warn), recovery, now, report)) {
             int end = report.follow(session, back, () -> back.run(now));
             if (end == 0 && run.state().operation().plan().kind() == PlanKind.MAINTENANCE && !console.json()) {
-                new ServerVersions(session.again().answers()).afterRollBack().forEach(console::println);
+                new ServerVersions(session.refresh().answers()).afterRollBack().forEach(console::println);
             }
             return end;
         }
     }
 
-    private void complainOfLasting(Recovery recovery, ClusterTopology now) {
+    private void warnAboutIrreversibleSteps(Recovery recovery, ClusterTopology now) {
         PlanWords words = PlanWords.ofAddresses(now, Locale.ENGLISH);
-        recovery.irreversible().forEach(lost -> console.complain("no way back: " + words.step(lost)));
+        recovery.irreversible().forEach(lost -> console.warn("no way back: " + words.step(lost)));
     }
 
     /** Which versions the servers of a deployment run. A plan changes roles, never versions. */
@@ -182,7 +183,7 @@ public final class ResumeCommand extends ServerCommand {
             List<String> lines = new ArrayList<>();
             lines.add("[NOTE] The roles are as before. The versions stay: "
                     + byVersion.entrySet().stream()
-                            .map(one -> ReportedVersion.words(one.getKey()) + " runs on "
+                            .map(one -> ReportedVersion.displayText(one.getKey()) + " runs on "
                                     + one.getValue().stream()
                                             .map(answer -> answer.address().hostAndPort())
                                             .collect(Collectors.joining(", ")))
@@ -193,7 +194,8 @@ public final class ResumeCommand extends ServerCommand {
                         .filter(server -> server.info().master() && !RdbVersions.canCopy(old, other))
                         .forEach(master ->
                                 lines.add("[WARNING] " + master.address().hostAndPort() + " is a master with "
-                                        + ReportedVersion.words(other) + ", whose data " + ReportedVersion.words(old)
+                                        + ReportedVersion.displayText(other) + ", whose data "
+                                        + ReportedVersion.displayText(old)
                                         + " cannot read. There is no way back to the old version there.")));
             }
             return lines;

@@ -62,7 +62,7 @@ public final class SentinelCheckCommand extends ServerCommand {
         SentinelStatus status = new SentinelStatus(check.sentinels(), console);
         ClusterTopology servers = session.views().isEmpty() ? ClusterTopology.EMPTY : session.topology();
         evidence.with(new StoredFacts(
-                StoredFactsReader.openJournals(environment.journals(console::complain), servers), List.of()));
+                StoredFactsReader.openJournals(environment.journals(console::warn), servers), List.of()));
         FindingWords words = FindingWords.ofAddresses(servers, check.sentinels().addresses(), Locale.ENGLISH);
         HealthReport report = HealthReport.of(
                 HealthRules.findings(evidence),
@@ -71,7 +71,7 @@ public final class SentinelCheckCommand extends ServerCommand {
                 session.gateway().routes(),
                 environment.settings(request).allowance().with(accepted.kinds),
                 words);
-        console.tell(
+        console.printResult(
                 () -> status.document(report.document(finding -> new HealthReport.SlotSetDetails(Optional.empty()))),
                 () -> report.print(console, status::print, "The Sentinels would replace every master that dies."));
         return report.exitCode();
@@ -123,7 +123,7 @@ public final class SentinelCheckCommand extends ServerCommand {
             Session session = SentinelCheckCommand.connect(this, request(seeds.all), ConnectionMode.OBSERVE, "");
             SentinelStatus status =
                     new SentinelStatus(SettledCheck.once(session).sentinels(), console);
-            console.tell(() -> status.document(null), status::print);
+            console.printResult(() -> status.document(null), status::print);
             return 0;
         }
     }

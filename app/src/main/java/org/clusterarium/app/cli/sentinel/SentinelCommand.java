@@ -32,7 +32,7 @@ public abstract class SentinelCommand extends OperationCommand {
     /** Returns the leading words that are addresses (they contain a colon). Empty if an option names the server. */
     private List<String> seeds() {
         return words().stream()
-                .takeWhile(word -> !isNamed() && word.contains(":"))
+                .takeWhile(word -> !isServerNamed() && word.contains(":"))
                 .toList();
     }
 
@@ -185,7 +185,7 @@ public abstract class SentinelCommand extends OperationCommand {
         @Override
         protected ConnectionRequest servers() {
             if (rest().size() != 3 || !rest().get(2).matches("[0-9]{1,9}")) {
-                throw bad("A name, an address and a quorum are needed, such as mymaster 10.0.0.1:6379 2.");
+                throw usageError("A name, an address and a quorum are needed, such as mymaster 10.0.0.1:6379 2.");
             }
             server();
             return super.servers();
@@ -224,9 +224,9 @@ public abstract class SentinelCommand extends OperationCommand {
             if (role instanceof NodeReply.Unreachable silent) {
                 throw new RefusedException(PlanObstacle.SILENT, server.hostAndPort(), silent.reason());
             }
-            InfoReply told = InfoReply.of(role);
-            told.text("master_host").ifPresent(host -> {
-                String master = host + ":" + told.text("master_port").orElse("");
+            InfoReply info = InfoReply.of(role);
+            info.text("master_host").ifPresent(host -> {
+                String master = host + ":" + info.text("master_port").orElse("");
                 throw new RefusedException(PlanObstacle.IS_A_REPLICA, server.hostAndPort(), master);
             });
             return server;
@@ -250,7 +250,7 @@ public abstract class SentinelCommand extends OperationCommand {
         @Override
         protected ConnectionRequest servers() {
             if (rest().size() != 3) {
-                throw bad("A name, an option and a value are needed, such as mymaster quorum 2.");
+                throw usageError("A name, an option and a value are needed, such as mymaster quorum 2.");
             }
             return super.servers();
         }

@@ -77,7 +77,7 @@ final class SentinelStatus {
         Optional<MasterReport> master = reports.leading(name).map(leading -> leading.master());
         return new Master(
                 name,
-                outlook.hindrance() == FailoverOutlook.Hindrance.NONE,
+                outlook.hindrance() == FailoverOutlook.Obstacle.NONE,
                 outlook.hindrance(),
                 words.verdict(outlook),
                 outlook.spare(),
@@ -94,7 +94,7 @@ final class SentinelStatus {
     record Master(
             String name,
             boolean wouldFailOver,
-            FailoverOutlook.Hindrance hindrance,
+            FailoverOutlook.Obstacle hindrance,
             String text,
             int spare,
             List<NodeAddress> heirs,

@@ -80,40 +80,40 @@ public final class ForecastCommand extends SimulationCommand {
     protected int run() throws IOException {
         boolean isLoss = !killed.isEmpty() || !cutOff.isEmpty();
         if (isLoss == restart) {
-            throw bad(
+            throw usageError(
                     restart
                             ? "Ask for a loss or for --rolling-restart, one at a time."
                             : "Say what is lost, with --kill or --cut, or ask for a --rolling-restart.");
         }
         if (runs < 1 || runs > MAX_RUNS) {
-            throw bad("The number of runs must be 1 to " + MAX_RUNS + ", not " + runs);
+            throw usageError("The number of runs must be 1 to " + MAX_RUNS + ", not " + runs);
         }
         if (moreReplicas < 0 || moreReplicas > 5) {
-            throw bad("Further replicas must be 0 to 5, not " + moreReplicas);
+            throw usageError("Further replicas must be 0 to 5, not " + moreReplicas);
         }
         OptionalLong timeout = timeoutMillis == null ? OptionalLong.empty() : OptionalLong.of(timeoutMillis);
         Variant variant = new Variant(timeout, moreReplicas, spread);
         Scenario asked = scenario(false);
 
         Scenario scenario = asked.with(asked.stage().changed(variant));
-        boolean tellsProgress = !console.json() && System.console() != null;
-        Consumer<Forecast> news = so -> {
-            if (tellsProgress) {
-                progress(so);
+        boolean showsProgress = !console.json() && System.console() != null;
+        Consumer<Forecast> onProgress = partial -> {
+            if (showsProgress) {
+                progress(partial);
             }
         };
         try (Forecaster forecaster = restart
-                ? new Forecaster(scenario, one -> RestartTrial.play(one, Optional.empty()), runs, news)
-                : new Forecaster(scenario, new InjectedFault(killed, cutOff), runs, news)) {
+                ? new Forecaster(scenario, one -> RestartTrial.play(one, Optional.empty()), runs, onProgress)
+                : new Forecaster(scenario, new InjectedFault(killed, cutOff), runs, onProgress)) {
             Forecast forecast = forecaster.await();
-            console.tell(() -> document(forecast), () -> print(forecast));
+            console.printResult(() -> document(forecast), () -> print(forecast));
             return 0;
         }
     }
 
-    private synchronized void progress(Forecast so) {
-        console.err().printf("\r%d of %d runs", so.runs().size(), so.wanted());
-        if (so.isComplete()) {
+    private synchronized void progress(Forecast partial) {
+        console.err().printf("\r%d of %d runs", partial.runs().size(), partial.wanted());
+        if (partial.isComplete()) {
             console.err().print("\r                    \r");
         }
         console.err().flush();
@@ -126,14 +126,14 @@ public final class ForecastCommand extends SimulationCommand {
         writer.details(forecast, address -> address).forEach(line -> out.println("  " + line));
         Histogram histogram = forecast.histogram(MAX_BARS);
         int[] bars = histogram.bars();
-        int most = Math.max(1, java.util.Arrays.stream(bars).max().orElse(1));
+        int maxCount = Math.max(1, java.util.Arrays.stream(bars).max().orElse(1));
         for (int i = 0; i < bars.length; i++) {
             if (bars[i] > 0) {
                 out.printf(
                         Locale.ROOT,
                         "  %7.2f s  %s %d%n",
-                        i * histogram.stretchMicros() / 1e6,
-                        "#".repeat(Math.max(1, bars[i] * BAR_WIDTH / most)),
+                        i * histogram.barWidthMicros() / 1e6,
+                        "#".repeat(Math.max(1, bars[i] * BAR_WIDTH / maxCount)),
                         bars[i]);
             }
         }
@@ -172,7 +172,7 @@ public final class ForecastCommand extends SimulationCommand {
         static Millis of(Spread micros) {
             return new Millis(
                     micros.median() / MICROS_PER_MILLI,
-                    micros.most() / MICROS_PER_MILLI,
+                    micros.p95() / MICROS_PER_MILLI,
                     micros.worst() / MICROS_PER_MILLI);
         }
     }

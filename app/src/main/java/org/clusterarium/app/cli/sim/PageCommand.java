@@ -58,7 +58,8 @@ public final class PageCommand extends SimulationCommand {
     }
 
     private static int saved(Console console, Path file) {
-        console.tell(() -> new Saved(file), () -> console.println("Saved as " + file + ". Open it in a browser."));
+        console.printResult(
+                () -> new Saved(file), () -> console.println("Saved as " + file + ". Open it in a browser."));
         return 0;
     }
 

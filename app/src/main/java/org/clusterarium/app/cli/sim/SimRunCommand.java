@@ -112,7 +112,7 @@ public final class SimRunCommand extends BaseCommand {
     private int run(SimulationOptions options) {
         Consumer<String> progress = console.json() ? line -> {} : console::println;
         SimulationVerdict verdict = SimulationRun.run(options, progress);
-        console.tell(() -> document(verdict), () -> print(verdict));
+        console.printResult(() -> document(verdict), () -> print(verdict));
         return verdict.ok() ? 0 : 1;
     }
 
@@ -120,7 +120,7 @@ public final class SimRunCommand extends BaseCommand {
     private int run(SentinelGroupOptions group) {
         SentinelVerdict verdict = SentinelGroupRun.run(group);
         PrintWriter out = console.out();
-        console.tell(
+        console.printResult(
                 () -> new SentinelDocument(
                         verdict.failure().isEmpty(),
                         group.seed(),

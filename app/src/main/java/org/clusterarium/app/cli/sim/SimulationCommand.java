@@ -73,7 +73,7 @@ public abstract class SimulationCommand extends ServerCommand {
         Optional<String> text =
                 Optional.ofNullable(from).filter(name -> name.startsWith(FIRST_WORD) || new File(name).canRead());
         if (from != null && text.isEmpty() && !from.contains("://") && from.contains("/")) {
-            throw bad("There is no file " + from + ".");
+            throw usageError("There is no file " + from + ".");
         }
         Optional<ConnectionRequest> cluster =
                 requestIfNamed(from == null || text.isPresent() ? List.of() : List.of(from));
@@ -102,11 +102,11 @@ public abstract class SimulationCommand extends ServerCommand {
     }
 
     private static Scenario copy(Session session) {
-        DeploymentSnapshot seen = SentinelViews.withSentinels(
+        DeploymentSnapshot snapshot = SentinelViews.withSentinels(
                 SnapshotAssembler.assemble(
                         DeploymentSnapshot.EMPTY, session.answers(), Surroundings.REMOTE, WallClock.micros()),
                 session.sentinels());
-        return TwinMaker.of(seen, session.survey(Set.of()).observation().configuration(), roundTrips(session));
+        return TwinMaker.of(snapshot, session.survey(Set.of()).observation().configuration(), roundTrips(session));
     }
 
     private static LongStream roundTrips(Session session) {
@@ -148,7 +148,7 @@ public abstract class SimulationCommand extends ServerCommand {
         @Override
         protected int run() throws IOException {
             if (seconds < 0) {
-                throw bad("The duration must not be negative: " + seconds);
+                throw usageError("The duration must not be negative: " + seconds);
             }
             Scenario scenario = scenario(false);
             long until = TimeUnit.SECONDS.toMicros(seconds)
@@ -161,7 +161,7 @@ public abstract class SimulationCommand extends ServerCommand {
                     .sentences(FailoverStory.latest(lab.timeline(), lab.nowMicros()), lab.latest(), lab.timeline());
             String trace = VirtualRun.trace(scenario, until);
             ProbeReport writes = lab.latest().probe();
-            console.tell(
+            console.printResult(
                     () -> new Document(StoryEntry.of(story), writes.acknowledged(), writes.refused(), trace), () -> {
                         story.forEach(sentence ->
                                 console.printf("%8.3f s  %s%n", sentence.sinceFaultMicros() / 1e6, sentence.text()));

@@ -117,23 +117,27 @@ public final class WatchCommand extends ServerCommand {
     protected int run() throws IOException {
         List<ConnectionRequest> requests =
                 new ArrayList<>(deployments.stream().map(this::deployment).toList());
-        if (isNamed() && requests.isEmpty()) {
+        if (isServerNamed() && requests.isEmpty()) {
             requests.add(request(List.of()));
-        } else if (isNamed()) {
-            throw bad("Name the deployments either by addresses, or by -h, -p or --connection.");
+        } else if (isServerNamed()) {
+            throw usageError("Name the deployments either by addresses, or by -h, -p or --connection.");
         }
         if (requests.stream().map(one -> one.settings().name()).distinct().count() < requests.size()) {
-            throw bad("Two deployments have the same name.");
+            throw usageError("Two deployments have the same name.");
         }
         Optional<NodeAddress> address = listen.equals("off") ? Optional.empty() : Optional.of(address(listen));
 
-        try (Notifier notifier = new Notifier(() -> words, Notifier.RETRIES, console::complain)) {
+        try (Notifier notifier = new Notifier(() -> words, Notifier.RETRIES, console::warn)) {
             SecretsFile secrets = SecretsFile.read(secretsFile, environment.variables());
             Notifications.Channels channels = channels(secrets);
             if (isTest) {
                 return test(notifier, channels);
             }
-            watch(requests.isEmpty() ? saved() : requests, address, secrets, news -> notifier.send(news, channels));
+            watch(
+                    requests.isEmpty() ? saved() : requests,
+                    address,
+                    secrets,
+                    notification -> notifier.send(notification, channels));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -165,7 +169,7 @@ public final class WatchCommand extends ServerCommand {
         if (!problems.isEmpty()) {
             return console.failed(String.join(" ", problems));
         }
-        say("The test notification has arrived.");
+        printLine("The test notification has arrived.");
         return 0;
     }
 
@@ -179,18 +183,18 @@ public final class WatchCommand extends ServerCommand {
         CountDownLatch stop = new CountDownLatch(1);
         // closed in reverse order: the process ends only after the open incidents are written
         try (SafeStop signals = new SafeStop(stop::countDown, "The last seconds of the history may be missing.");
-                Recorder recorder = new Recorder(environment.history(), console::complain);
+                Recorder recorder = new Recorder(environment.history(), console::warn);
                 FleetWatch fleet = new FleetWatch(name -> allowances.getOrDefault(name, Allowance.NONE))) {
             Optional<CollectorServer> server = listen(address, fleet, recorder.history());
             try {
                 for (ConnectionRequest one : wanted) {
                     recorder.follow(open(one, secrets, recorder.history()));
                 }
-                say("Watching " + String.join(", ", new TreeSet<>(sessions.keySet())) + ". The history is in "
+                printLine("Watching " + String.join(", ", new TreeSet<>(sessions.keySet())) + ". The history is in "
                         + environment.history() + ".");
                 readAllowances();
                 fleet.onStatus(recorder::note);
-                fleet.onStatus(status -> tell(status, notify));
+                fleet.onStatus(status -> onStatus(status, notify));
                 fleet.watch(sessions.values());
                 while (!stop.await(SETTINGS_SECONDS, TimeUnit.SECONDS)) {
                     readAllowances();
@@ -230,7 +234,7 @@ public final class WatchCommand extends ServerCommand {
             InetSocketAddress socket =
                     new InetSocketAddress(address.get().host(), address.get().port());
             CollectorServer server = new CollectorServer(socket, () -> metrics(fleet), history);
-            say("Serving http://" + where + "/metrics.");
+            printLine("Serving http://" + where + "/metrics.");
             return Optional.of(server);
         } catch (IOException e) {
             throw new IOException(
@@ -273,7 +277,7 @@ public final class WatchCommand extends ServerCommand {
                 ssh.isPresent() ? new SshTunnel(settings.ssh(), () -> ssh) : environment.tunnel(settings),
                 environment.audit(settings),
                 Optional.of(place -> OperationService.on(place, environment.journals())));
-        session.saveWhileHidden();
+        session.throttleWhileHidden();
         sessions.put(name, session);
         return session;
     }
@@ -299,21 +303,21 @@ public final class WatchCommand extends ServerCommand {
     }
 
     /** Prints state changes and sends the notifications that are due. Called on the fleet's thread. */
-    private void tell(DeploymentStatus status, Consumer<Notification> notify) {
+    private void onStatus(DeploymentStatus status, Consumer<Notification> notify) {
         if (printed.put(status.name(), status.state()) != status.state()) {
-            say(status.name() + ": " + health.name(status.state()) + ". " + reason(status));
+            printLine(status.name() + ": " + health.name(status.state()) + ". " + reason(status));
         }
-        for (Notification news : policy.next(status)) {
-            say(words.title(news) + " " + words.summary(news.incident()));
+        for (Notification notification : policy.next(status)) {
+            printLine(words.title(notification) + " " + words.summary(notification.incident()));
             if (console.json()) {
-                console.tell(() -> IncidentDocument.of(news, words), () -> {});
+                console.printResult(() -> IncidentDocument.of(notification, words), () -> {});
             }
-            notify.accept(news);
+            notify.accept(notification);
         }
     }
 
     private String reason(DeploymentStatus status) {
-        String reason = health.reason(status.standing(), NodeNames.of(status.snapshot()));
+        String reason = health.reason(status.verdict(), NodeNames.of(status.snapshot()));
         return !reason.isEmpty() || status.state() != HealthState.UNKNOWN
                 ? reason
                 : Objects.requireNonNull(sessions.get(status.name())).troubles().stream()
@@ -322,7 +326,7 @@ public final class WatchCommand extends ServerCommand {
                         .orElse("");
     }
 
-    private void say(String text) {
+    private void printLine(String text) {
         console.progress(words.dateAndTime(WallClock.micros()) + "  " + text.strip());
     }
 }

@@ -33,22 +33,22 @@ import org.slf4j.LoggerFactory;
  */
 public final class AuditLog implements ExchangeListener {
     private static final int MONTH = "yyyy-MM".length();
-    private static final int LONGEST_OUTCOME = 300;
+    private static final int MAX_OUTCOME_LENGTH = 300;
 
     private final Path folder;
     private volatile ConnectionSettings connection;
-    private final String person;
+    private final String osUser;
     private final Clock clock;
     private final String session;
     private @Nullable JsonFactory factory;
     private @Nullable FileChannel open;
     private @Nullable Path openFile;
 
-    /** @param person the user of the operating system */
-    public AuditLog(Path folder, ConnectionSettings connection, String person, Clock clock) {
+    /** @param osUser the user of the operating system */
+    public AuditLog(Path folder, ConnectionSettings connection, String osUser, Clock clock) {
         this.folder = folder;
         this.connection = connection;
-        this.person = person;
+        this.osUser = osUser;
         this.clock = clock;
         this.session = Long.toString(clock.millis(), Character.MAX_RADIX);
     }
@@ -116,12 +116,12 @@ public final class AuditLog implements ExchangeListener {
     public void answeredAll(List<Exchange> exchanges, List<NodeReply> replies) {
         List<String> outcomes = new ArrayList<>(exchanges.size());
         Exchange first = null;
-        boolean isOne = true;
+        boolean allSame = true;
         for (int i = 0; i < exchanges.size(); i++) {
             if (exchanges.get(i).changes()) {
                 first = first == null ? exchanges.get(i) : first;
                 outcomes.add(outcome(exchanges.get(i).command(), replies.get(i)));
-                isOne &= outcomes.getLast().equals(outcomes.get(0));
+                allSame &= outcomes.getLast().equals(outcomes.get(0));
             }
         }
         if (first == null) {
@@ -129,14 +129,14 @@ public final class AuditLog implements ExchangeListener {
         }
         Map<String, Object> line = line("answered");
         line.put("node", first.node().hostAndPort());
-        if (isOne) {
+        if (allSame) {
             line.put("outcome", outcomes.get(0));
         }
         line.put("number", first.number());
         if (outcomes.size() > 1) {
             line.put("count", outcomes.size());
         }
-        if (!isOne) {
+        if (!allSame) {
             line.put("outcomes", outcomes);
         }
         try {
@@ -151,17 +151,17 @@ public final class AuditLog implements ExchangeListener {
             case NodeReply.Error failure -> failure.message();
             case NodeReply.Unreachable lost -> "unknown: " + lost.reason();
             case NodeReply.Text done
-            when done.bytes().length < LONGEST_OUTCOME && !CommandPolicy.tellsValues(command) -> done.utf8();
+            when done.bytes().length < MAX_OUTCOME_LENGTH && !CommandPolicy.returnsValues(command) -> done.utf8();
             default -> "done";
         };
-        return text.length() <= LONGEST_OUTCOME ? text : text.substring(0, LONGEST_OUTCOME) + "…";
+        return text.length() <= MAX_OUTCOME_LENGTH ? text : text.substring(0, MAX_OUTCOME_LENGTH) + "…";
     }
 
     private Map<String, Object> line(String event) {
         Map<String, Object> line = new LinkedHashMap<>();
         line.put("time", Instant.ofEpochMilli(clock.millis()).toString());
         line.put("event", event);
-        line.put("who", person);
+        line.put("who", osUser);
         line.put("connection", connection.name());
         line.put("label", connection.label().name());
         line.put("user", connection.user().isEmpty() ? "default" : connection.user());

@@ -15,14 +15,13 @@ final class ClientName {
     static final List<NodeCommand> COMMANDS = List.of(
             NodeCommand.of("HELLO", "2", "SETNAME", NAME), NodeCommand.of("CLIENT", "SETINFO", "LIB-NAME", NAME));
 
-    private static final Set<TroubleKind> TURNED_AWAY =
-            Set.of(TroubleKind.TOO_MANY_CLIENTS, TroubleKind.PROTECTED_MODE);
+    private static final Set<TroubleKind> REJECTIONS = Set.of(TroubleKind.TOO_MANY_CLIENTS, TroubleKind.PROTECTED_MODE);
 
     private ClientName() {}
 
     /** Whether the reply is an error with which a server rejects and closes a new connection: too many clients, or protected mode. */
-    static boolean turnsAway(NodeReply reply) {
-        return reply instanceof NodeReply.Error error && TURNED_AWAY.contains(TroubleKind.ofError(error.message()));
+    static boolean isRejection(NodeReply reply) {
+        return reply instanceof NodeReply.Error error && REJECTIONS.contains(TroubleKind.ofError(error.message()));
     }
 
     /**
@@ -31,7 +30,7 @@ final class ClientName {
      * @throws IOException if the connection is lost, or the server rejects it
      */
     static void requireServed(NodeReply reply) throws IOException {
-        if (!reply.answered() || turnsAway(reply)) {
+        if (!reply.answered() || isRejection(reply)) {
             NodeSecret.requireAccepted(reply);
         }
     }

@@ -16,18 +16,19 @@ final class CommandFeed {
     private CommandFeed() {}
 
     /** Returns what the server answers to MONITOR. */
-    static NodeReply of(GatewayOptions options, NodeAddress node, Duration most, WorkGateway.Taker taker)
+    static NodeReply of(GatewayOptions options, NodeAddress node, Duration maxDuration, WorkGateway.ByteReceiver taker)
             throws IOException {
         try (DirectSocket socket = DirectSocket.open(options, node)) {
             NodeReply reply = socket.ask(MONITOR);
             if (reply.isOk()) {
-                hear(socket, System.nanoTime() + most.toNanos(), taker);
+                readOutput(socket, System.nanoTime() + maxDuration.toNanos(), taker);
             }
             return reply;
         }
     }
 
-    private static void hear(DirectSocket socket, long untilNanos, WorkGateway.Taker taker) throws IOException {
+    private static void readOutput(DirectSocket socket, long untilNanos, WorkGateway.ByteReceiver taker)
+            throws IOException {
 
         byte[] buffer = new byte[BUFFER_BYTES];
         int read = 0;

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * a file descriptor for seconds.
  */
 final class ConnectLimiter implements AutoCloseable {
-    private final int most;
+    private final int maxConcurrent;
     private final Deque<Turn<?>> waiting = new ArrayDeque<>();
-    private int underWay;
+    private int running;
     private boolean closed;
 
-    ConnectLimiter(int most) {
-        this.most = most;
+    ConnectLimiter(int maxConcurrent) {
+        this.maxConcurrent = maxConcurrent;
     }
 
     private record Turn<T>(Supplier<CompletionStage<T>> attempt, CompletableFuture<T> result) {}
@@ -36,7 +36,7 @@ final class ConnectLimiter implements AutoCloseable {
             if (closed) {
                 return CompletableFuture.failedStage(new IOException("closed"));
             }
-            if (underWay >= most) {
+            if (running >= maxConcurrent) {
                 if (isUrgent) {
                     waiting.addFirst(turn);
                 } else {
@@ -44,7 +44,7 @@ final class ConnectLimiter implements AutoCloseable {
                 }
                 return turn.result();
             }
-            underWay++;
+            running++;
         }
         begin(turn);
         return turn.result();
@@ -66,7 +66,7 @@ final class ConnectLimiter implements AutoCloseable {
 
     private synchronized @Nullable Turn<?> next() {
         Turn<?> next = waiting.pollFirst();
-        underWay -= next == null ? 1 : 0;
+        running -= next == null ? 1 : 0;
         return next;
     }
 

@@ -41,7 +41,7 @@ public final class DirectSocket implements KeyWriter {
     private final InputStream in;
     private final RespReader reader = new RespReader();
     private long timeoutNanos;
-    private boolean forgets;
+    private boolean discardsUnsent;
     private long roundTripNanos;
 
     /** Whether the replies to {@link ClientName#COMMANDS} are still to be read. */
@@ -72,12 +72,13 @@ public final class DirectSocket implements KeyWriter {
 
     /** Connects and logs in. The replies to the commands that set the client name are read with the next reply, which saves a round trip. */
     private static DirectSocket openPipelined(GatewayOptions options, NodeAddress node) throws IOException {
-        InetSocketAddress way = await(options.route(node));
+        InetSocketAddress endpoint = await(options.route(node));
         Socket socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
-            InetSocketAddress resolved =
-                    way.isUnresolved() ? new InetSocketAddress(way.getHostString(), way.getPort()) : way;
+            InetSocketAddress resolved = endpoint.isUnresolved()
+                    ? new InetSocketAddress(endpoint.getHostString(), endpoint.getPort())
+                    : endpoint;
             int timeout = (int) options.limits().connectTimeout().toMillis();
             connect(socket, resolved, timeout);
             socket.setSoTimeout(timeout);
@@ -102,13 +103,13 @@ public final class DirectSocket implements KeyWriter {
         }
     }
 
-    private static Socket secured(Socket socket, NodeAddress node, InetSocketAddress way, GatewayOptions options)
+    private static Socket secured(Socket socket, NodeAddress node, InetSocketAddress endpoint, GatewayOptions options)
             throws IOException {
         try {
             return TlsMaterial.secured(socket, node, options.tls());
         } catch (SocketTimeoutException e) {
             // a server without TLS treats the TLS handshake as the start of a command and waits for the rest
-            if (ProtocolProbe.speaksPlain(way, options.limits().connectTimeout())) {
+            if (ProtocolProbe.speaksPlain(endpoint, options.limits().connectTimeout())) {
                 throw new TroubleException(TroubleKind.TLS_NOT_SPOKEN, String.valueOf(e.getMessage()));
             }
             throw e;
@@ -125,7 +126,7 @@ public final class DirectSocket implements KeyWriter {
 
     private void logIn(NodeAddress node, SecretSupplier secrets) throws IOException {
         Optional<NodeSecret> usual = secrets.secretFor(node);
-        if (usual.isPresent() && secrets.isDoubtful(node)) {
+        if (usual.isPresent() && secrets.isUnconfirmed(node)) {
             usual.get().requireWanted(ask(PING));
         }
         Optional<NodeSecret> secret = await(secrets.confirmedFor(node));
@@ -144,7 +145,7 @@ public final class DirectSocket implements KeyWriter {
     }
 
     /** Returns the timeout argument of a MIGRATE command, or 0 for other commands. The server may stay silent for that long. */
-    static long ownMillis(NodeCommand command) {
+    static long blockingMillis(NodeCommand command) {
         if (!command.name().equals("MIGRATE")) {
             return 0;
         }
@@ -175,10 +176,10 @@ public final class DirectSocket implements KeyWriter {
     }
 
     /** Sets SO_LINGER to 0, so that unsent data is discarded when the connection closes or this process ends. */
-    void forgetAtTheEnd() throws IOException {
-        if (!forgets) {
+    void discardUnsentOnClose() throws IOException {
+        if (!discardsUnsent) {
             socket.setSoLinger(true, 0);
-            forgets = true;
+            discardsUnsent = true;
         }
     }
 

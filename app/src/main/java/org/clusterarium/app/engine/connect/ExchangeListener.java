@@ -26,7 +26,7 @@ public interface ExchangeListener {
             boolean watching,
             boolean changes) {
         /** Returns the exchange for a read-only poll. */
-        public static Exchange look(long number, ConnectionMode mode, NodeAddress node, NodeCommand question) {
+        public static Exchange poll(long number, ConnectionMode mode, NodeAddress node, NodeCommand question) {
             return new Exchange(number, mode, node, question, true, false);
         }
     }

@@ -52,7 +52,7 @@ public final class FailureText {
 
     private static Optional<TroubleKind> kindOf(Throwable cause) {
         return switch (cause) {
-            case TroubleException told -> Optional.of(told.kind());
+            case TroubleException trouble -> Optional.of(trouble.kind());
             case SocketTimeoutException late -> Optional.of(TroubleKind.NO_ANSWER);
             case RedisCommandTimeoutException late -> Optional.of(TroubleKind.NO_ANSWER);
             case TimeoutException late -> Optional.of(TroubleKind.NO_ANSWER);

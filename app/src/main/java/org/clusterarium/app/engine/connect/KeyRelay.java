@@ -36,7 +36,7 @@ final class KeyRelay implements AutoCloseable {
     /** As {@link org.clusterarium.model.deployment.ClusterGateway#relay}. */
     CompletionStage<List<NodeReply>> send(SlotRelay relay) {
         RelayBatch batch = new RelayBatch(relay);
-        return first.look(batch)
+        return first.sample(batch)
                 .thenCompose(done -> CompletableFuture.allOf(first.carryOut(batch), second.help(batch)))
                 .thenApply(done -> batch.outcomes());
     }
@@ -93,7 +93,7 @@ final class KeyRelay implements AutoCloseable {
         }
 
         /** Whether there is work for a second worker. */
-        synchronized boolean takesTwo() {
+        synchronized boolean hasWorkForSecondWorker() {
             return portion == Portion.ALONE && hasMore();
         }
 

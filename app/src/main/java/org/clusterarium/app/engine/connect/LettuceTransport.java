@@ -49,8 +49,8 @@ final class LettuceTransport implements Transport {
     private final ClientResources resources;
     private final RedisClient client;
     private final Map<String, NodeLink> links = new ConcurrentHashMap<>();
-    private final Map<String, InetSocketAddress> ways = new ConcurrentHashMap<>();
-    private final ConnectLimiter turns = new ConnectLimiter(MAX_ATTEMPTS);
+    private final Map<String, InetSocketAddress> endpoints = new ConcurrentHashMap<>();
+    private final ConnectLimiter connectLimiter = new ConnectLimiter(MAX_ATTEMPTS);
     /** Nodes that were connected before: they need not wait behind those that never answered. */
     private final Set<String> reached = ConcurrentHashMap.newKeySet();
 
@@ -60,7 +60,7 @@ final class LettuceTransport implements Transport {
                 .timer(TIMER)
                 .ioThreadPoolSize(2)
                 .computationThreadPoolSize(2)
-                .socketAddressResolver(new RouteResolver(ways))
+                .socketAddressResolver(new RouteResolver(endpoints))
                 .nettyCustomizer(ReplyGuard.CUSTOMIZER)
                 .build();
         this.client = RedisClient.create(resources);
@@ -96,20 +96,21 @@ final class LettuceTransport implements Transport {
         return link.connection()
                 .thenCompose(connection -> dispatch(connection, commands)
                         .toCompletableFuture()
-                        .orTimeout(longest(commands), TimeUnit.MILLISECONDS))
+                        .orTimeout(fallbackTimeoutMillis(commands), TimeUnit.MILLISECONDS))
                 .exceptionally(failure -> commands.stream()
                         .map(command -> (NodeReply) FailureText.reply(failure))
                         .toList())
                 .thenApply(replies -> {
-                    replies.forEach(reply -> link.answered(
+                    replies.forEach(reply -> link.recordReply(
                             !(reply instanceof NodeReply.Unreachable lost && lost.kind() == TroubleKind.NO_ANSWER)));
                     return replies;
                 });
     }
 
     /** Returns the fallback timeout of a batch in milliseconds. Lettuce has its own timeout; this one covers commands that lettuce loses. */
-    private long longest(List<NodeCommand> commands) {
-        long own = commands.stream().mapToLong(DirectSocket::ownMillis).max().orElse(0);
+    private long fallbackTimeoutMillis(List<NodeCommand> commands) {
+        long own =
+                commands.stream().mapToLong(DirectSocket::blockingMillis).max().orElse(0);
         return options.limits().commandTimeout().toMillis() + own + GRACE_MILLIS;
     }
 
@@ -164,7 +165,7 @@ final class LettuceTransport implements Transport {
 
     @Override
     public void close() {
-        turns.close();
+        connectLimiter.close();
         CompletableFuture.allOf(links.values().stream()
                         .map(link -> link.close().toCompletableFuture())
                         .toArray(CompletableFuture[]::new))
@@ -180,9 +181,9 @@ final class LettuceTransport implements Transport {
 
     private CompletionStage<StatefulRedisConnection<byte[], byte[]>> connect(NodeAddress node) {
         return options.route(node)
-                .thenCompose(way -> {
-                    ways.put(node.hostAndPort(), way);
-                    return turns.take(reached.contains(node.hostAndPort()), () -> connectInTime(node));
+                .thenCompose(endpoint -> {
+                    endpoints.put(node.hostAndPort(), endpoint);
+                    return connectLimiter.take(reached.contains(node.hostAndPort()), () -> connectInTime(node));
                 })
                 .thenApply(connection -> {
                     reached.add(node.hostAndPort());
@@ -206,7 +207,7 @@ final class LettuceTransport implements Transport {
         SecretSupplier secrets = options.secrets();
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
         return secrets.secretFor(node)
-                .filter(usual -> secrets.isDoubtful(node))
+                .filter(usual -> secrets.isUnconfirmed(node))
                 .map(usual -> require(connection, List.of(NodeCommand.of("PING")), usual::requireWanted))
                 .orElse(done)
                 .thenCompose(wanted -> secrets.confirmedFor(node))
@@ -224,7 +225,7 @@ final class LettuceTransport implements Transport {
             StatefulRedisConnection<byte[], byte[]> connection, List<NodeCommand> commands, ReplyCheck check) {
         return dispatch(connection, commands)
                 .toCompletableFuture()
-                .orTimeout(longest(List.of()), TimeUnit.MILLISECONDS)
+                .orTimeout(fallbackTimeoutMillis(List.of()), TimeUnit.MILLISECONDS)
                 .thenAccept(replies -> {
                     try {
                         check.accept(replies.getFirst());
@@ -261,16 +262,16 @@ final class LettuceTransport implements Transport {
 
     /** Gives lettuce the socket address of a node from the route that was determined just before. TLS still uses the node's own name. */
     private static final class RouteResolver extends SocketAddressResolver {
-        private final Map<String, InetSocketAddress> ways;
+        private final Map<String, InetSocketAddress> endpoints;
 
-        RouteResolver(Map<String, InetSocketAddress> ways) {
-            this.ways = ways;
+        RouteResolver(Map<String, InetSocketAddress> endpoints) {
+            this.endpoints = endpoints;
         }
 
         @Override
         public SocketAddress resolve(RedisURI uri) {
-            InetSocketAddress way = ways.get(uri.getHost() + ":" + uri.getPort());
-            return way == null ? super.resolve(uri) : way;
+            InetSocketAddress endpoint = endpoints.get(uri.getHost() + ":" + uri.getPort());
+            return endpoint == null ? super.resolve(uri) : endpoint;
         }
     }
 
@@ -285,7 +286,9 @@ final class LettuceTransport implements Transport {
         @Override
         public long getTimeout(RedisCommand<?, ?, ?> command) {
             return limits.commandTimeout().toMillis()
-                    + ReplyOutput.original(command).map(DirectSocket::ownMillis).orElse(0L);
+                    + ReplyOutput.original(command)
+                            .map(DirectSocket::blockingMillis)
+                            .orElse(0L);
         }
     }
 }

@@ -42,7 +42,7 @@ final class MemberTrust {
     private final Set<String> trusted = new HashSet<>();
     private final Map<String, Listed> lists = new LinkedHashMap<>();
     /** The latest list of every node, including lists that no longer count. An address that is only in an old list must not pass as named by the user. */
-    private final Map<String, Listed> everHeard = new HashMap<>();
+    private final Map<String, Listed> allLists = new HashMap<>();
 
     /** Guessed addresses that neither the user named nor a server lists. The value says whether the address may be tried anyway. */
     private final Map<String, Boolean> unlisted = new HashMap<>();
@@ -61,13 +61,13 @@ final class MemberTrust {
     /** The node list that one node reported. Its addresses are computed only when a new address must be checked. */
     private static final class Listed {
         private final ClusterTopology view;
-        private final Set<String> histories;
+        private final Set<String> replicationIds;
         private final AddressMap routes;
         private Set<String> addresses = Set.of();
 
-        Listed(ClusterTopology view, Set<String> histories, AddressMap routes) {
+        Listed(ClusterTopology view, Set<String> replicationIds, AddressMap routes) {
             this.view = view;
-            this.histories = histories;
+            this.replicationIds = replicationIds;
             this.routes = routes;
         }
 
@@ -86,7 +86,7 @@ final class MemberTrust {
     }
 
     /** Trusts the addresses that the user named, and turns the check on: from now on, members must confirm all other addresses. */
-    synchronized void named(Collection<NodeAddress> addresses) {
+    synchronized void trustSeeds(Collection<NodeAddress> addresses) {
         addresses.forEach(address -> trusted.add(address.hostAndPort()));
         isOn = true;
     }
@@ -97,10 +97,10 @@ final class MemberTrust {
         return isOn
                 && !trusted.contains(address)
                 && (unlisted.containsKey(address)
-                        || everHeard.values().stream().anyMatch(listed -> listed.has(address)));
+                        || allLists.values().stream().anyMatch(listed -> listed.has(address)));
     }
 
-    /** As {@link org.clusterarium.model.deployment.ClusterGateway#guessed}. */
+    /** As {@link org.clusterarium.model.deployment.ClusterGateway#markGuessed}. */
     synchronized void guessed(Collection<NodeAddress> addresses, boolean areLikely) {
         addresses.forEach(address -> unlisted.merge(address.hostAndPort(), areLikely, Boolean::logicalOr));
     }
@@ -108,22 +108,22 @@ final class MemberTrust {
     /**
      * Records the node list that a node reported, and re-checks the waiting addresses.
      *
-     * @param histories the node's replication ids: a replica has those of its master, under any address
+     * @param replicationIds the node's replication ids: a replica has those of its master, under any address
      * @param routes maps the listed nodes to reachable addresses
      */
-    synchronized void heard(NodeAddress by, ClusterTopology view, Set<String> histories, AddressMap routes) {
+    synchronized void recordView(NodeAddress by, ClusterTopology view, Set<String> replicationIds, AddressMap routes) {
         if (!isOn) {
             return;
         }
         String address = by.hostAndPort();
         lists.remove(address);
-        Listed told = new Listed(view, histories, routes);
+        Listed reported = new Listed(view, replicationIds, routes);
         if (onTrial.filter(address::equals).isPresent()
-                && lists.values().stream().anyMatch(other -> areTogether(address, told, other))) {
+                && lists.values().stream().anyMatch(other -> areTogether(address, reported, other))) {
             onTrial = Optional.empty();
         }
-        lists.put(address, told);
-        everHeard.put(address, told);
+        lists.put(address, reported);
+        allLists.put(address, reported);
         if (lists.size() > MAX_LISTS) {
             lists.remove(lists.keySet().iterator().next());
         }
@@ -131,7 +131,7 @@ final class MemberTrust {
     }
 
     private static boolean areTogether(String address, Listed one, Listed other) {
-        return !Collections.disjoint(one.histories, other.histories)
+        return !Collections.disjoint(one.replicationIds, other.replicationIds)
                 || one.addresses().stream().anyMatch(known -> !known.equals(address) && other.has(known));
     }
 
@@ -207,7 +207,7 @@ final class MemberTrust {
         }
 
         @Override
-        public boolean isDoubtful(NodeAddress node) {
+        public boolean isUnconfirmed(NodeAddress node) {
             return trust.isOnlyListed(node);
         }
 

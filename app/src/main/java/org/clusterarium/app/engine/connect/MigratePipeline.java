@@ -30,7 +30,7 @@ final class MigratePipeline implements AutoCloseable {
     /** Estimated time that the server needs for one group. */
     private long groupNanos = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private volatile long ownMillis;
+    private volatile long blockingMillis;
 
     /** @param node the address at which the node is reachable */
     MigratePipeline(GatewayOptions options, NodeAddress node) {
@@ -41,8 +41,8 @@ final class MigratePipeline implements AutoCloseable {
     }
 
     /** Returns for how many milliseconds the commands in flight may block the node; 0 if there are none. */
-    long ownMillis() {
-        return ownMillis;
+    long blockingMillis() {
+        return blockingMillis;
     }
 
     /**
@@ -60,23 +60,23 @@ final class MigratePipeline implements AutoCloseable {
         long longest = 0;
         for (List<NodeCommand> group : groups) {
             for (NodeCommand command : group) {
-                longest = Math.max(longest, DirectSocket.ownMillis(command));
+                longest = Math.max(longest, DirectSocket.blockingMillis(command));
             }
         }
-        ownMillis = longest;
+        blockingMillis = longest;
         int sent = 0;
         try {
             DirectSocket socket = connector.connection();
             long roundTripNanos = socket.roundTripNanos();
-            socket.timeout(options.limits().commandTimeout().toMillis() + ownMillis);
+            socket.timeout(options.limits().commandTimeout().toMillis() + blockingMillis);
             int window = (int) Math.min(MAX_AT_ONCE, 1 + Math.round((double) roundTripNanos / groupNanos));
             long began = System.nanoTime();
             int answered = 0;
-            boolean isWell = true;
+            boolean noError = true;
             CommandBuffer next = new CommandBuffer();
             groups.get(0).forEach(next::add);
-            while (answered < sent || isWell && sent < groups.size()) {
-                while (isWell && sent < groups.size() && sent - answered < window) {
+            while (answered < sent || noError && sent < groups.size()) {
+                while (noError && sent < groups.size() && sent - answered < window) {
                     // count before writing: a partly written group may have arrived
                     sent++;
                     socket.write(next);
@@ -88,7 +88,7 @@ final class MigratePipeline implements AutoCloseable {
                 for (int i = groups.get(answered).size(); i > 0; i--) {
                     NodeReply reply = socket.reply(ReplyBound.DATA);
                     replies.add(reply);
-                    isWell &= !(reply instanceof NodeReply.Error);
+                    noError &= !(reply instanceof NodeReply.Error);
                 }
                 answered++;
             }
@@ -103,7 +103,7 @@ final class MigratePipeline implements AutoCloseable {
                 replies.add(lost);
             }
         } finally {
-            ownMillis = 0;
+            blockingMillis = 0;
         }
         return replies;
     }

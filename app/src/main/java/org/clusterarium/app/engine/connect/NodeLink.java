@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeLink {
     /** The longest pause for a node that was connected before, so that its return is seen within a second. */
-    private static final Duration KNOWN_RETRY = Duration.ofMillis(500);
+    private static final Duration MAX_RECONNECT_DELAY = Duration.ofMillis(500);
 
     private final Supplier<CompletionStage<StatefulRedisConnection<byte[], byte[]>>> connector;
     private final GatewayLimits limits;
@@ -56,7 +56,7 @@ final class NodeLink {
     }
 
     /** Counts consecutive timeouts and closes the connection after too many, because a host that lost power never closes it. */
-    synchronized void answered(boolean inTime) {
+    synchronized void recordReply(boolean inTime) {
         unanswered = inTime ? 0 : unanswered + 1;
         CompletableFuture<StatefulRedisConnection<byte[], byte[]>> known = current;
         if (unanswered >= GatewayLimits.MAX_UNANSWERED_COMMANDS && known != null && known.isDone()) {
@@ -88,7 +88,7 @@ final class NodeLink {
             @Nullable StatefulRedisConnection<byte[], byte[]> connection, @Nullable Throwable failure) {
         if (failure == null) {
             pause = limits.shortestRetry();
-            longestPause = shorter(limits.longestRetry(), KNOWN_RETRY);
+            longestPause = shorter(limits.longestRetry(), MAX_RECONNECT_DELAY);
         } else {
             notBeforeNanos = nanoTime.getAsLong() + pause.toNanos();
             pause = shorter(pause.multipliedBy(2), longestPause);

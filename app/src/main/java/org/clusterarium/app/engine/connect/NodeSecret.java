@@ -87,7 +87,7 @@ public final class NodeSecret {
         Optional<NodeSecret> secretFor(NodeAddress node);
 
         /** Whether the node is only known from the lists of other nodes. It must then show that it requires a password before it receives one. */
-        default boolean isDoubtful(NodeAddress node) {
+        default boolean isUnconfirmed(NodeAddress node) {
             return false;
         }
 

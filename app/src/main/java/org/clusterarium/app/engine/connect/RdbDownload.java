@@ -38,7 +38,7 @@ public final class RdbDownload {
      *
      * @param largeBytes used memory from which a diskless transfer is offered
      */
-    long to(OutputStream sink, long largeBytes) throws IOException {
+    long downloadTo(OutputStream sink, long largeBytes) throws IOException {
         socket.timeout(SILENCE_MILLIS);
         // servers before 7.0 refuse, and send what comes after the file as well, which is not read
         socket.ask(NodeCommand.of("REPLCONF", "rdb-only", "1"));

@@ -20,7 +20,7 @@ import org.clusterarium.model.operation.MigrateCommand.Outcome;
 public final class RecentCommands implements CommandLog, ExchangeListener {
     private static final int BUDGET = 2_000;
     private static final int WATCHING_BUDGET = 500;
-    private static final int LONGEST_REPLY = 200;
+    private static final int MAX_REPLY_LENGTH = 200;
     private static final Set<String> KEY_FACTS = Set.of("TYPE", "PTTL", "OBJECT ENCODING", "MEMORY USAGE");
 
     private final LongSupplier nowMicros;
@@ -90,9 +90,10 @@ public final class RecentCommands implements CommandLog, ExchangeListener {
             case NodeReply.Error failure -> new Outcome(false, shortened(failure.message()), durationMicros);
             case NodeReply.Unreachable lost -> new Outcome(false, shortened(lost.reason()), durationMicros);
             case NodeReply.Text text
-            when text.bytes().length <= LONGEST_REPLY / 4
+            when text.bytes().length <= MAX_REPLY_LENGTH / 4
                     && !text.utf8().contains("\n")
-                    && !CommandPolicy.tellsValues(exchange.command()) -> new Outcome(true, text.utf8(), durationMicros);
+                    && !CommandPolicy.returnsValues(exchange.command()) ->
+                new Outcome(true, text.utf8(), durationMicros);
             case NodeReply.Text text -> new Outcome(true, text.bytes().length + " bytes", durationMicros);
             case NodeReply.Int whole -> new Outcome(true, Long.toString(whole.value()), durationMicros);
             case NodeReply.Nil nothing -> new Outcome(true, "(nil)", durationMicros);
@@ -101,7 +102,7 @@ public final class RecentCommands implements CommandLog, ExchangeListener {
     }
 
     private static String shortened(String text) {
-        return text.length() <= LONGEST_REPLY ? text : text.substring(0, LONGEST_REPLY) + "…";
+        return text.length() <= MAX_REPLY_LENGTH ? text : text.substring(0, MAX_REPLY_LENGTH) + "…";
     }
 
     private static final class Sent {

@@ -26,8 +26,8 @@ import org.clusterarium.model.topology.NodeId;
  * class.
  */
 public final class RelayCommands {
-    /** Commands that check for relay support. Send them together and pass the replies to {@link #shownBy}. */
-    public static final List<NodeCommand> QUESTIONS = List.of(
+    /** Commands that check for relay support. Send them together and pass the replies to {@link #repliesShowSupport}. */
+    public static final List<NodeCommand> SUPPORT_CHECKS = List.of(
             NodeCommand.of("COMMAND", "INFO", "watch", "cluster|setslot"),
             NodeCommand.of("EVAL", script("rights"), "0"));
 
@@ -35,21 +35,21 @@ public final class RelayCommands {
      * The version check, for {@link #versionSupportsRelay}. Send it before the others: our scripts would count as those of clients
      * ({@link KnownDefect#TRANSACTIONS_TORN}).
      */
-    public static final NodeCommand FIRST_QUESTION = NodeCommand.of("INFO", "server");
+    public static final NodeCommand VERSION_CHECK = NodeCommand.of("INFO", "server");
 
     private static final byte[] READ = bytes(script("read"));
     private static final byte[] RELEASE = bytes(script("release"));
     private static final byte[] EVAL = bytes("EVAL");
     private static final byte[] RESTORE = bytes(SlotRelay.COPY.name());
-    private static final byte[] FOREVER = bytes("0");
+    private static final byte[] NO_EXPIRY = bytes("0");
     private static final byte[] NO_KEYS = bytes("0");
     private static final byte[] GONE = {};
 
     private RelayCommands() {}
 
     /** Whether the replies show that the server and the user can relay. Servers before 7.0 do not report this, and count as unable. */
-    public static boolean shownBy(List<NodeReply> replies) {
-        return replies.size() == QUESTIONS.size()
+    public static boolean repliesShowSupport(List<NodeReply> replies) {
+        return replies.size() == SUPPORT_CHECKS.size()
                 && replies.get(0) instanceof NodeReply.Array commands
                 && commands.items().stream().allMatch(NodeReply.Array.class::isInstance)
                 && replies.get(1).equals(NodeReply.Text.OK);
@@ -67,7 +67,7 @@ public final class RelayCommands {
     /**
      * Whether a server could take part if this user had all rights.
      *
-     * @param commands reply to the first of the {@link #QUESTIONS}; the right to it may be what is missing
+     * @param commands reply to the first of the {@link #SUPPORT_CHECKS}; the right to it may be what is missing
      */
     public static boolean isPossible(NodeReply commands) {
         return commands instanceof NodeReply.Error denied
@@ -95,8 +95,8 @@ public final class RelayCommands {
         int next = 0;
         for (byte[] key : items.isEmpty() ? List.<byte[]>of() : load.keys()) {
             NodeReply value = items.get(next++);
-            NodeReply life = next < items.size() ? items.get(next) : value;
-            next += life instanceof NodeReply.Int ? 1 : 0;
+            NodeReply ttl = next < items.size() ? items.get(next) : value;
+            next += ttl instanceof NodeReply.Int ? 1 : 0;
             byte[] dump = value instanceof NodeReply.Text text ? dumped.apply(text.bytes()) : dump(value);
             if (dump.length > 0) {
                 toTarget.begin(4);
@@ -104,7 +104,9 @@ public final class RelayCommands {
                 toTarget.word(key);
                 // as in MIGRATE: a TTL below one millisecond must not become 0, which means no expiry
                 toTarget.word(
-                        life instanceof NodeReply.Int left ? bytes(Long.toString(Math.max(1, left.value()))) : FOREVER);
+                        ttl instanceof NodeReply.Int left
+                                ? bytes(Long.toString(Math.max(1, left.value())))
+                                : NO_EXPIRY);
                 toTarget.word(dump);
                 copied.add(key);
             }

@@ -30,12 +30,12 @@ final class RelayWorker implements AutoCloseable {
     /** Number of slots whose copies are sent to the target in one write. */
     private static final int COPIED_TOGETHER = 2;
     /** Relaying is used only below this round-trip time, where MIGRATE is not faster. */
-    private static final long NEAR_NANOS = 500_000;
+    private static final long MAX_ROUND_TRIP_NANOS = 500_000;
 
     /** Maximum age of the copies at the release. After a longer time, for example if this computer slept, the target may have changed. */
-    private static final long FRESH_MILLIS = 1_000;
+    private static final long MAX_COPY_AGE_MILLIS = 1_000;
 
-    private static final int LOOKS = 3;
+    private static final int LOAD_SAMPLES = 3;
     private static final long POLL_NANOS = 1_000_000;
 
     private static final List<NodeCommand> UNWATCH = List.of(NodeCommand.of("UNWATCH"));
@@ -72,27 +72,27 @@ final class RelayWorker implements AutoCloseable {
 
     /** As {@link org.clusterarium.model.deployment.ClusterGateway#canRelay}. */
     CompletionStage<Boolean> isWorthwhile() {
-        return CompletableFuture.supplyAsync(this::looksGood, thread);
+        return CompletableFuture.supplyAsync(this::canBothRelay, thread);
     }
 
-    private boolean looksGood() {
+    private boolean canBothRelay() {
         try {
             return canTakePart(source.connection()) && canTakePart(target.connection());
         } catch (IOException | RuntimeException notThere) {
             return false;
         } finally {
-            restSoon();
+            scheduleDisconnect();
         }
     }
 
     private static boolean canTakePart(DirectSocket node) throws IOException {
-        return node.roundTripNanos() < NEAR_NANOS
-                && RelayCommands.versionSupportsRelay(node.ask(RelayCommands.FIRST_QUESTION))
-                && RelayCommands.shownBy(ask(node, RelayCommands.QUESTIONS));
+        return node.roundTripNanos() < MAX_ROUND_TRIP_NANOS
+                && RelayCommands.versionSupportsRelay(node.ask(RelayCommands.VERSION_CHECK))
+                && RelayCommands.repliesShowSupport(ask(node, RelayCommands.SUPPORT_CHECKS));
     }
 
     /** Schedules closing the connections unless more work arrives within the idle time. */
-    private void restSoon() {
+    private void scheduleDisconnect() {
         int known = ++batches;
         CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, this::later)
                 .execute(() -> {
@@ -114,12 +114,12 @@ final class RelayWorker implements AutoCloseable {
     }
 
     /** Checks, at most once a second, whether other clients use the source, and passes that to the batch. This process must send it nothing meanwhile. */
-    CompletableFuture<Void> look(RelayBatch batch) {
+    CompletableFuture<Void> sample(RelayBatch batch) {
         return CompletableFuture.runAsync(
                 () -> {
                     try {
                         if (System.nanoTime() - nextPollNanos >= 0) {
-                            isInUse = hearsOfOthers(ready(source));
+                            isInUse = hasOtherClients(ready(source));
                             nextPollNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
                         }
                         batch.begin(isInUse);
@@ -131,9 +131,9 @@ final class RelayWorker implements AutoCloseable {
     }
 
     /** Whether other clients sent commands in every sample; a single burst may come from the operation itself. A server that denies INFO counts as busy. */
-    private static boolean hearsOfOthers(DirectSocket node) throws IOException {
+    private static boolean hasOtherClients(DirectSocket node) throws IOException {
         long before = commands(node);
-        for (int look = 0; look < LOOKS; look++) {
+        for (int sample = 0; sample < LOAD_SAMPLES; sample++) {
             LockSupport.parkNanos(POLL_NANOS);
             long now = commands(node);
             if (now > 0 && now - before <= 1) {
@@ -161,7 +161,7 @@ final class RelayWorker implements AutoCloseable {
         return CompletableFuture.runAsync(
                 () -> {
                     try {
-                        if (batch.takesTwo()) {
+                        if (batch.hasWorkForSecondWorker()) {
                             ready(source);
                             ready(target);
                             work(batch);
@@ -182,7 +182,7 @@ final class RelayWorker implements AutoCloseable {
                 lose(batch, group.get(), e);
             }
         }
-        restSoon();
+        scheduleDisconnect();
     }
 
     private void lose(RelayBatch batch, RelayBatch.Group group, Exception why) {
@@ -196,7 +196,7 @@ final class RelayWorker implements AutoCloseable {
         List<Load> sent = copy(batch, group.loads());
         List<Load> taken = taken(sent);
         long age = System.currentTimeMillis() - began;
-        release(batch, group, sent, taken, age >= 0 && age < FRESH_MILLIS);
+        release(batch, group, sent, taken, age >= 0 && age < MAX_COPY_AGE_MILLIS);
     }
 
     /** Reads the slots from the source and sends copies to the target. Returns the keys that were sent, per slot. */
@@ -237,7 +237,7 @@ final class RelayWorker implements AutoCloseable {
     private DirectSocket ready(DirectConnector connector) throws IOException {
         DirectSocket socket = connector.connection();
         socket.timeout(options.limits().commandTimeout().toMillis());
-        socket.forgetAtTheEnd();
+        socket.discardUnsentOnClose();
         return socket;
     }
 
@@ -252,10 +252,10 @@ final class RelayWorker implements AutoCloseable {
             }
         }
         batch.requireNoLoss();
-        NodeReply told = ask(ready(source), whole.isEmpty() ? UNWATCH : RelayCommands.release(batch.owner(), whole))
+        NodeReply reply = ask(ready(source), whole.isEmpty() ? UNWATCH : RelayCommands.release(batch.owner(), whole))
                 .getLast();
         Iterator<NodeReply> released =
-                RelayCommands.outcomes(told, whole.size()).iterator();
+                RelayCommands.outcomes(reply, whole.size()).iterator();
         for (Load one : taken) {
             NodeReply outcome = whole.contains(one) ? released.next() : SlotRelay.DECLINED;
             if (outcome.equals(SlotRelay.DECLINED)) {

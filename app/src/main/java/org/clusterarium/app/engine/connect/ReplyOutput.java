@@ -60,7 +60,7 @@ final class ReplyOutput extends CommandOutput<byte[], byte[], NodeReply> {
     @Override
     public void setError(ByteBuffer message) {
         add(new NodeReply.Error(
-                AnnouncedHost.hiddenIn(StandardCharsets.UTF_8.decode(message).toString())));
+                AnnouncedHost.maskSecrets(StandardCharsets.UTF_8.decode(message).toString())));
     }
 
     @Override

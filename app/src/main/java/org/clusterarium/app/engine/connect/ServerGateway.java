@@ -70,15 +70,15 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         this(options, false);
     }
 
-    private ServerGateway(GatewayOptions given, boolean isBrief) {
+    private ServerGateway(GatewayOptions given, boolean isCommandLine) {
         this.trust = new MemberTrust(given.limits().connectTimeout());
         this.logins = new Logins(given.secrets(), trust);
         this.options = given.withSecrets(logins);
         this.mode = options.mode();
         this.routes = options.routes();
         this.direct = new SocketTransport(options);
-        this.typedTimeout = isBrief ? options.limits().commandTimeout() : MAX_TIMEOUT;
-        this.polling = isBrief ? direct : new LettuceTransport(options);
+        this.typedTimeout = isCommandLine ? options.limits().commandTimeout() : MAX_TIMEOUT;
+        this.polling = isCommandLine ? direct : new LettuceTransport(options);
         this.single = new View(CommandPolicy::permits, false, polling);
     }
 
@@ -93,8 +93,8 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
      * @param named addresses that the user named, or that were reached in an earlier session
      */
     public void trustOnly(Collection<NodeAddress> named) {
-        trust.named(named);
-        trust.named(options.routes().entries().stream()
+        trust.trustSeeds(named);
+        trust.trustSeeds(options.routes().entries().stream()
                 .map(AddressMap.Entry::reachable)
                 .toList());
     }
@@ -154,8 +154,8 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     }
 
     @Override
-    public OwnCommands own(NodeAddress node) {
-        return single.own(node);
+    public OwnCommands ownCommands(NodeAddress node) {
+        return single.ownCommands(node);
     }
 
     @Override
@@ -163,14 +163,14 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         if (closed || !CommandPolicy.permits(mode, command)) {
             throw new CommandRefusedException(command, mode);
         }
-        options.listener().sendingAll(List.of(Exchange.look(exchanges.incrementAndGet(), mode, server, command)));
+        options.listener().sendingAll(List.of(Exchange.poll(exchanges.incrementAndGet(), mode, server, command)));
         return Optional.of(Subscription.begin(options, server, command, heard));
     }
 
     /** {@inheritDoc} Its commands are logged as polls. */
     @Override
     public ClusterGateway forPolling() {
-        return new View(CommandPolicy::permitsLook, true, polling);
+        return new View(CommandPolicy::permitsWithSelect, true, polling);
     }
 
     /** The gateway with which a lab asks its nodes for one key again and again. The commands count as polls. */
@@ -210,21 +210,24 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
 
     @Override
     public long downloadOnRequest(NodeAddress node, OutputStream sink) throws IOException {
-        NodeAddress there = routes.reachable(node);
-        return recorded(there, SYNC, size -> NodeReply.Text.OK, () -> {
-            try (DirectSocket socket = DirectSocket.open(options, there)) {
-                return new RdbDownload(socket, there).to(sink, RdbDownload.LARGE_BYTES);
+        NodeAddress reachableTarget = routes.reachable(node);
+        return recorded(reachableTarget, SYNC, size -> NodeReply.Text.OK, () -> {
+            try (DirectSocket socket = DirectSocket.open(options, reachableTarget)) {
+                return new RdbDownload(socket, reachableTarget).downloadTo(sink, RdbDownload.LARGE_BYTES);
             }
         });
     }
 
     @Override
-    public NodeReply monitor(NodeAddress node, Duration most, Taker taker) {
+    public NodeReply monitor(NodeAddress node, Duration maxDuration, ByteReceiver taker) {
         requireOperating(CommandFeed.MONITOR);
-        NodeAddress there = routes.reachable(node);
+        NodeAddress reachableTarget = routes.reachable(node);
         try {
             return recorded(
-                    there, CommandFeed.MONITOR, reply -> reply, () -> CommandFeed.of(options, there, most, taker));
+                    reachableTarget,
+                    CommandFeed.MONITOR,
+                    reply -> reply,
+                    () -> CommandFeed.of(options, reachableTarget, maxDuration, taker));
         } catch (IOException e) {
             return FailureText.reply(e);
         }
@@ -236,9 +239,9 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         if (!CommandPolicy.permitsStep(mode, SlotRelay.COPY)) {
             throw new CommandRefusedException(SlotRelay.COPY, mode);
         }
-        NodeAddress there = routes.reachable(node);
-        return recorded(there, SlotRelay.COPY, socket -> NodeReply.Text.OK, () -> {
-            DirectSocket socket = DirectSocket.open(options, there);
+        NodeAddress reachableTarget = routes.reachable(node);
+        return recorded(reachableTarget, SlotRelay.COPY, socket -> NodeReply.Text.OK, () -> {
+            DirectSocket socket = DirectSocket.open(options, reachableTarget);
             socket.timeout(Math.max(options.limits().commandTimeout().toMillis(), WRITE_TIMEOUT_MILLIS));
             return socket;
         });
@@ -316,7 +319,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
             count.answered(node, commands, answers.size());
             List<NodeReply> replies = SecretParameters.masked(answers, commands, labels);
             List<NodeReply> logged = new ArrayList<>(replies);
-            logged.replaceAll(view::kept);
+            logged.replaceAll(view::forLog);
             while (logged.size() < all.size()) {
                 logged.add(NOT_SENT);
             }
@@ -358,14 +361,15 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
 
         @Override
         public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
-            NodeAddress there = reachable(node);
-            return permitted(there, commands, () -> transport.send(there, commands));
+            NodeAddress reachableTarget = reachable(node);
+            return permitted(reachableTarget, commands, () -> transport.send(reachableTarget, commands));
         }
 
         @Override
-        public CompletionStage<List<NodeReply>> sendInTurn(NodeAddress node, List<List<NodeCommand>> groups) {
-            NodeAddress there = reachable(node);
-            return permitted(there, ClusterGateway.flat(groups), () -> direct.sendInTurn(there, groups));
+        public CompletionStage<List<NodeReply>> sendPaced(NodeAddress node, List<List<NodeCommand>> groups) {
+            NodeAddress reachableTarget = reachable(node);
+            return permitted(
+                    reachableTarget, ClusterGateway.flat(groups), () -> direct.sendInTurn(reachableTarget, groups));
         }
 
         @Override
@@ -378,37 +382,37 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         /** Relays slots. The logs record the commands that the servers execute: first those of the target, then those of the source. */
         @Override
         public CompletionStage<List<NodeReply>> relay(SlotRelay relay) {
-            SlotRelay there =
+            SlotRelay reachableTarget =
                     new SlotRelay(reachable(relay.source()), reachable(relay.target()), relay.owner(), relay.loads());
             return permitted(
-                    there.target(),
-                    there.atTarget(),
+                    reachableTarget.target(),
+                    reachableTarget.atTarget(),
                     () -> permitted(
-                                    there.source(),
-                                    there.atSource(),
-                                    () -> direct.relay(there).thenApply(KeyRelay::perCommand))
+                                    reachableTarget.source(),
+                                    reachableTarget.atSource(),
+                                    () -> direct.relay(reachableTarget).thenApply(KeyRelay::perCommand))
                             .thenApply(KeyRelay::perSlot));
         }
 
         @Override
-        public CompletionStage<NodeReply> askAside(NodeAddress node, NodeCommand question) {
-            NodeAddress there = reachable(node);
-            return permitted(there, List.of(question), () -> direct.aside(there, question))
+        public CompletionStage<NodeReply> sendOnSeparateConnection(NodeAddress node, NodeCommand question) {
+            NodeAddress reachableTarget = reachable(node);
+            return permitted(reachableTarget, List.of(question), () -> direct.aside(reachableTarget, question))
                     .thenApply(List::getFirst);
         }
 
         @Override
-        public OwnCommands own(NodeAddress node) {
+        public OwnCommands ownCommands(NodeAddress node) {
             return count.of(reachable(node));
         }
 
         @Override
-        public void heard(NodeAddress node, ClusterTopology view, Set<String> histories) {
-            trust.heard(reachable(node), view, histories, routes);
+        public void reportView(NodeAddress node, ClusterTopology view, Set<String> histories) {
+            trust.recordView(reachable(node), view, histories, routes);
         }
 
         @Override
-        public void guessed(Collection<NodeAddress> addresses, boolean areLikely) {
+        public void markGuessed(Collection<NodeAddress> addresses, boolean areLikely) {
             trust.guessed(addresses, areLikely);
         }
 
@@ -417,23 +421,25 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
 
         private CompletionStage<List<NodeReply>> permitted(
-                NodeAddress there, List<NodeCommand> commands, Supplier<CompletionStage<List<NodeReply>>> send) {
+                NodeAddress reachableTarget,
+                List<NodeCommand> commands,
+                Supplier<CompletionStage<List<NodeReply>>> send) {
             ConnectionMode now = mode;
             for (NodeCommand command : commands) {
                 if (!policy.test(now, command)) {
                     return CompletableFuture.failedFuture(new CommandRefusedException(command, now));
                 }
             }
-            return exchange(there, commands, now, this, send);
+            return exchange(reachableTarget, commands, now, this, send);
         }
 
         boolean changes(ConnectionMode now, NodeCommand command) {
-            boolean isLook = watching && command.name().equals("SELECT");
-            return !isLook && !CommandPolicy.changesNothing(command);
+            boolean isPollSelect = watching && command.name().equals("SELECT");
+            return !isPollSelect && !CommandPolicy.changesNothing(command);
         }
 
         /** Returns the reply as the logs should record it. */
-        NodeReply kept(NodeReply reply) {
+        NodeReply forLog(NodeReply reply) {
             return reply;
         }
 
@@ -463,7 +469,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
 
         @Override
-        NodeReply kept(NodeReply reply) {
+        NodeReply forLog(NodeReply reply) {
             return reply instanceof NodeReply.Text text && !text.equals(NodeReply.Text.OK)
                     ? NodeReply.Text.of("(" + text.bytes().length + " bytes)")
                     : reply;

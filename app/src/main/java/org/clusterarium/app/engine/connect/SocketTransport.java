@@ -50,12 +50,12 @@ final class SocketTransport implements Transport {
     public CompletionStage<List<NodeReply>> send(NodeAddress node, List<NodeCommand> commands) {
         MigratePipeline keys = pipelines.get(node.hostAndPort());
         // the server runs one command at a time, so extend the timeout while it is moving keys
-        long waitMillis = keys == null ? 0 : keys.ownMillis();
+        long waitMillis = keys == null ? 0 : keys.blockingMillis();
         return links.computeIfAbsent(node.hostAndPort(), address -> new DirectLink(options, node, () -> timeoutMillis))
                 .send(commands, waitMillis);
     }
 
-    /** As {@link ClusterGateway#askAside}. */
+    /** As {@link ClusterGateway#sendOnSeparateConnection}. */
     CompletionStage<List<NodeReply>> aside(NodeAddress node, NodeCommand question) {
         return new SingleUseTransport(options, Duration.ofSeconds(1))
                 .send(node, List.of(question))
@@ -74,7 +74,7 @@ final class SocketTransport implements Transport {
         }
     }
 
-    /** As {@link ClusterGateway#sendInTurn}. */
+    /** As {@link ClusterGateway#sendPaced}. */
     CompletionStage<List<NodeReply>> sendInTurn(NodeAddress node, List<List<NodeCommand>> groups) {
         return pipelines
                 .computeIfAbsent(node.hostAndPort(), address -> new MigratePipeline(options, node))
@@ -93,7 +93,7 @@ final class SocketTransport implements Transport {
 
     private KeyRelay relay(NodeAddress source, NodeAddress target) {
         return relays.computeIfAbsent(
-                source.hostAndPort() + " " + target.hostAndPort(), way -> new KeyRelay(options, source, target));
+                source.hostAndPort() + " " + target.hostAndPort(), pair -> new KeyRelay(options, source, target));
     }
 
     @Override
@@ -172,7 +172,7 @@ final class SocketTransport implements Transport {
 
         private void carryOut(List<Request> together) {
             int answered = 0;
-            Optional<NodeReply> farewell = Optional.empty();
+            Optional<NodeReply> rejection = Optional.empty();
             try {
                 DirectSocket socket = connector.connection();
                 CommandBuffer buffer = new CommandBuffer();
@@ -182,17 +182,18 @@ final class SocketTransport implements Transport {
                     Request request = together.get(answered);
                     List<NodeReply> replies = new ArrayList<>(request.commands().size());
                     for (NodeCommand command : request.commands()) {
-                        socket.timeout(
-                                timeoutMillis.getAsLong() + DirectSocket.ownMillis(command) + request.waitMillis());
+                        socket.timeout(timeoutMillis.getAsLong()
+                                + DirectSocket.blockingMillis(command)
+                                + request.waitMillis());
                         NodeReply reply = socket.reply(CommandPolicy.bound(command));
-                        farewell = Optional.of(reply).filter(ClientName::turnsAway);
+                        rejection = Optional.of(reply).filter(ClientName::isRejection);
                         replies.add(reply);
                     }
                     request.answer().complete(replies);
                 }
             } catch (IOException | RuntimeException e) {
                 connector.disconnect();
-                NodeReply why = farewell.orElseGet(() -> FailureText.reply(e));
+                NodeReply why = rejection.orElseGet(() -> FailureText.reply(e));
                 together.subList(answered, together.size())
                         .forEach(request -> request.answer().complete(lost(request, why)));
             }

@@ -150,9 +150,9 @@ public final class SshTunnel implements Tunnel {
         try {
             SshdSocketAddress bound = open.startLocalPortForwarding(
                     new SshdSocketAddress(LOOPBACK, 0), new SshdSocketAddress(node.host(), node.port()));
-            InetSocketAddress way = new InetSocketAddress(LOOPBACK, bound.getPort());
-            forwarded.put(node.hostAndPort(), way);
-            return way;
+            InetSocketAddress localAddress = new InetSocketAddress(LOOPBACK, bound.getPort());
+            forwarded.put(node.hostAndPort(), localAddress);
+            return localAddress;
         } catch (IOException e) {
             throw new TroubleException(TroubleKind.SSH_FAILED, Failures.message(e));
         }
@@ -174,19 +174,19 @@ public final class SshTunnel implements Tunnel {
      * @throws IOException if it cannot be read; the message says what the server says
      */
     public void copy(String file, OutputStream sink) throws IOException {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        ByteArrayOutputStream errorOutput = new ByteArrayOutputStream();
         ClientSession open;
         synchronized (this) {
             open = session();
         }
         try (ChannelExec channel = open.createExecChannel("cat '" + file.replace("'", "'\\''") + "'")) {
             channel.setOut(sink);
-            channel.setErr(said);
+            channel.setErr(errorOutput);
             channel.open().verify(TIMEOUT);
             channel.waitFor(EnumSet.of(ClientChannelEvent.CLOSED), 0);
             @Nullable Integer status = channel.getExitStatus();
             if (status == null || status != 0) {
-                String reason = said.toString(StandardCharsets.UTF_8).strip();
+                String reason = errorOutput.toString(StandardCharsets.UTF_8).strip();
                 throw new IOException(reason.isEmpty() ? "The SSH connection ended before the file was read" : reason);
             }
         }

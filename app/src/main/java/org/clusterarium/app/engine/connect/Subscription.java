@@ -18,14 +18,14 @@ public final class Subscription implements AutoCloseable {
 
     private final NodeAddress server;
     private final NodeCommand command;
-    private final BiConsumer<String, String> heard;
+    private final BiConsumer<String, String> onMessage;
     private @Nullable DirectSocket socket;
     private boolean closed;
 
-    private Subscription(NodeAddress server, NodeCommand command, BiConsumer<String, String> heard) {
+    private Subscription(NodeAddress server, NodeCommand command, BiConsumer<String, String> onMessage) {
         this.server = server;
         this.command = command;
-        this.heard = heard;
+        this.onMessage = onMessage;
     }
 
     /**
@@ -33,11 +33,11 @@ public final class Subscription implements AutoCloseable {
      *
      * @param server the address at which the server is reachable
      * @param command SUBSCRIBE or PSUBSCRIBE
-     * @param heard receives the channel and text of each message
+     * @param onMessage receives the channel and text of each message
      */
     static Subscription begin(
-            GatewayOptions options, NodeAddress server, NodeCommand command, BiConsumer<String, String> heard) {
-        Subscription subscription = new Subscription(server, command, heard);
+            GatewayOptions options, NodeAddress server, NodeCommand command, BiConsumer<String, String> onMessage) {
+        Subscription subscription = new Subscription(server, command, onMessage);
         Thread.ofVirtual().name("hears-" + server.hostAndPort()).start(() -> subscription.run(options));
         return subscription;
     }
@@ -52,7 +52,7 @@ public final class Subscription implements AutoCloseable {
             boolean isAsked = false;
             while (!isOver()) {
                 try {
-                    hear(opened.reply());
+                    handleReply(opened.reply());
                     isAsked = false;
                 } catch (SocketTimeoutException silence) {
                     if (isAsked) {
@@ -76,13 +76,13 @@ public final class Subscription implements AutoCloseable {
     }
 
     /** Passes on {@code message <channel> <text>} and {@code pmessage <pattern> <channel> <text>}. Ignores confirmations, and closes on an error. */
-    private void hear(NodeReply reply) {
+    private void handleReply(NodeReply reply) {
         List<NodeReply> items = reply.items();
         if (items.size() > 2) {
             String kind = items.get(0).text().orElse("");
             if (kind.endsWith("message")) {
                 String channel = items.get(items.size() - 2).name().orElse("");
-                heard.accept(channel, items.getLast().name().orElse(""));
+                onMessage.accept(channel, items.getLast().name().orElse(""));
             }
         } else if (reply instanceof NodeReply.Error) {
             close();

@@ -32,17 +32,17 @@ public interface WorkGateway extends DataSource {
      *
      * @param server the address at which the server is reachable
      * @param command SUBSCRIBE or PSUBSCRIBE of channels that the mode permits
-     * @param heard receives the channel and text of each message, on a separate thread
+     * @param onMessage receives the channel and text of each message, on a separate thread
      * @return empty if this gateway does not support subscriptions
      */
     default Optional<Subscription> subscribe(
-            NodeAddress server, NodeCommand command, BiConsumer<String, String> heard) {
+            NodeAddress server, NodeCommand command, BiConsumer<String, String> onMessage) {
         return Optional.empty();
     }
 
     /** Receives a stream of bytes in chunks of any size. */
     @FunctionalInterface
-    interface Taker {
+    interface ByteReceiver {
         /** Returns whether more are wanted. */
         boolean take(byte[] bytes, int length);
     }
@@ -53,7 +53,7 @@ public interface WorkGateway extends DataSource {
      * @param node the address that the node announces
      * @return the server's reply to MONITOR
      */
-    default NodeReply monitor(NodeAddress node, Duration most, Taker taker) {
+    default NodeReply monitor(NodeAddress node, Duration maxDuration, ByteReceiver taker) {
         return new NodeReply.Error("ERR there are no commands of clients here");
     }
 

@@ -199,16 +199,16 @@ public final class CollectorHistory implements History {
             return Http.post(source.base() + PATH, "text/plain", question);
         }
         int port = source.collectorPort().orElse(PORT);
-        InetSocketAddress way;
+        InetSocketAddress endpoint;
         try {
-            way = tunnel.route(NodeAddress.of("127.0.0.1", port))
+            endpoint = tunnel.route(NodeAddress.of("127.0.0.1", port))
                     .toCompletableFuture()
                     .join();
         } catch (CompletionException | RejectedExecutionException e) {
             throw new IOException("SSH to " + source.ssh().host() + " failed: " + Failures.message(e), e);
         }
         try {
-            return Http.post("http://127.0.0.1:" + way.getPort() + PATH, "text/plain", question);
+            return Http.post("http://127.0.0.1:" + endpoint.getPort() + PATH, "text/plain", question);
         } catch (IOException e) {
             throw new IOException(
                     "No collector answers on port " + port + " of "

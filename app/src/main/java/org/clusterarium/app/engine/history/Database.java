@@ -109,7 +109,7 @@ final class Database implements AutoCloseable {
     /** Returns the connection. Reopens it if another process has renamed the file or the user has deleted it. */
     private Connection connection() throws SQLException, IOException {
         Connection known = open;
-        if (known != null && Objects.equals(openFile, key())) {
+        if (known != null && Objects.equals(openFile, fileKey())) {
             return known;
         }
         close();
@@ -124,7 +124,7 @@ final class Database implements AutoCloseable {
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);
         Connection connection = config.createConnection("jdbc:sqlite:" + file);
         open = connection;
-        openFile = key();
+        openFile = fileKey();
         prepare(connection);
         return connection;
     }
@@ -168,7 +168,7 @@ final class Database implements AutoCloseable {
     private void putAside(Exception damage) throws IOException {
         Object damaged = openFile;
         close();
-        if (!Objects.equals(damaged, key())) {
+        if (!Objects.equals(damaged, fileKey())) {
             return;
         }
         String time = clock.instant().truncatedTo(ChronoUnit.SECONDS).toString().replace(":", "");
@@ -187,7 +187,7 @@ final class Database implements AutoCloseable {
     }
 
     /** Returns the file key, which distinguishes successive files with the same name. It does not open the file, because that would end SQLite's locks on it. */
-    private @Nullable Object key() throws IOException {
+    private @Nullable Object fileKey() throws IOException {
         return Files.exists(file)
                 ? Files.readAttributes(file, BasicFileAttributes.class).fileKey()
                 : null;

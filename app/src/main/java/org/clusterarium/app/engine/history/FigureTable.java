@@ -42,10 +42,10 @@ final class FigureTable {
     void pack(long node, long nowMicros) throws SQLException, IOException {
         addHours(node, nowMicros);
         for (Tier tier : Tier.values()) {
-            join(node, tier, tier.number(nowMicros));
+            mergeBlocks(node, tier, tier.number(nowMicros));
             try (PreparedStatement old =
                     connection.prepareStatement("delete from block where node = ? and tier = ? and start < ?")) {
-                bind(old, node, tier.ordinal(), tier.number(nowMicros) - tier.kept() - tier.blockLength());
+                bind(old, node, tier.ordinal(), tier.number(nowMicros) - tier.retention() - tier.blockLength());
                 old.executeUpdate();
             }
         }
@@ -158,7 +158,7 @@ final class FigureTable {
     }
 
     /** Merges the blocks of each period: one day for minutes, ten days for hours. */
-    private void join(long node, Tier tier, long now) throws SQLException, IOException {
+    private void mergeBlocks(long node, Tier tier, long now) throws SQLException, IOException {
         List<Long> periods = new ArrayList<>();
         try (PreparedStatement query =
                 connection.prepareStatement("select start / ? from block where node = ? and tier = ?"
@@ -168,7 +168,7 @@ final class FigureTable {
                     tier.blockLength(),
                     node,
                     tier.ordinal(),
-                    tier.mostParts(),
+                    tier.maxParts(),
                     tier.blockLength(),
                     now / tier.blockLength());
             try (ResultSet result = query.executeQuery()) {

@@ -41,7 +41,7 @@ import org.clusterarium.model.topology.NodeId;
  */
 public final class HistoryStore implements History, AutoCloseable {
     private static final TextLimits LIMITS = new TextLimits(300_000, 1_000_000, 5_000);
-    private static final RecordFile<DeploymentSnapshot> MOMENTS =
+    private static final RecordFile<DeploymentSnapshot> SNAPSHOTS =
             new RecordFile<>("Moment", DeploymentSnapshot.class, LIMITS);
     private static final RecordFile<Incident> INCIDENTS = new RecordFile<>("Incident", Incident.class, LIMITS);
 
@@ -74,7 +74,7 @@ public final class HistoryStore implements History, AutoCloseable {
                 for (long node : nodes(connection, deployment).values()) {
                     table.pack(node, timeMicros);
                 }
-                forget(connection, owner, timeMicros);
+                deleteExpired(connection, owner, timeMicros);
             }
             return owner;
         });
@@ -114,7 +114,7 @@ public final class HistoryStore implements History, AutoCloseable {
     public void put(String deployment, DeploymentSnapshot snapshot) throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (Writer out = new OutputStreamWriter(new DeflaterOutputStream(packed), StandardCharsets.UTF_8)) {
-            MOMENTS.write(
+            SNAPSHOTS.write(
                     new DeploymentSnapshot(
                             snapshot.timeMicros(),
                             snapshot.topology(),
@@ -232,7 +232,7 @@ public final class HistoryStore implements History, AutoCloseable {
         }
         try (InputStreamReader text = new InputStreamReader(
                 new InflaterInputStream(new ByteArrayInputStream(packed.get())), StandardCharsets.UTF_8)) {
-            return Optional.of(MOMENTS.read(text));
+            return Optional.of(SNAPSHOTS.read(text));
         } catch (MalformedTextException e) {
             throw new IOException("A snapshot cannot be read: " + e.getMessage(), e);
         }
@@ -260,8 +260,8 @@ public final class HistoryStore implements History, AutoCloseable {
     }
 
     /** Deletes incidents and topologies older than a year. Keeps the last topology before the cutoff, because it gives the state at that time. */
-    private static void forget(Connection connection, long deployment, long nowMicros) throws SQLException {
-        long oldest = nowMicros - Tier.HOUR.micros(Tier.HOUR.kept());
+    private static void deleteExpired(Connection connection, long deployment, long nowMicros) throws SQLException {
+        long oldest = nowMicros - Tier.HOUR.micros(Tier.HOUR.retention());
         try (PreparedStatement incidents =
                         connection.prepareStatement("delete from incident where deployment = ? and finish < ?");
                 PreparedStatement changes =

@@ -26,7 +26,7 @@ final class PrometheusFigures {
     private static final long MICROS = 1_000_000;
     private static final long MINUTE = 60;
     private static final long HOUR = 3_600;
-    private static final long LONGEST_BY_MINUTE = 48 * HOUR;
+    private static final long MAX_SECONDS_BY_MINUTE = 48 * HOUR;
     /** Maximum number of points per query. Prometheus refuses more than 11,000. */
     private static final long MAX_POINTS = 10_000;
 
@@ -55,7 +55,7 @@ final class PrometheusFigures {
     Map<NodeId, List<Point>> points(List<ClusterNode> nodes, Metric metric, long fromMicros, long toMicros)
             throws IOException {
         long to = toMicros / MICROS;
-        long step = to - fromMicros / MICROS <= LONGEST_BY_MINUTE ? MINUTE : HOUR;
+        long step = to - fromMicros / MICROS <= MAX_SECONDS_BY_MINUTE ? MINUTE : HOUR;
         long from = Math.ceilDiv(Math.max(fromMicros / MICROS, to - MAX_POINTS * step), step) * step;
         Map<Target, NodeId> targets = from < to ? targets(nodes, from, to) : Map.of();
         if (targets.isEmpty()) {

@@ -31,7 +31,7 @@ final class SlotTable {
                         connection.prepareStatement("select data from slots where deployment = ? and start = ?");
                 PreparedStatement insert = connection.prepareStatement("insert or replace into slots values(?, ?, ?)");
                 PreparedStatement old = connection.prepareStatement(
-                        "delete from slots where deployment = ? and start < ? - " + Tier.HOUR.kept())) {
+                        "delete from slots where deployment = ? and start < ? - " + Tier.HOUR.retention())) {
             for (PreparedStatement statement : List.of(known, insert, old)) {
                 statement.setLong(1, deployment);
                 statement.setLong(2, start);

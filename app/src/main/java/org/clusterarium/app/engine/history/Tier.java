@@ -11,14 +11,14 @@ enum Tier {
 
     private final TimeUnit unit;
     private final int blockLength;
-    private final int kept;
-    private final int mostParts;
+    private final int retention;
+    private final int maxParts;
 
-    Tier(TimeUnit unit, int blockLength, int kept, int mostParts) {
+    Tier(TimeUnit unit, int blockLength, int retention, int maxParts) {
         this.unit = unit;
         this.blockLength = blockLength;
-        this.kept = kept;
-        this.mostParts = mostParts;
+        this.retention = retention;
+        this.maxParts = maxParts;
     }
 
     /** The number of the minute or hour since 1970. */
@@ -37,12 +37,12 @@ enum Tier {
     }
 
     /** Returns the retention, as a number of minutes or hours. */
-    int kept() {
-        return kept;
+    int retention() {
+        return retention;
     }
 
     /** Returns the number of small blocks at which they are merged. Rewriting a large block costs more than reading some small ones. */
-    int mostParts() {
-        return mostParts;
+    int maxParts() {
+        return maxParts;
     }
 }

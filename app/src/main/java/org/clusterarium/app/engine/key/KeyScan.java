@@ -12,7 +12,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyId;
 import org.clusterarium.model.key.KeyProblem;
-import org.clusterarium.model.key.KeyQuestions;
+import org.clusterarium.model.key.KeyQueries;
 import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeySearch;
 import org.clusterarium.model.topology.NodeAddress;
@@ -20,7 +20,7 @@ import org.clusterarium.model.topology.NodeAddress;
 /** Scans the keys of all masters in parallel, or the keys of one slot. It is throttled, so that clients do not notice it. */
 final class KeyScan {
     /** The COUNT of each SCAN: how many keys a server examines before it replies. */
-    private static final int AT_ONCE = 1_000;
+    private static final int SCAN_COUNT = 1_000;
     /** Number of keys described in one pipeline. Each key takes the server some microseconds. */
     private static final int KEYS_PER_PIPELINE = 20;
 
@@ -45,7 +45,7 @@ final class KeyScan {
             all += ask(master, NodeCommand.of("DBSIZE")) instanceof NodeReply.Int keys ? keys.value() : 0;
         }
         CompletableFuture.allOf(masters.stream()
-                        .map(master -> CompletableFuture.runAsync(() -> walk(master), Thread::startVirtualThread))
+                        .map(master -> CompletableFuture.runAsync(() -> scanMaster(master), Thread::startVirtualThread))
                         .toArray(CompletableFuture[]::new))
                 .join();
     }
@@ -53,7 +53,7 @@ final class KeyScan {
     /** Lists at most 1,000 keys of one slot. Blocks. */
     void ofSlot(int slot, NodeAddress master) {
         NodeReply names =
-                ask(master, NodeCommand.of("CLUSTER", "GETKEYSINSLOT", slot, Math.min(AT_ONCE, search.most())));
+                ask(master, NodeCommand.of("CLUSTER", "GETKEYSINSLOT", slot, Math.min(SCAN_COUNT, search.most())));
         List<byte[]> keys = required(master, names).texts();
         list(keys, master, RequestPace.of(KEYS_PER_SECOND, KEYS_PER_PIPELINE), keys.size());
     }
@@ -68,7 +68,7 @@ final class KeyScan {
                 pace.await(part.size());
                 describe(part, master);
             } else {
-                part.forEach(key -> tell(key, master, Optional.empty()));
+                part.forEach(key -> report(key, master, Optional.empty()));
             }
             reached(part.size(), total);
         }
@@ -77,13 +77,13 @@ final class KeyScan {
     private void describe(List<KeyId> keys, NodeAddress master) {
         List<NodeReply> replies = ask(
                 master,
-                keys.stream().flatMap(key -> KeyQuestions.about(key).stream()).toList());
+                keys.stream().flatMap(key -> KeyQueries.about(key).stream()).toList());
         int each = replies.size() / keys.size();
         for (int i = 0; i < keys.size(); i++) {
             List<NodeReply> about = replies.subList(i * each, (i + 1) * each);
             // without an answer to TYPE and PTTL, the key would seem to never expire
-            boolean isTold = about.get(0).isOk() && about.get(1).isOk();
-            tell(keys.get(i), master, isTold ? KeyQuestions.facts(about, new NodeReply.Nil()) : Optional.empty());
+            boolean hasFacts = about.get(0).isOk() && about.get(1).isOk();
+            report(keys.get(i), master, hasFacts ? KeyQueries.facts(about, new NodeReply.Nil()) : Optional.empty());
         }
     }
 
@@ -104,18 +104,19 @@ final class KeyScan {
         return reply;
     }
 
-    private void walk(NodeAddress master) {
+    private void scanMaster(NodeAddress master) {
         RequestPace pace = RequestPace.of(search.perSecond(), 1);
         RequestPace describing = RequestPace.of(KEYS_PER_SECOND, KEYS_PER_PIPELINE);
         String cursor = "0";
         do {
             pace.await(1);
-            NodeReply reply = ask(master, NodeCommand.of("SCAN", cursor, "MATCH", search.pattern(), "COUNT", AT_ONCE));
+            NodeReply reply =
+                    ask(master, NodeCommand.of("SCAN", cursor, "MATCH", search.pattern(), "COUNT", SCAN_COUNT));
             List<NodeReply> page = required(master, reply).items();
             cursor = page.getFirst().text().orElse("0");
             List<byte[]> names = page.get(1).texts();
             list(names, master, describing, all);
-            reached(Math.max(0, AT_ONCE - names.size()), all);
+            reached(Math.max(0, SCAN_COUNT - names.size()), all);
         } while (!cursor.equals("0") && isWanted());
     }
 
@@ -124,7 +125,7 @@ final class KeyScan {
     }
 
     /** Reports a key to the listener once, because SCAN may return a key twice. */
-    private synchronized void tell(KeyId key, NodeAddress master, Optional<KeyDetails.Facts> facts) {
+    private synchronized void report(KeyId key, NodeAddress master, Optional<KeyDetails.Facts> facts) {
         if (found.size() < search.most() && found.add(key)) {
             listener.found(new KeySearch.Match(key, master, facts));
         }

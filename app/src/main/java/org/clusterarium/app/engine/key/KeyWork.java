@@ -20,7 +20,7 @@ import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyEdit;
 import org.clusterarium.model.key.KeyId;
 import org.clusterarium.model.key.KeyProblem;
-import org.clusterarium.model.key.KeyQuestions;
+import org.clusterarium.model.key.KeyQueries;
 import org.clusterarium.model.key.KeyRefusedException;
 import org.clusterarium.model.key.KeySearch;
 import org.clusterarium.model.key.KeyService;
@@ -35,7 +35,7 @@ import org.clusterarium.model.topology.NodeAddress;
 /** Reads and changes single keys on their masters. Follows redirections if a slot moves in the meantime. */
 public final class KeyWork implements KeyService {
     private static final NodeCommand ASKING = NodeCommand.of("ASKING");
-    private static final int MAX_TURNS = 4;
+    private static final int MAX_ATTEMPTS = 4;
 
     private final ClusterGateway gateway;
     private final Supplier<ClusterTopology> topology;
@@ -60,9 +60,9 @@ public final class KeyWork implements KeyService {
     @Override
     public CompletionStage<KeyDetails> describe(KeyId key) {
         return inBackground(() -> {
-            Answer answer = ask(master(key.slot()), key, KeyQuestions.about(key));
+            Answer answer = ask(master(key.slot()), key, KeyQueries.about(key));
             NodeReply type = required(answer.replies().getFirst());
-            NodeReply size = KeyQuestions.size(key, KeyType.named(type.name().orElse("")))
+            NodeReply size = KeyQueries.size(key, KeyType.named(type.name().orElse("")))
                     .map(question ->
                             ask(answer.node(), key, List.of(question)).replies().getFirst())
                     .orElse(new NodeReply.Nil());
@@ -70,7 +70,7 @@ public final class KeyWork implements KeyService {
                     key,
                     hasSlots() ? OptionalInt.of(key.slot()) : OptionalInt.empty(),
                     answer.node(),
-                    KeyQuestions.facts(answer.replies(), size));
+                    KeyQueries.facts(answer.replies(), size));
         });
     }
 
@@ -78,13 +78,13 @@ public final class KeyWork implements KeyService {
     public CompletionStage<KeyContent> read(KeyDetails details) {
         return inBackground(() -> {
             KeyDetails.Facts facts = existing(details);
-            Optional<NodeCommand> question = KeyQuestions.first(details.key(), facts);
+            Optional<NodeCommand> question = KeyQueries.first(details.key(), facts);
             if (question.isEmpty()) {
                 return new KeyContent(List.of());
             }
             NodeReply reply = ask(details, question.get());
-            boolean isWhole = facts.type() != KeyType.STRING || facts.size() <= KeyQuestions.LONGEST_TEXT;
-            return new KeyContent(KeyQuestions.elements(facts.type(), reply).stream()
+            boolean isWhole = facts.type() != KeyType.STRING || facts.size() <= KeyQueries.MAX_STRING_BYTES;
+            return new KeyContent(KeyQueries.elements(facts.type(), reply).stream()
                     .map(stored -> element(stored, isWhole))
                     .toList());
         });
@@ -95,16 +95,16 @@ public final class KeyWork implements KeyService {
         return inBackground(() -> {
             KeyDetails.Facts facts = existing(details);
             KeyType type = facts.type();
-            NodeCommand question = KeyQuestions.element(details.key(), type, name)
+            NodeCommand question = KeyQueries.element(details.key(), type, name)
                     .orElseThrow(() -> new KeyRefusedException(KeyProblem.OTHER_TYPE));
-            long length = KeyQuestions.length(details.key(), type, name)
-                    .map(asked -> KeyQuestions.whole(ask(details, asked)))
+            long length = KeyQueries.length(details.key(), type, name)
+                    .map(asked -> KeyQueries.integerOf(ask(details, asked)))
                     .orElseGet(() -> type == KeyType.LIST ? facts.bytes() / Math.max(1, facts.size()) : 0L);
-            if (length > KeyQuestions.MAX_BYTES) {
+            if (length > KeyQueries.MAX_BYTES) {
                 throw new KeyRefusedException(KeyProblem.TOO_LARGE_TO_READ);
             }
-            return KeyQuestions.value(type, name, ask(details, question))
-                    .map(value -> element(new KeyQuestions.Stored(KeyName.bytes(name), value.bytes()), true));
+            return KeyQueries.value(type, name, ask(details, question))
+                    .map(value -> element(new KeyQueries.Stored(KeyName.bytes(name), value.bytes()), true));
         });
     }
 
@@ -117,7 +117,7 @@ public final class KeyWork implements KeyService {
                 ask(details.node(), details.key(), List.of(question)).replies().getFirst());
     }
 
-    private KeyContent.Element element(KeyQuestions.Stored stored, boolean isWhole) {
+    private KeyContent.Element element(KeyQueries.Stored stored, boolean isWhole) {
         return new KeyContent.Element(KeyName.exact(stored.name()), decoder.decode(stored.value(), isWhole));
     }
 
@@ -187,23 +187,23 @@ public final class KeyWork implements KeyService {
     private Answer ask(NodeAddress first, KeyId key, List<NodeCommand> questions) {
         NodeAddress node = first;
         boolean isAsking = false;
-        for (int turn = 1; ; turn++) {
-            List<NodeReply> replies = isAsking ? askAnyway(node, key, questions) : send(node, key, questions);
+        for (int attempt = 1; ; attempt++) {
+            List<NodeReply> replies = isAsking ? sendWithAsking(node, key, questions) : send(node, key, questions);
             Optional<NodeReply.Error> redirection = replies.stream()
                     .filter(reply -> reply instanceof NodeReply.Error failure
                             && (failure.code().equals("MOVED") || failure.code().equals("ASK")))
                     .map(NodeReply.Error.class::cast)
                     .findFirst();
-            if (redirection.isEmpty() || turn == MAX_TURNS) {
+            if (redirection.isEmpty() || attempt == MAX_ATTEMPTS) {
                 return new Answer(node, replies);
             }
             isAsking = redirection.get().code().equals("ASK");
-            node = named(redirection.get().message());
+            node = redirectTarget(redirection.get().message());
         }
     }
 
     /** Returns the address in a redirection. Refuses addresses that are not members of the deployment. */
-    private NodeAddress named(String redirection) {
+    private NodeAddress redirectTarget(String redirection) {
         String place = redirection.substring(redirection.lastIndexOf(' ') + 1);
         return topology.get().nodes().stream()
                 .map(ClusterNode::address)
@@ -212,7 +212,7 @@ public final class KeyWork implements KeyService {
                 .orElseThrow(() -> new KeyRefusedException(KeyProblem.REFUSED, redirection));
     }
 
-    private List<NodeReply> askAnyway(NodeAddress node, KeyId key, List<NodeCommand> questions) {
+    private List<NodeReply> sendWithAsking(NodeAddress node, KeyId key, List<NodeCommand> questions) {
         List<NodeCommand> all = questions.stream()
                 .flatMap(question -> Stream.of(ASKING, question))
                 .toList();

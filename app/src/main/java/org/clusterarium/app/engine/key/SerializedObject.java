@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * object: strangers can write values into a server.
  */
 final class SerializedObject implements ObjectStreamConstants {
-    private static final int DEEPEST = 100;
+    private static final int MAX_DEPTH = 100;
     /** Maximum length of a string that is repeated for each back reference. A long string with many references would fill the memory. */
-    private static final int LONGEST_REPEATED = 100;
+    private static final int MAX_REPEATED_LENGTH = 100;
 
     private static final String CLASS = "@class";
     private static final String CONTENT = "@content";
@@ -69,7 +69,7 @@ final class SerializedObject implements ObjectStreamConstants {
     }
 
     private JsonNode content(byte kind) throws IOException {
-        if (++depth > DEEPEST) {
+        if (++depth > MAX_DEPTH) {
             throw new IOException("too deep");
         }
         JsonNode content = switch (kind) {
@@ -98,7 +98,7 @@ final class SerializedObject implements ObjectStreamConstants {
     }
 
     private static JsonNode reference(Object known) {
-        if (known instanceof TextNode text && text.textValue().length() <= LONGEST_REPEATED) {
+        if (known instanceof TextNode text && text.textValue().length() <= MAX_REPEATED_LENGTH) {
             return text;
         }
         String what = known instanceof ObjectNode object ? object.path(CLASS).asText() : "…";
@@ -158,7 +158,7 @@ final class SerializedObject implements ObjectStreamConstants {
             throw new IOException("no class");
         }
         annotation(false);
-        if (++depth > DEEPEST) {
+        if (++depth > MAX_DEPTH) {
             throw new IOException("too many parents");
         }
         type.parent = descriptionOrNull();
@@ -167,7 +167,7 @@ final class SerializedObject implements ObjectStreamConstants {
     }
 
     private static String shortened(String name) {
-        return name.length() <= LONGEST_REPEATED ? name : name.substring(0, LONGEST_REPEATED) + "…";
+        return name.length() <= MAX_REPEATED_LENGTH ? name : name.substring(0, MAX_REPEATED_LENGTH) + "…";
     }
 
     /** Reads the fields of a class. Each is stored as its type letter followed by its name. */
@@ -201,12 +201,12 @@ final class SerializedObject implements ObjectStreamConstants {
         ObjectNode object = NODES.objectNode().put(CLASS, type.name);
         int place = handles.size();
         handles.add(object);
-        List<Description> line = new ArrayList<>();
-        for (Description one = type; one != null && line.size() < DEEPEST; one = one.parent) {
-            line.addFirst(one);
+        List<Description> hierarchy = new ArrayList<>();
+        for (Description one = type; one != null && hierarchy.size() < MAX_DEPTH; one = one.parent) {
+            hierarchy.addFirst(one);
         }
         ArrayNode more = NODES.arrayNode();
-        for (Description part : line) {
+        for (Description part : hierarchy) {
             if (part.has(SC_SERIALIZABLE)) {
                 for (String field : part.fields) {
                     object.set(field.substring(1), value(field.charAt(0)));

@@ -59,7 +59,7 @@ public final class KeyReading {
         }
         AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
         try (PipedInputStream in = new PipedInputStream(PIPE_BYTES)) {
-            PipedOutputStream sink = new PromptPipe(in);
+            PipedOutputStream sink = new FlushingPipe(in);
             Thread.ofPlatform().name("rdb-sender").daemon().start(() -> {
                 try (sink) {
                     failure.set(failure(sender, sink));
@@ -67,7 +67,7 @@ public final class KeyReading {
                     // the reader has already read all it needs
                 }
             });
-            add(name, new Arriving(in, failure));
+            add(name, new StreamedSource(in, failure));
         }
         IOException why = failure.get();
         if (why != null && sources.getLast().bytes() == 0) {
@@ -125,8 +125,8 @@ public final class KeyReading {
     }
 
     /** A pipe that wakes the reader after each write. Without that, the reader polls only once a second. */
-    private static final class PromptPipe extends PipedOutputStream {
-        PromptPipe(PipedInputStream in) throws IOException {
+    private static final class FlushingPipe extends PipedOutputStream {
+        FlushingPipe(PipedInputStream in) throws IOException {
             super(in);
         }
 
@@ -155,15 +155,15 @@ public final class KeyReading {
     }
 
     /** An RDB source that is streamed: it can be read only once, from start to end. */
-    private record Arriving(InputStream in, AtomicReference<@Nullable IOException> failure) implements RdbSource {
+    private record StreamedSource(InputStream in, AtomicReference<@Nullable IOException> failure) implements RdbSource {
         @Override
         public long size() {
             return Long.MAX_VALUE;
         }
 
         @Override
-        public int read(long offset, byte[] into, int from, int most) throws IOException {
-            int read = in.read(into, from, most);
+        public int read(long offset, byte[] into, int from, int maxLength) throws IOException {
+            int read = in.read(into, from, maxLength);
             IOException why = failure.get();
             if (read < 0 && why != null) {
                 throw new RdbFormatException(String.valueOf(why.getMessage()), offset);

@@ -18,7 +18,7 @@ final class KeyScan {
     private final LongConsumer progress;
     private MemoryModel memory = MemoryModel.REDIS_7;
     /** Creation time of the RDB file, as Unix time in milliseconds. */
-    private long madeAt;
+    private long createdMillis;
 
     private long keys;
     private boolean isOver;
@@ -37,9 +37,9 @@ final class KeyScan {
     /** Blocks until all was read that can be read. */
     void run(KeyTally all) throws IOException {
         List<Future<KeyTally>> others = new ArrayList<>();
-        try (WorkerPool crew = new WorkerPool()) {
+        try (WorkerPool pool = new WorkerPool()) {
             for (int i = 1; i < WorkerPool.SIZE; i++) {
-                others.add(crew.submit(() -> work(new KeyTally())));
+                others.add(pool.submit(() -> work(new KeyTally())));
             }
             work(all);
             for (Future<KeyTally> other : others) {
@@ -83,7 +83,7 @@ final class KeyScan {
         if (keys++ == 0) {
             memory = MemoryModel.of(file.aux());
             String time = file.aux().getOrDefault("ctime", "");
-            madeAt = time.matches("\\d{1,12}") ? Long.parseLong(time) * 1_000 : System.currentTimeMillis();
+            createdMillis = time.matches("\\d{1,12}") ? Long.parseLong(time) * 1_000 : System.currentTimeMillis();
         }
         int length = file.keyLength();
         // this may replace the array of names
@@ -92,7 +92,7 @@ final class KeyScan {
         long bytes = memory.of(file.type(), length, file.expires(), file.size());
         batch.add(file.type(), file.database(), bytes, file.size().elements());
         if (file.expires()) {
-            batch.expires(file.expireAtMillis() - madeAt);
+            batch.expires(file.expireAtMillis() - createdMillis);
         }
     }
 

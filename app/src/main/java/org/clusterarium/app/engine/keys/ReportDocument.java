@@ -39,7 +39,7 @@ public record ReportDocument(
     public static ReportDocument of(KeyInventory keys, Optional<KeyReport> before) {
         KeyReport report = keys.report();
         return new ReportDocument(
-                Optional.of(keys.sources().stream().allMatch(KeySource::isWhole)),
+                Optional.of(keys.sources().stream().allMatch(KeySource::isComplete)),
                 keys.sources().stream()
                         .map(one -> new Source(one.name(), one.bytes(), one.keys(), one.problem()))
                         .toList(),

@@ -43,8 +43,8 @@ public final class ShardFile implements RdbSource, AutoCloseable {
     }
 
     @Override
-    public int read(long offset, byte[] into, int from, int most) throws IOException {
-        return channel.read(ByteBuffer.wrap(into, from, most), offset);
+    public int read(long offset, byte[] into, int from, int maxLength) throws IOException {
+        return channel.read(ByteBuffer.wrap(into, from, maxLength), offset);
     }
 
     @Override

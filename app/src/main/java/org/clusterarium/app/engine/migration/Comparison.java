@@ -47,7 +47,7 @@ final class Comparison implements AutoCloseable {
     private final Links source;
     private final Links target;
     /** Counts the events after which the target may be wrong. Each one requires a new pass. */
-    private final AtomicInteger doubts = new AtomicInteger(1);
+    private final AtomicInteger requestedPass = new AtomicInteger(1);
     /** Whether each key has changed since it was read the second time. */
     private final Map<Key, Boolean> watched = new ConcurrentHashMap<>();
 
@@ -56,7 +56,7 @@ final class Comparison implements AutoCloseable {
     private final Map<Key, Boolean> repairs = new ConcurrentHashMap<>();
 
     private final Set<Key> unequal = new LinkedHashSet<>();
-    private volatile int cleared;
+    private volatile int completedPass;
     private volatile int started;
     private volatile long lastChanges;
     private volatile boolean isClosed;
@@ -89,13 +89,13 @@ final class Comparison implements AutoCloseable {
     }
 
     /** Requests a new comparison of all keys. */
-    void isDue() {
-        doubts.incrementAndGet();
+    void requestPass() {
+        requestedPass.incrementAndGet();
     }
 
     /** Whether all keys were compared since the last request, and the follower has taken all differing keys. */
     boolean isDone() {
-        return cleared == doubts.get() && suspects.isEmpty();
+        return completedPass == requestedPass.get() && suspects.isEmpty();
     }
 
     /** Returns how many keys the last complete pass had copied again. */
@@ -131,7 +131,7 @@ final class Comparison implements AutoCloseable {
                     progress.differs(suspect.key(), suspect.kind().get());
                 }
             }
-            replay.distrust(suspect.key());
+            replay.markStale(suspect.key());
             // only now: the comparison takes an empty queue to mean that all repairs are listed
             suspects.remove();
         }
@@ -139,14 +139,14 @@ final class Comparison implements AutoCloseable {
 
     private void work() {
         while (!isClosed && failure.isEmpty()) {
-            started = doubts.get();
+            started = requestedPass.get();
             try {
                 boolean isScanning = run.streams.isScanning();
-                if ((cleared != started || isScanning) && run.isReadyToCompare()) {
+                if ((completedPass != started || isScanning) && run.isReadyToCompare()) {
                     pass();
-                    cleared = started;
+                    completedPass = started;
                     for (long until = Pace.millis() + BETWEEN_SCANS_MILLIS; isScanning && Pace.millis() < until; ) {
-                        proceed();
+                        requireCurrentPass();
                         Pace.sleep(WAIT_MILLIS);
                     }
                 }
@@ -167,15 +167,16 @@ final class Comparison implements AutoCloseable {
     }
 
     private void pass() {
-        Layout from = run.from.complete();
-        Layout to = run.to.complete();
+        Layout from = run.from.completeLayout();
+        Layout to = run.to.completeLayout();
         awaitTarget();
         progress.comparedKeys.set(0);
         unequal.clear();
         repairs.clear();
         changes = 0;
         isLossExcluded = run.streams.isScanning();
-        if (run.streams.isScanning() && (cleared > 0 || !run.values.accepted().contains(Kind.TARGET_NOT_EMPTY))) {
+        if (run.streams.isScanning()
+                && (completedPass > 0 || !run.values.accepted().contains(Kind.TARGET_NOT_EMPTY))) {
             requireNoLoss(from, to);
         }
         try (QuickCheck quick = new QuickCheck(run)) {
@@ -234,15 +235,15 @@ final class Comparison implements AutoCloseable {
     /** Splits keys into batches by size. The sizes come from the target if possible, to spare the source. */
     private List<List<Key>> portions(List<Key> keys) {
         return run.streams.isScanning()
-                ? KeyValue.portions(source, run.from.last(), keys)
-                : KeyValue.portions(target, run.to.last(), keys);
+                ? KeyValue.portions(source, run.from.lastLayout(), keys)
+                : KeyValue.portions(target, run.to.lastLayout(), keys);
     }
 
     private void paced(List<Key> keys, Consumer<List<Key>> check) {
-        proceed();
+        requireCurrentPass();
         while (progress.pace.allowed() == 0 || progress.isPaused() || suspects.size() > MAX_SUSPECTS) {
             Pace.sleep(WAIT_MILLIS);
-            proceed();
+            requireCurrentPass();
         }
         check.accept(keys);
         progress.pace.used(keys.size());
@@ -251,8 +252,8 @@ final class Comparison implements AutoCloseable {
         }
     }
 
-    private void proceed() {
-        if (isClosed || doubts.get() != started) {
+    private void requireCurrentPass() {
+        if (isClosed || requestedPass.get() != started) {
             throw new RestartException();
         }
     }
@@ -270,16 +271,17 @@ final class Comparison implements AutoCloseable {
     }
 
     private static Map<Key, KeyValue> read(Links links, Side side, Collection<Key> keys) {
-        Map<Key, KeyValue> values = KeyValue.read(links, side.last(), keys, false);
+        Map<Key, KeyValue> values = KeyValue.read(links, side.lastLayout(), keys, false);
         if (values.size() < keys.size()) {
             // slots have moved
-            side.complete();
+            side.completeLayout();
         }
         return values;
     }
 
     private void findExtra(List<Key> keys) {
-        Map<Key, NodeReply> found = source.about(run.from.last(), keys, key -> NodeCommand.of("EXISTS", key));
+        Map<Key, NodeReply> found =
+                source.askEachKey(run.from.lastLayout(), keys, key -> NodeCommand.of("EXISTS", key));
         keys.stream()
                 .filter(key -> !new NodeReply.Int(1).equals(found.get(key)))
                 .forEach(unequal::add);
@@ -320,8 +322,8 @@ final class Comparison implements AutoCloseable {
     /** Returns the keys that were differences, once the follower has copied them. */
     private List<Key> awaitRepairs() {
         while (!run.streams.isScanning() && (!suspects.isEmpty() || repairs.containsValue(false))) {
-            proceed();
-            run.streams.arrived();
+            requireCurrentPass();
+            run.streams.signalWork();
             Pace.sleep(1);
         }
         List<Key> keys = List.copyOf(repairs.keySet());
@@ -332,9 +334,9 @@ final class Comparison implements AutoCloseable {
     /** Fails for keys that still differ after all repairs. Only adds a note for module values, whose bytes can differ, or if the user has accepted evictions. */
     private void giveUp(List<Key> keys) {
         if (!run.values.accepted().contains(Kind.LOW_MEMORY)) {
-            for (List<Key> portion : KeyValue.portions(source, run.from.last(), keys)) {
+            for (List<Key> portion : KeyValue.portions(source, run.from.lastLayout(), keys)) {
                 read(source, run.from, portion).forEach((key, value) -> {
-                    if (value.payload().filter(PortableValue::isOfModule).isEmpty()) {
+                    if (value.payload().filter(PortableValue::isModuleValue).isEmpty()) {
                         throw new MigrationException(
                                 Kind.NOT_REPAIRED, run.to.name(), key.id().name());
                     }
@@ -346,14 +348,14 @@ final class Comparison implements AutoCloseable {
     }
 
     private void repair(List<Key> keys, boolean isNew) {
-        for (List<Key> portion : KeyValue.portions(source, run.from.last(), keys)) {
+        for (List<Key> portion : KeyValue.portions(source, run.from.lastLayout(), keys)) {
             if (run.streams.isScanning() && !run.values.keepsModules()) {
                 portion.forEach(key -> suspects.add(new Suspect(key, Optional.empty(), isNew)));
                 changes += portion.size();
             } else {
                 confirm(portion, isNew);
             }
-            run.streams.arrived();
+            run.streams.signalWork();
         }
     }
 
@@ -374,7 +376,7 @@ final class Comparison implements AutoCloseable {
                 if (!isLossExcluded
                         && kind.equals(Optional.of(Difference.Kind.EXTRA))
                         && Boolean.FALSE.equals(watched.get(key))) {
-                    requireNoLoss(run.from.last(), run.to.last());
+                    requireNoLoss(run.from.lastLayout(), run.to.lastLayout());
                     isLossExcluded = true;
                 }
                 boolean isExpiring = Stream.of(one, other)
@@ -399,11 +401,11 @@ final class Comparison implements AutoCloseable {
         // the round that is running may have read keys again, and not yet written them
         long round = run.rounds() + 1;
         while (!goal.isReached() || run.rounds() < round) {
-            proceed();
-            run.streams.arrived();
+            requireCurrentPass();
+            run.streams.signalWork();
             Pace.sleep(1);
         }
-        proceed();
+        requireCurrentPass();
     }
 
     @Override

@@ -89,7 +89,7 @@ final class Direction implements AutoCloseable {
                 to.requireNamedMaster();
                 access.keepClosed();
                 follower = new Follower(this);
-                comparison.isDue();
+                comparison.requestPass();
             }
             boolean hasMore = follower.step();
             rounds.incrementAndGet();
@@ -101,19 +101,19 @@ final class Direction implements AutoCloseable {
             return hasMore;
         } catch (Target.UnknownCommandException unknown) {
             unknownCommands.add(String.valueOf(unknown.getMessage()));
-            forget();
+            resetFollower();
             return true;
         } catch (MigrationException e) {
-            forget();
+            resetFollower();
             throw e;
         }
     }
 
     /** Discards the follower and requests a new comparison. The next round reads the position from the target again. */
-    void forget() {
+    void resetFollower() {
         isReady = false;
         isCopying = false;
-        comparison.isDue();
+        comparison.requestPass();
         if (follower != null) {
             follower.close();
         }
@@ -132,7 +132,7 @@ final class Direction implements AutoCloseable {
                 throw new MigrationException(Notice.Kind.TARGET_CHANGED, to.name());
             }
         } catch (MigrationException changed) {
-            forget();
+            resetFollower();
             throw changed;
         }
     }
@@ -154,7 +154,7 @@ final class Direction implements AutoCloseable {
     }
 
     /** Whether everything is copied and compared. */
-    boolean isInStep() {
+    boolean isInSync() {
         return isReady && comparison.isDone();
     }
 
@@ -187,7 +187,7 @@ final class Direction implements AutoCloseable {
 
     @Override
     public void close() {
-        forget();
+        resetFollower();
         comparison.close();
         streams.close();
         target.close();

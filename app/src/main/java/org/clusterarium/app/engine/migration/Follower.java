@@ -84,7 +84,7 @@ final class Follower implements AutoCloseable {
         this.target = run.target;
         this.source = run.source;
         target.connect();
-        Layout from = run.from.complete();
+        Layout from = run.from.completeLayout();
         NodeCommand table = NodeCommand.of("COMMAND");
         NodeReply ofTarget = target.links().ask(target.layout().addresses().getFirst(), table);
         commands = new CommandKeys(source.ask(from.addresses().getFirst(), table), ofTarget);
@@ -131,7 +131,7 @@ final class Follower implements AutoCloseable {
             target.watchMemory();
         }
         if (wasCopying && !isCopying) {
-            run.comparison.isDue();
+            run.comparison.requestPass();
         }
         commit();
         return hasMore;
@@ -185,7 +185,7 @@ final class Follower implements AutoCloseable {
         streams.discard(spool);
         replay.ended(spool.number());
         settling = Optional.empty();
-        run.comparison.isDue();
+        run.comparison.requestPass();
     }
 
     private boolean copy(Cursor cursor) throws IOException {
@@ -212,9 +212,9 @@ final class Follower implements AutoCloseable {
     private boolean replay(Cursor cursor) throws IOException {
         int stream = cursor.spool.number();
 
-        long enough = cursor.position().bytes() + ROUND_BYTES;
+        long limit = cursor.position().bytes() + ROUND_BYTES;
         boolean hasMore = true;
-        for (int i = 0; i < ROUND_COMMANDS && hasMore && cursor.position().bytes() < enough; i++) {
+        for (int i = 0; i < ROUND_COMMANDS && hasMore && cursor.position().bytes() < limit; i++) {
             NodeCommand command = cursor.reader.next();
             if (cursor.connections != cursor.spool.connections()) {
                 cursor.connections = cursor.spool.connections();
@@ -241,7 +241,7 @@ final class Follower implements AutoCloseable {
             if (kept.size() == keys.size()) {
                 replay.accept(cursor.spool.number(), position, command, keys, expiring);
             } else {
-                kept.forEach(replay::distrust);
+                kept.forEach(replay::markStale);
             }
             return true;
         }
@@ -253,7 +253,7 @@ final class Follower implements AutoCloseable {
                 discard(cursor.spool);
                 return false;
             }
-            default -> run.comparison.isDue();
+            default -> run.comparison.requestPass();
         }
         return true;
     }
@@ -270,8 +270,8 @@ final class Follower implements AutoCloseable {
                 run.values,
                 keys -> target.delete(keys.stream().filter(isFlushed).toList()));
         replay.reached(stream, position, slots);
-        if (run.from.last().isCluster()) {
-            run.comparison.isDue();
+        if (run.from.lastLayout().isCluster()) {
+            run.comparison.requestPass();
         }
     }
 
@@ -282,12 +282,13 @@ final class Follower implements AutoCloseable {
         }
         int before = replay.staleKeys();
         List<List<Key>> portions = fromSource(
-                        () -> KeyValue.portions(source, run.from.last(), replay.nextStale(STALE_KEYS)))
+                        () -> KeyValue.portions(source, run.from.lastLayout(), replay.nextStale(STALE_KEYS)))
                 .orElse(List.of());
         int copied = 0;
         for (List<Key> portion : portions) {
-            copied += copy(fromSource(() -> KeyValue.read(source, run.from.last(), portion, !streams.isScanning()))
-                    .orElse(Map.of()));
+            copied +=
+                    copy(fromSource(() -> KeyValue.read(source, run.from.lastLayout(), portion, !streams.isScanning()))
+                            .orElse(Map.of()));
             apply();
         }
         return copied > 0 && before > copied;
@@ -332,7 +333,7 @@ final class Follower implements AutoCloseable {
     private void apply() {
         List<Key> failed = new ArrayList<>();
         target.apply(replay.take(), failed::add);
-        failed.forEach(replay::distrust);
+        failed.forEach(replay::markStale);
         if (!failed.isEmpty()) {
             apply();
         }
@@ -350,7 +351,7 @@ final class Follower implements AutoCloseable {
             settling = Optional.empty();
         });
         if (areLibrariesDue && streams.isFollowing()) {
-            fromSource(() -> Libraries.of(source, run.from.last())).ifPresent(libraries -> {
+            fromSource(() -> Libraries.of(source, run.from.lastLayout())).ifPresent(libraries -> {
                 run.libraries.copy(libraries, target);
                 areLibrariesDue = false;
             });
@@ -386,7 +387,7 @@ final class Follower implements AutoCloseable {
 
     /** Whether the target has run other writes than this follower has sent, or one of its masters has lost its positions. Asks the masters. */
     boolean hasTargetChanged() {
-        int slots = PositionKeys.count(run.from.last(), target.layout());
+        int slots = PositionKeys.count(run.from.lastLayout(), target.layout());
         IntStream firstSlots = target.layout().masters().stream()
                 .flatMapToInt(master -> master.slots().stream().limit(1))
                 .filter(slot -> slot < slots);

@@ -55,7 +55,7 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
 
     /** Divides keys into portions that can be read at once: few keys, so that other clients hardly wait, and few bytes. */
     static List<List<Key>> portions(Links links, Layout layout, List<Key> keys) {
-        Map<Key, NodeReply> sizes = links.about(layout, keys, key -> NodeCommand.of("MEMORY", "USAGE", key));
+        Map<Key, NodeReply> sizes = links.askEachKey(layout, keys, key -> NodeCommand.of("MEMORY", "USAGE", key));
         List<List<Key>> portions = new ArrayList<>();
         long bytes = 0;
         for (Key key : keys) {

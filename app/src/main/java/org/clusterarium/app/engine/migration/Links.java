@@ -60,7 +60,7 @@ final class Links implements AutoCloseable {
         this.greeting = greeting;
     }
 
-    private DirectSocket to(NodeAddress server) {
+    private DirectSocket connectionTo(NodeAddress server) {
         DirectSocket connection = open.get(server);
         if (connection == null) {
             connection = side.connect(server, purpose);
@@ -77,18 +77,19 @@ final class Links implements AutoCloseable {
 
     /** Sends to all servers, then reads all replies. Errors are replies. */
     Map<NodeAddress, List<NodeReply>> exchange(Map<NodeAddress, List<NodeCommand>> commands) {
-        commands.keySet().forEach(this::to);
+        commands.keySet().forEach(this::connectionTo);
         Map<NodeAddress, List<NodeReply>> replies = new LinkedHashMap<>();
         @Nullable NodeAddress current = null;
         try {
             for (Map.Entry<NodeAddress, List<NodeCommand>> entry : commands.entrySet()) {
                 current = entry.getKey();
-                write(to(current), entry.getValue());
+                write(connectionTo(current), entry.getValue());
             }
             for (Map.Entry<NodeAddress, List<NodeCommand>> entry : commands.entrySet()) {
                 current = entry.getKey();
 
-                replies.put(current, to(current).replies(entry.getValue().size()));
+                replies.put(
+                        current, connectionTo(current).replies(entry.getValue().size()));
             }
             return replies;
         } catch (IOException e) {
@@ -128,7 +129,7 @@ final class Links implements AutoCloseable {
 
     /** Sends a command to one database of a server, and returns any reply, also an error. */
     NodeReply tryAsk(NodeAddress server, int database, NodeCommand command) {
-        return within(server, database, send(server, in(database, List.of(command))))
+        return withoutSelect(server, database, send(server, withSelect(database, List.of(command))))
                 .getFirst();
     }
 
@@ -144,7 +145,7 @@ final class Links implements AutoCloseable {
     /** Sends commands that change the servers themselves, and writes them into the audit log. All must succeed. */
     void change(Map<NodeAddress, List<NodeCommand>> commands) {
         commands.forEach((server, own) -> own.forEach(command -> {
-            to(server);
+            connectionTo(server);
             side.log(server, command);
         }));
         exchange(commands).forEach((server, replies) -> {
@@ -171,7 +172,7 @@ final class Links implements AutoCloseable {
 
     private static long calls(List<NodeReply> commandStats, NodeCommand command) {
         InfoReply info = InfoReply.of(commandStats.getFirst());
-        return info.part("cmdstat_" + command.right(), "calls").orElse(0);
+        return info.part("cmdstat_" + command.aclName(), "calls").orElse(0);
     }
 
     /** Pairs each server with these commands. */
@@ -203,7 +204,7 @@ final class Links implements AutoCloseable {
     }
 
     /** The commands, between a SELECT of the database and one of database 0. */
-    static List<NodeCommand> in(int database, List<NodeCommand> commands) {
+    static List<NodeCommand> withSelect(int database, List<NodeCommand> commands) {
         if (database == 0) {
             return commands;
         }
@@ -213,8 +214,8 @@ final class Links implements AutoCloseable {
         return all;
     }
 
-    /** The replies to the commands that were given to {@link #in}. */
-    static List<NodeReply> within(NodeAddress server, int database, List<NodeReply> replies) {
+    /** The replies to the commands that were given to {@link #withSelect}. */
+    static List<NodeReply> withoutSelect(NodeAddress server, int database, List<NodeReply> replies) {
         if (database == 0) {
             return replies;
         }
@@ -223,7 +224,7 @@ final class Links implements AutoCloseable {
     }
 
     /** Sends one command per key to the key's master. Errors are returned as replies; keys without a master are left out. */
-    Map<Key, NodeReply> about(Layout layout, Collection<Key> keys, Function<Key, NodeCommand> question) {
+    Map<Key, NodeReply> askEachKey(Layout layout, Collection<Key> keys, Function<Key, NodeCommand> question) {
         Map<Key, NodeReply> answers = HashMap.newHashMap(keys.size());
 
         each(
@@ -250,10 +251,10 @@ final class Links implements AutoCloseable {
             byMaster.forEach((master, own) -> {
                 List<NodeCommand> asked = new ArrayList<>();
                 own.forEach(key -> asked.addAll(questions.apply(key)));
-                commands.put(master, in(database, asked));
+                commands.put(master, withSelect(database, asked));
             });
             exchange(commands).forEach((master, framed) -> {
-                List<NodeReply> replies = within(master, database, framed);
+                List<NodeReply> replies = withoutSelect(master, database, framed);
                 List<Key> own = Objects.requireNonNull(byMaster.get(master));
                 int each = replies.size() / own.size();
                 for (int i = 0; i < own.size(); i++) {

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MigrationRun implements Migration {
     private static final int MAX_SWITCH_TRIES = 20;
-    private static final int MAX_UNQUIET_SCANS = 3;
+    private static final int MAX_SCANS_WITH_CHANGES = 3;
     private static final long BETWEEN_TRIES_MILLIS = 2_000;
     private static final long CONNECT_MILLIS = 200;
 
@@ -89,8 +89,8 @@ public final class MigrationRun implements Migration {
         try (folder) {
             try {
                 // the last process may have died in a switch
-                Direction current = turn(streams());
-                persistently(from::openMasters);
+                Direction current = newDirection(streams());
+                retryTransient(from::openMasters);
                 redirect();
                 if (folder.record().switches() > 0) {
                     tidyUp(current);
@@ -99,7 +99,7 @@ public final class MigrationRun implements Migration {
                     Objects.requireNonNull(direction).step();
                     permission.run();
                     switchIfDue(Objects.requireNonNull(direction));
-                    from.openLate();
+                    from.retryOpen();
                 }
             } finally {
                 Optional.ofNullable(direction).ifPresent(Direction::close);
@@ -121,7 +121,7 @@ public final class MigrationRun implements Migration {
         return streams;
     }
 
-    private Direction turn(Streams streams) {
+    private Direction newDirection(Streams streams) {
         Direction next = new Direction(
                 from.side(),
                 to,
@@ -138,7 +138,7 @@ public final class MigrationRun implements Migration {
 
     private void switchIfDue(Direction current) {
         Request wanted = request.get();
-        if (wanted == null || !current.isInStep() || progress.isPaused() || Pace.millis() < wanted.notBeforeMillis) {
+        if (wanted == null || !current.isInSync() || progress.isPaused() || Pace.millis() < wanted.notBeforeMillis) {
             return;
         }
         int before = folder.record().switches();
@@ -150,7 +150,7 @@ public final class MigrationRun implements Migration {
                 wanted.done.complete(null);
             }
         } catch (MigrationException e) {
-            if (e.notice().kind() == Kind.TARGET_CHANGED && ++wanted.targetChanges == MAX_UNQUIET_SCANS) {
+            if (e.notice().kind() == Kind.TARGET_CHANGED && ++wanted.targetChanges == MAX_SCANS_WITH_CHANGES) {
                 request.set(null);
                 wanted.done.completeExceptionally(
                         new MigrationException(Kind.STILL_WRITTEN, to.side().name()));
@@ -178,15 +178,16 @@ public final class MigrationRun implements Migration {
             throw new MigrationException(Kind.WRITES_NOT_STOPPED, from.side().name(), "PSYNC");
         } else if (wanted.tries > 0 && current.comparison.lastChanges() == 0) {
             return true;
-        } else if (wanted.tries++ == MAX_UNQUIET_SCANS) {
+        } else if (wanted.tries++ == MAX_SCANS_WITH_CHANGES) {
             throw new MigrationException(Kind.STILL_WRITTEN, from.side().name());
         }
-        current.comparison.isDue();
+        current.comparison.requestPass();
         return false;
     }
 
     private void switchNow(Direction current, Request wanted) {
-        MigrationPreview now = MigrationPreview.of(Inspection.of(from.side()), Inspection.of(to.side()), true);
+        MigrationPreview now =
+                MigrationPreview.of(InventoryReader.of(from.side()), InventoryReader.of(to.side()), true);
         Optional<Notice> risk = now.switchRisk();
         if (risk.isPresent() && !wanted.areWritesStopped) {
             throw new MigrationException(risk.get());
@@ -207,13 +208,13 @@ public final class MigrationRun implements Migration {
         WriteAccess left = from;
         from = to;
         to = left;
-        accepted.removeAll(MigrationService.ONCE);
+        accepted.removeAll(MigrationService.ACCEPTED_ONCE);
         preview = MigrationPreview.of(now.to(), now.from(), true);
         // start the streams before applications write, because the backlog may hold only a moment of their writes
         Streams streams = streams();
-        Direction next = turn(streams);
+        Direction next = newDirection(streams);
         try {
-            persistently(from::openMasters);
+            retryTransient(from::openMasters);
             Pace.await(CONNECT_MILLIS, streams::isFollowing);
             redirect();
         } finally {
@@ -222,7 +223,7 @@ public final class MigrationRun implements Migration {
             folder.deleteOtherStreams();
         }
         // after the pause, because a replica can need seconds to catch up
-        from.side().replicaDoubts().forEach(progress::note);
+        from.side().replicaWarnings().forEach(progress::note);
         tidyUp(next);
     }
 
@@ -240,7 +241,7 @@ public final class MigrationRun implements Migration {
     }
 
     /** Repeats work that must be done although a server is failing over. */
-    private void persistently(Runnable work) {
+    private void retryTransient(Runnable work) {
         while (true) {
             try {
                 work.run();
@@ -261,7 +262,7 @@ public final class MigrationRun implements Migration {
         if (command.isEmpty()) {
             return;
         }
-        String masters = from.side().last().addresses().stream()
+        String masters = from.side().lastLayout().addresses().stream()
                 .map(NodeAddress::hostAndPort)
                 .collect(Collectors.joining(","));
         try {
@@ -288,9 +289,9 @@ public final class MigrationRun implements Migration {
     /** Deletes the position keys on the side that the applications now use. Waits until the deletions are spooled, so that they do not fill the backlog later. */
     private void tidyUp(Direction current) {
         from.stillClosed().ifPresent(progress::note);
-        persistently(() -> {
+        retryTransient(() -> {
             deletePositions(
-                    from, PositionKeys.count(from.side().last(), to.side().last()));
+                    from, PositionKeys.count(from.side().lastLayout(), to.side().lastLayout()));
             from.deleteUser().forEach(progress::note);
             current.streams.goal(from.links()).ifPresent(goal -> Pace.await(BETWEEN_TRIES_MILLIS, goal::isOnDisk));
             if (folder.record().switches() > 1) {
@@ -348,7 +349,7 @@ public final class MigrationRun implements Migration {
 
     @Override
     public void compare() {
-        Optional.ofNullable(direction).ifPresent(current -> current.comparison.isDue());
+        Optional.ofNullable(direction).ifPresent(current -> current.comparison.requestPass());
     }
 
     @Override

@@ -23,7 +23,7 @@ import org.clusterarium.model.topology.HashSlot;
 /** Previews, starts and finishes the migration between two deployments. All methods block, and throw a {@link MigrationException} on failure. */
 public final class MigrationService {
     /** Risks whose acceptance is valid for one start only, and is not saved. */
-    static final Set<Kind> ONCE = Set.of(Kind.TARGET_NOT_EMPTY, Kind.SOURCE_EMPTY, Kind.WRITES_NOT_STOPPED);
+    static final Set<Kind> ACCEPTED_ONCE = Set.of(Kind.TARGET_NOT_EMPTY, Kind.SOURCE_EMPTY, Kind.WRITES_NOT_STOPPED);
 
     private final Path root;
     private final Path path;
@@ -37,8 +37,8 @@ public final class MigrationService {
      * @param root the folder of all migrations
      */
     public MigrationService(Path root, Side source, Side target) {
-        source.look();
-        target.look();
+        source.poll();
+        target.poll();
         Optional<Map.Entry<Path, MigrationRecord>> found = MigrationFolder.all(root).entrySet().stream()
                 .filter(entry -> fits(entry.getValue(), source, target) || fits(entry.getValue(), target, source))
                 .findFirst();
@@ -92,7 +92,8 @@ public final class MigrationService {
 
     /** Inspects both sides and returns what would be migrated. Changes nothing. */
     public MigrationPreview preview() {
-        MigrationPreview preview = MigrationPreview.of(Inspection.of(from), Inspection.of(to), earlier.isPresent());
+        MigrationPreview preview =
+                MigrationPreview.of(InventoryReader.of(from), InventoryReader.of(to), earlier.isPresent());
         return preview.stopsAtArrays()
                 ? FormatInspection.findArray(from, preview.from())
                         .map(preview::withArray)
@@ -118,7 +119,8 @@ public final class MigrationService {
         preview.obstacles(all).stream().findFirst().ifPresent(obstacle -> {
             throw new MigrationException(obstacle);
         });
-        Set<Kind> lasting = all.stream().filter(risk -> !ONCE.contains(risk)).collect(Collectors.toSet());
+        Set<Kind> lasting =
+                all.stream().filter(risk -> !ACCEPTED_ONCE.contains(risk)).collect(Collectors.toSet());
         MigrationFolder folder = take(lasting);
         recognise(folder.record());
         MigrationRun run = new MigrationRun(folder, from, to, preview, all, permission);
@@ -158,7 +160,7 @@ public final class MigrationService {
         try (MigrationFolder folder = take(Set.of());
                 WriteAccess used = new WriteAccess(from, folder.record().from().name(), folder);
                 WriteAccess left = new WriteAccess(to, folder.record().to().name(), folder)) {
-            int slots = PositionKeys.count(from.complete(), to.complete());
+            int slots = PositionKeys.count(from.completeLayout(), to.completeLayout());
             int switches = folder.record().switches();
             boolean wasClosed = switches > 1 || !used.closed().isEmpty();
             List<Notice> notes = new ArrayList<>();
@@ -199,7 +201,7 @@ public final class MigrationService {
     }
 
     private static boolean hasBackups(Side side) {
-        return Inspection.of(side).users().hasBackups();
+        return InventoryReader.of(side).users().hasBackups();
     }
 
     /**
@@ -209,7 +211,7 @@ public final class MigrationService {
      * @param root the folder of all migrations
      */
     public static List<Notice> reopen(Path root, Side side) {
-        Layout layout = side.complete();
+        Layout layout = side.completeLayout();
         Optional<Path> known = MigrationFolder.all(root).entrySet().stream()
                 .filter(entry -> leftSide(entry.getValue(), side).isPresent())
                 .map(Map.Entry::getKey)

@@ -38,8 +38,8 @@ final class Pace {
     }
 
     /** Waits until the condition holds, or the timeout has passed. */
-    static void await(long mostMillis, BooleanSupplier condition) {
-        for (long enough = millis() + mostMillis; !condition.getAsBoolean() && millis() < enough; ) {
+    static void await(long timeoutMillis, BooleanSupplier condition) {
+        for (long deadline = millis() + timeoutMillis; !condition.getAsBoolean() && millis() < deadline; ) {
             sleep(1);
         }
     }

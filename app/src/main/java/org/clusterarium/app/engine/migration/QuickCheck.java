@@ -52,7 +52,7 @@ final class QuickCheck implements AutoCloseable {
 
     /** Proves that the source has all these keys. */
     List<Key> exist(List<Key> keys) {
-        return next(() -> askAtOnce("EXISTS", keys).equals(new NodeReply.Int(keys.size())) ? List.of() : keys);
+        return next(() -> askMultiKey("EXISTS", keys).equals(new NodeReply.Int(keys.size())) ? List.of() : keys);
     }
 
     /** Proves that the short strings among the keys are equal. Their expiry is left out if no key of either side has one. */
@@ -61,8 +61,8 @@ final class QuickCheck implements AutoCloseable {
             Map<Key, NodeReply> equal = equalStrings(strings);
             if (hasExpiries) {
                 Function<Key, NodeCommand> expiry = key -> NodeCommand.of("PEXPIRETIME", key);
-                Map<Key, NodeReply> one = source.about(run.from.last(), equal.keySet(), expiry);
-                Map<Key, NodeReply> other = target.about(run.to.last(), equal.keySet(), expiry);
+                Map<Key, NodeReply> one = source.askEachKey(run.from.lastLayout(), equal.keySet(), expiry);
+                Map<Key, NodeReply> other = target.askEachKey(run.to.lastLayout(), equal.keySet(), expiry);
                 equal.keySet()
                         .removeIf(key -> !(one.get(key) instanceof NodeReply.Int at && at.equals(other.get(key))));
             }
@@ -72,13 +72,13 @@ final class QuickCheck implements AutoCloseable {
 
     /** Returns the short strings that are equal on both sides. The target is read first, because it shows which strings are short. */
     private Map<Key, NodeReply> equalStrings(List<Key> strings) {
-        Map<Key, NodeReply> copies = target.about(run.to.last(), strings, QuickCheck::beginning);
+        Map<Key, NodeReply> copies = target.askEachKey(run.to.lastLayout(), strings, QuickCheck::beginning);
         // GETRANGE does not tell a missing key from an empty one
         copies.values().removeIf(value -> length(value) == 0 || length(value) > MAX_STRING_BYTES);
         List<Key> keys = strings.stream().filter(copies::containsKey).toList();
-        List<NodeReply> originals = askAtOnce("MGET", keys).items();
+        List<NodeReply> originals = askMultiKey("MGET", keys).items();
         Map<Key, NodeReply> single =
-                originals.isEmpty() ? source.about(run.from.last(), keys, QuickCheck::beginning) : Map.of();
+                originals.isEmpty() ? source.askEachKey(run.from.lastLayout(), keys, QuickCheck::beginning) : Map.of();
         for (int i = 0; i < keys.size(); i++) {
             NodeReply original = originals.isEmpty() ? single.get(keys.get(i)) : originals.get(i);
             copies.computeIfPresent(keys.get(i), (key, copy) -> copy.equals(original) ? copy : null);
@@ -95,8 +95,8 @@ final class QuickCheck implements AutoCloseable {
     }
 
     /** Sends one multi-key command to the source. Returns nil in scan mode, and for a cluster, where the keys of one command must be in one slot. */
-    private NodeReply askAtOnce(String name, List<Key> keys) {
-        Layout from = run.from.last();
+    private NodeReply askMultiKey(String name, List<Key> keys) {
+        Layout from = run.from.lastLayout();
         if (keys.isEmpty() || from.isCluster() || !from.isComplete() || run.streams.isScanning()) {
             return new NodeReply.Nil();
         }

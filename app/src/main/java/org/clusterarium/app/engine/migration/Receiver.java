@@ -61,7 +61,7 @@ final class Receiver implements AutoCloseable {
      * @throws MigrationException with the reason
      */
     void run(Optional<Spool> earlier) {
-        SlotSet before = source.last().stableAt(master);
+        SlotSet before = source.lastLayout().stableAt(master);
         try (DirectSocket link = source.connect(master, "PSYNC")) {
             connection = Optional.of(link);
             String[] answer = askToFollow(link, earlier).split(" ", -1);
@@ -89,10 +89,10 @@ final class Receiver implements AutoCloseable {
 
     /** Returns the stable slots of the master. Retries for up to a minute, because a large master does not answer while it forks. */
     private SlotSet stableNow() throws IOException {
-        for (long enough = Pace.millis() + SILENCE_MILLIS;
-                !isClosed && Pace.millis() < enough;
+        for (long deadline = Pace.millis() + SILENCE_MILLIS;
+                !isClosed && Pace.millis() < deadline;
                 Pace.sleep(READ_MILLIS)) {
-            Layout layout = source.look();
+            Layout layout = source.poll();
             if (layout.masterAt(master).isPresent()) {
                 return layout.stableAt(master);
             }
@@ -159,7 +159,7 @@ final class Receiver implements AutoCloseable {
         link.timeout(READ_MILLIS);
         byte[] buffer = new byte[BUFFER_BYTES];
         long began = Pace.millis();
-        long heard = began;
+        long lastReceived = began;
         long acknowledged = began - 1_000;
         while (!isClosed) {
             long now = Pace.millis();
@@ -173,11 +173,11 @@ final class Receiver implements AutoCloseable {
                 if (read < 0) {
                     throw new IOException("the server closed the connection");
                 }
-                heard = now;
+                lastReceived = now;
                 onDisk(spool, () -> spool.append(buffer, read));
-                streams.arrived();
+                streams.signalWork();
             } catch (SocketTimeoutException silent) {
-                if (now - heard > SILENCE_MILLIS) {
+                if (now - lastReceived > SILENCE_MILLIS) {
                     throw silent;
                 }
             }

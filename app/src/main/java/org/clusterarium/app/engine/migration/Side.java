@@ -36,17 +36,17 @@ public final class Side {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final String name;
-    private final String way;
+    private final String sshServer;
     private final ServerGateway gateway;
     private final Supplier<Optional<NodeAddress>> sentinels;
     private final List<NodeAddress> seeds;
     private final Set<NodeAddress> known = new LinkedHashSet<>();
     private volatile List<String> recorded = List.of();
     private volatile boolean hasSentinels;
-    private volatile Layout last = new Layout(false, List.of(), List.of());
+    private volatile Layout lastLayout = new Layout(false, List.of(), List.of());
 
     /**
-     * @param way the SSH server in front of the deployment, or empty; behind it, the same address can be a different server
+     * @param sshServer the SSH server in front of the deployment, or empty; behind it, the same address can be a different server
      * @param gateway in mode OPERATE
      * @param seeds the addresses that the user has named
      * @param servers the reachable addresses of the known servers
@@ -54,13 +54,13 @@ public final class Side {
      */
     public Side(
             String name,
-            String way,
+            String sshServer,
             ServerGateway gateway,
             List<NodeAddress> seeds,
             List<NodeAddress> servers,
             Supplier<Optional<NodeAddress>> sentinels) {
         this.name = name;
-        this.way = way;
+        this.sshServer = sshServer;
         this.gateway = gateway;
         this.seeds = seeds;
         this.sentinels = sentinels;
@@ -73,13 +73,13 @@ public final class Side {
     }
 
     /** Polls all servers and returns the current layout. Blocks. */
-    synchronized Layout look() {
+    synchronized Layout poll() {
         long began = Pace.millis();
         Layout layout = ask();
         // retry once: a query fails at once if the server has closed the connection, as it does after each failover by
         // Sentinels
-        last = layout.isComplete() || Pace.millis() - began > TIMEOUT.toMillis() / 2 ? layout : ask();
-        return last;
+        lastLayout = layout.isComplete() || Pace.millis() - began > TIMEOUT.toMillis() / 2 ? layout : ask();
+        return lastLayout;
     }
 
     private Layout ask() {
@@ -87,12 +87,12 @@ public final class Side {
         hasSentinels |= named.isPresent();
         if (hasSentinels && named.isEmpty()) {
             // no Sentinel answers: they may have promoted a replica on the other side of a partition
-            return new Layout(false, List.of(), last.servers());
+            return new Layout(false, List.of(), lastLayout.servers());
         }
         List<NodeObservation> answers = new ArrayList<>(new Survey(gateway.forPolling(), gateway.routes())
                 .of(named.map(List::of).orElse(List.copyOf(known))));
         if (answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS))) {
-            answers.removeAll(MemberViews.ofOthers(answers));
+            answers.removeAll(MemberViews.foreignAnswers(answers));
         }
         Layout layout = Layout.of(answers, named, runIds(answers));
         if (layout.isCluster() && layout.isComplete()) {
@@ -124,8 +124,8 @@ public final class Side {
      * Returns a notice for each replica that may lack keys of its master. All writes it ever refused count, because an earlier process may have copied the keys.
      * Blocks.
      */
-    List<Notice> replicaDoubts() {
-        Layout layout = last;
+    List<Notice> replicaWarnings() {
+        Layout layout = lastLayout;
         List<Notice> doubts = new ArrayList<>();
         Map<NodeAddress, InfoReply> infos = new LinkedHashMap<>();
         layout.servers().forEach(server -> infos.put(server, RefusedCommands.ask(gateway.forPolling(), server)));
@@ -154,8 +154,8 @@ public final class Side {
     }
 
     /** Returns the layout of the last poll. */
-    Layout last() {
-        return last;
+    Layout lastLayout() {
+        return lastLayout;
     }
 
     /**
@@ -163,8 +163,8 @@ public final class Side {
      *
      * @throws MigrationException if a slot has no master that answers
      */
-    Layout complete() {
-        Layout layout = look();
+    Layout completeLayout() {
+        Layout layout = poll();
         if (!layout.isComplete()) {
             throw new MigrationException(Kind.NO_MASTER, name);
         }
@@ -173,11 +173,11 @@ public final class Side {
 
     /** The addresses by which a migration recognises the deployment when it is resumed. */
     List<String> places() {
-        return last.servers().stream().map(this::place).toList();
+        return lastLayout.servers().stream().map(this::place).toList();
     }
 
     private String place(NodeAddress server) {
-        return (way.isEmpty() ? "" : way + "/") + server.hostAndPort();
+        return (sshServer.isEmpty() ? "" : sshServer + "/") + server.hostAndPort();
     }
 
     /** Sets the {@link #places} with which the migration began. From now on, the master may move among them. */
@@ -187,7 +187,7 @@ public final class Side {
 
     /** Returns the master of the last poll if the user has named only its replicas. They may belong to a deployment that the user does not mean. */
     Optional<String> unnamedMaster() {
-        Layout layout = last;
+        Layout layout = lastLayout;
         if (layout.isCluster() || hasSentinels && !recorded.isEmpty()) {
             return Optional.empty();
         }
@@ -210,7 +210,7 @@ public final class Side {
 
     /** @throws MigrationException if there is an {@link #unnamedMaster} now */
     void requireNamedMaster() {
-        complete();
+        completeLayout();
         unnamedMaster().ifPresent(master -> {
             throw new MigrationException(Kind.TARGET_IS_REPLICA, name, master);
         });

@@ -24,7 +24,7 @@ final class SnapshotCopy implements AutoCloseable {
     private static final int PORTION_KEYS = 5_000;
     private static final int PORTION_BYTES = 1 << 20;
     /** Shorter strings are written by SET, which costs the target less than RESTORE. */
-    private static final int LONGEST_TEXT = 4 << 10;
+    private static final int MAX_SET_BYTES = 4 << 10;
 
     private static final byte[] SET = "SET".getBytes(StandardCharsets.US_ASCII);
 
@@ -92,12 +92,12 @@ final class SnapshotCopy implements AutoCloseable {
     }
 
     /** Copies some keys, and returns their number. */
-    int step(int most) throws IOException {
+    int step(int maxKeys) throws IOException {
         Map<Integer, List<Transaction>> byDatabase = new HashMap<>();
         int keys = 0;
         long start = Math.max(position, file.offset());
         boolean hasMore = true;
-        while (keys < Math.min(most, PORTION_KEYS)
+        while (keys < Math.min(maxKeys, PORTION_KEYS)
                 && file.offset() - start < PORTION_BYTES
                 && (hasMore = file.next())) {
             byte[] name = file.key();
@@ -106,7 +106,7 @@ final class SnapshotCopy implements AutoCloseable {
             }
             int slot = HashSlot.of(name);
             if (moving.contains(slot)) {
-                replay.distrust(Key.of(file.database(), name));
+                replay.markStale(Key.of(file.database(), name));
             } else if (wanted.contains(slot)) {
                 byDatabase
                         .computeIfAbsent(file.database(), any -> new ArrayList<>())
@@ -124,8 +124,8 @@ final class SnapshotCopy implements AutoCloseable {
 
     private List<Write> writes(byte[] name) throws IOException {
         int database = file.database();
-        byte[] text = file.text(LONGEST_TEXT);
-        if (text != null && text.length <= LONGEST_TEXT) {
+        byte[] text = file.text(MAX_SET_BYTES);
+        if (text != null && text.length <= MAX_SET_BYTES) {
             NodeCommand set = file.expires()
                     ? NodeCommand.of(SET, name, text, "PXAT", Math.max(1, file.expireAtMillis()))
                     : NodeCommand.sharing(List.of(SET, name, text));

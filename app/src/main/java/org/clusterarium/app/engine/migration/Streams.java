@@ -32,19 +32,19 @@ final class Streams implements AutoCloseable {
     private static final long POLL_MILLIS = 1_000;
     private static final long RETRY_MILLIS = 200;
     /** Upper limit of the delay after a broken full sync. The delay grows, because each attempt may make the source fork. */
-    private static final long LONGEST_RETRY_MILLIS = 30_000;
+    private static final long MAX_RETRY_MILLIS = 30_000;
 
     private static final int MAX_DOUBLINGS = 8;
 
     private final Side source;
     private final MigrationFolder folder;
-    private final Path place;
+    private final Path streamsFolder;
     private final Consumer<Notice> notes;
     private final NavigableMap<Integer, Spool> spools = new ConcurrentSkipListMap<>();
     private final Map<NodeAddress, Receiver> receivers = new ConcurrentHashMap<>();
     private final Set<Spool> offered = ConcurrentHashMap.newKeySet();
     private final Map<NodeAddress, Notice> failures = new ConcurrentHashMap<>();
-    private final Semaphore news = new Semaphore(0);
+    private final Semaphore signal = new Semaphore(0);
     private final AtomicInteger brokenCopies = new AtomicInteger();
     private volatile long notBeforeMillis = Pace.millis();
     private volatile boolean isScanning;
@@ -69,27 +69,27 @@ final class Streams implements AutoCloseable {
     Streams(Side source, MigrationFolder folder, boolean isScanning, Consumer<Notice> notes) {
         this.source = source;
         this.folder = folder;
-        this.place = folder.streams(folder.record().switches());
+        this.streamsFolder = folder.streams(folder.record().switches());
         this.isScanning = isScanning;
         this.notes = notes;
         try {
-            for (Path one : Folders.list(place)) {
+            for (Path one : Folders.list(streamsFolder)) {
                 Spool.open(one)
                         .filter(any -> !isScanning)
                         .ifPresentOrElse(spool -> spools.put(spool.number(), spool), () -> Folders.delete(one));
             }
         } catch (IOException e) {
-            throw Folders.failed(place, e);
+            throw Folders.failed(streamsFolder, e);
         }
     }
 
     void start() {
-        attach(source.last());
+        attach(source.lastLayout());
         Thread.ofPlatform().daemon().name("migration-source").start(() -> {
             while (!isClosed) {
                 Pace.sleep(isFollowing() ? POLL_MILLIS : RETRY_MILLIS);
                 try {
-                    attach(source.look());
+                    attach(source.poll());
                 } catch (CompletionException | IllegalStateException gatewayClosed) {
                     LoggerFactory.getLogger(Streams.class).debug("No look at the source", gatewayClosed);
                 }
@@ -142,7 +142,7 @@ final class Streams implements AutoCloseable {
                     discard(spool);
                     notBeforeMillis = Pace.millis()
                             + Math.min(
-                                    LONGEST_RETRY_MILLIS,
+                                    MAX_RETRY_MILLIS,
                                     RETRY_MILLIS << Math.min(brokenCopies.incrementAndGet(), MAX_DOUBLINGS));
                 }
             }
@@ -157,7 +157,7 @@ final class Streams implements AutoCloseable {
             if (isClosed) {
                 throw new IOException("The migration has stopped");
             }
-            Spool spool = Spool.create(place.resolve(Integer.toString(folder.nextStream())), head);
+            Spool spool = Spool.create(streamsFolder.resolve(Integer.toString(folder.nextStream())), head);
             if (spools.values().stream()
                     .anyMatch(other -> other.hasSnapshot()
                             && !other.head().claimed().and(head.claimed()).isEmpty())) {
@@ -167,7 +167,7 @@ final class Streams implements AutoCloseable {
             spools.put(spool.number(), spool);
             return spool;
         } catch (IOException e) {
-            throw Folders.failed(place, e);
+            throw Folders.failed(streamsFolder, e);
         }
     }
 
@@ -189,7 +189,7 @@ final class Streams implements AutoCloseable {
 
     /** Whether every slot has a master that sends its stream. */
     boolean isFollowing() {
-        Layout layout = source.last();
+        Layout layout = source.lastLayout();
         return layout.isComplete()
                 && (isScanning
                         || layout.addresses().stream()
@@ -198,7 +198,7 @@ final class Streams implements AutoCloseable {
 
     /** Returns the reason why a stream is missing, if there is one. */
     Optional<Notice> trouble() {
-        Layout layout = source.last();
+        Layout layout = source.lastLayout();
         if (!layout.isComplete()) {
             return Optional.of(Notice.of(Kind.NO_MASTER, source.name()));
         }
@@ -212,7 +212,7 @@ final class Streams implements AutoCloseable {
     /** Streams that no master will continue. */
     List<Spool> ended() {
         // read each master's stream only once, because a connection can come and go meanwhile
-        Layout layout = source.last();
+        Layout layout = source.lastLayout();
         List<Spool> followed = layout.addresses().stream()
                 .flatMap(master -> at(master).stream())
                 .toList();
@@ -246,7 +246,7 @@ final class Streams implements AutoCloseable {
 
     /** Asks the masters for their current replication offsets. Returns empty unless all of them are followed. */
     Optional<Goal> goal(Links links) {
-        Layout layout = source.last();
+        Layout layout = source.lastLayout();
         Map<Spool, Long> positions = new HashMap<>();
         if (!isScanning) {
             links.exchange(Links.each(layout.addresses(), KeyValue.ROLE)).forEach((master, replies) -> {
@@ -262,16 +262,16 @@ final class Streams implements AutoCloseable {
     }
 
     /** Wakes the thread that writes to the target. */
-    void arrived() {
-        if (news.availablePermits() == 0) {
-            news.release();
+    void signalWork() {
+        if (signal.availablePermits() == 0) {
+            signal.release();
         }
     }
 
     void await(long millis) {
         try {
-            if (news.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
-                news.drainPermits();
+            if (signal.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
+                signal.drainPermits();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -284,8 +284,8 @@ final class Streams implements AutoCloseable {
         synchronized (this) {
             isClosed = true;
         }
-        long enough = Pace.millis() + POLL_MILLIS;
-        while (!receivers.isEmpty() && Pace.millis() < enough) {
+        long deadline = Pace.millis() + POLL_MILLIS;
+        while (!receivers.isEmpty() && Pace.millis() < deadline) {
             receivers.values().forEach(Receiver::close);
             Pace.sleep(1);
         }

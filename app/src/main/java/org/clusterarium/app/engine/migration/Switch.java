@@ -63,7 +63,7 @@ final class Switch {
     void run(String redirect, boolean canFollow, Set<String> writingUsers) {
         source.links().close();
         target.links().close();
-        Layout from = source.side().complete();
+        Layout from = source.side().completeLayout();
         direction.requireSameTarget();
         if (canFollow) {
             direction.target.layout().addresses().forEach(this::createBacklog);
@@ -73,7 +73,7 @@ final class Switch {
         List<Notice> doubts = List.of();
         try {
             if (stopsWrites) {
-                source.remember(from);
+                source.saveRights(from);
             }
             direction.progress.hurry(true);
             beganMillis = Pace.millis();
@@ -84,7 +84,7 @@ final class Switch {
                 source.close(from);
                 source.requireClosed(from, writingUsers);
             }
-            if (!source.side().complete().processes().equals(from.processes())) {
+            if (!source.side().completeLayout().processes().equals(from.processes())) {
                 throw new MigrationException(Kind.NO_MASTER, source.side().name());
             }
             // if this process was slow, the pause has ended before the source became read-only
@@ -96,7 +96,7 @@ final class Switch {
             folder.save(folder.record().switched(redirect));
             doubts.forEach(direction.progress::note);
         } catch (RuntimeException e) {
-            giveUp();
+            rollBack();
             throw e;
         } finally {
             direction.progress.hurry(false);
@@ -123,12 +123,12 @@ final class Switch {
     }
 
     /** Applies the streams until the target has everything that the source has now. Postpones the switch on timeout. */
-    private void drain(long mostMillis, BooleanSupplier isClean) {
-        long enough = Pace.millis() + mostMillis;
+    private void drain(long timeoutMillis, BooleanSupplier isClean) {
+        long deadline = Pace.millis() + timeoutMillis;
         Optional<Streams.Goal> goal = direction.streams.goal(source.links());
-        while (goal.isPresent() && Pace.millis() < enough && direction.isInStep()) {
+        while (goal.isPresent() && Pace.millis() < deadline && direction.isInSync()) {
             boolean hasMore = direction.work();
-            if (goal.get().isReached() && isClean.getAsBoolean() && direction.isInStep()) {
+            if (goal.get().isReached() && isClean.getAsBoolean() && direction.isInSync()) {
                 return;
             } else if (!hasMore) {
                 direction.streams.await(1);
@@ -185,7 +185,7 @@ final class Switch {
         }
     }
 
-    private void giveUp() {
+    private void rollBack() {
         try {
             source.open();
         } finally {

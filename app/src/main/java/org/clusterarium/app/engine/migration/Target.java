@@ -62,7 +62,7 @@ final class Target implements AutoCloseable {
     private OptionalLong deniedMillis = OptionalLong.empty();
     private Expiring expiring = Expiring.NOTHING;
     private Consumer<NodeCommand> confirmed = command -> {};
-    private long longestWord = DEFAULT_BULK_BYTES;
+    private long maxArgumentBytes = DEFAULT_BULK_BYTES;
 
     /** Throws unless the user has accepted the risk. */
     interface Risks {
@@ -74,7 +74,7 @@ final class Target implements AutoCloseable {
         this.side = side;
         this.risks = risks;
         this.progress = progress;
-        this.layout = side.last();
+        this.layout = side.lastLayout();
         this.links = new Links(
                 side,
                 "RESTORE",
@@ -93,11 +93,11 @@ final class Target implements AutoCloseable {
     /** Finds the masters, and closes earlier connections there: their writes must not arrive after the positions were read. */
     void connect() {
         links.close();
-        layout = side.complete();
+        layout = side.completeLayout();
         evictedKeys.clear();
         watchMemory();
         // a value is in memory several times while it is converted
-        longestWord = Runtime.getRuntime().maxMemory() / 6;
+        maxArgumentBytes = Runtime.getRuntime().maxMemory() / 6;
         for (NodeAddress master : layout.addresses()) {
             Matcher earlier =
                     OWN_CLIENT.matcher(links.tryAsk(master, NodeCommand.of("CLIENT", "LIST", "TYPE", "normal"))
@@ -107,8 +107,8 @@ final class Target implements AutoCloseable {
                 links.tryAsk(master, NodeCommand.of("CLIENT", "KILL", "ID", earlier.group(1)));
             }
             for (String limit : List.of("proto-max-bulk-len", "client-query-buffer-limit")) {
-                longestWord =
-                        Math.min(longestWord, links.parameter(master, limit).orElse(DEFAULT_BULK_BYTES));
+                maxArgumentBytes = Math.min(
+                        maxArgumentBytes, links.parameter(master, limit).orElse(DEFAULT_BULK_BYTES));
             }
         }
     }
@@ -122,7 +122,7 @@ final class Target implements AutoCloseable {
 
     /** @throws MigrationException if a master has failed over or restarted since {@link #connect}: it may have lost writes */
     void requireSameMasters() {
-        Layout now = side.complete();
+        Layout now = side.completeLayout();
         if (!now.processes().equals(layout.processes())) {
             throw new MigrationException(Kind.NO_MASTER, side.name());
         }
@@ -131,8 +131,8 @@ final class Target implements AutoCloseable {
 
     /** @throws MigrationException if the target, or this program, cannot handle a value of this size */
     void requireRoom(byte[] key, long bytes) {
-        if (bytes > longestWord) {
-            throw new MigrationException(Kind.VALUE_TOO_LARGE, KeyName.of(key), bytes, longestWord);
+        if (bytes > maxArgumentBytes) {
+            throw new MigrationException(Kind.VALUE_TOO_LARGE, KeyName.of(key), bytes, maxArgumentBytes);
         }
     }
 
@@ -186,7 +186,7 @@ final class Target implements AutoCloseable {
     private void requireWritten(Transaction part, NodeCommand command, NodeReply reply) {
         if (reply instanceof NodeReply.Error error) {
             boolean isUnknown = command.name().equals("RESTORE") && error.code().equals("ERR");
-            if (!isUnknown || !PortableValue.isOfModule(command.word(3))) {
+            if (!isUnknown || !PortableValue.isModuleValue(command.word(3))) {
                 throw MigrationException.answered(masterOf(part), command.name(), error);
             }
             risks.require(Kind.MODULES, side.name(), KeyName.of(command.word(1)));
@@ -202,7 +202,7 @@ final class Target implements AutoCloseable {
         long began = Pace.millis();
         List<Transaction> left = parts;
         while (!left.isEmpty()) {
-            Map<Transaction, MigrationException> refused = once(left, isAtomic, done);
+            Map<Transaction, MigrationException> refused = sendOnce(left, isAtomic, done);
             left = left.stream().filter(refused::containsKey).toList();
             if (!left.isEmpty()) {
                 MigrationException why = Objects.requireNonNull(refused.get(left.getFirst()));
@@ -217,15 +217,15 @@ final class Target implements AutoCloseable {
         }
     }
 
-    private Map<Transaction, MigrationException> once(
+    private Map<Transaction, MigrationException> sendOnce(
             List<Transaction> parts, boolean isAtomic, BiConsumer<Transaction, List<NodeReply>> done) {
         int database = isAtomic ? 0 : parts.getFirst().writes().getFirst().database();
         Map<NodeAddress, List<Transaction>> byMaster = parts.stream().collect(Collectors.groupingBy(this::masterOf));
         Map<NodeAddress, List<NodeCommand>> commands = new HashMap<>();
-        byMaster.forEach((master, own) -> commands.put(master, Links.in(database, commands(own, isAtomic))));
+        byMaster.forEach((master, own) -> commands.put(master, Links.withSelect(database, commands(own, isAtomic))));
         Map<Transaction, MigrationException> refused = new IdentityHashMap<>();
         links.exchange(commands).forEach((master, framed) -> {
-            List<NodeReply> replies = Links.within(master, database, framed);
+            List<NodeReply> replies = Links.withoutSelect(master, database, framed);
             int at = 0;
             for (Transaction part : Objects.requireNonNull(byMaster.get(master))) {
                 List<Write> writes = isAtomic ? part.withFrame() : part.writes();
@@ -297,7 +297,7 @@ final class Target implements AutoCloseable {
     }
 
     private List<Key> withoutModules(List<Key> keys) {
-        Map<Key, NodeReply> types = links.about(layout, keys, key -> NodeCommand.of("TYPE", key));
+        Map<Key, NodeReply> types = links.askEachKey(layout, keys, key -> NodeCommand.of("TYPE", key));
         return keys.stream()
                 .filter(key -> types.getOrDefault(key, new NodeReply.Nil())
                         .text()
@@ -334,7 +334,7 @@ final class Target implements AutoCloseable {
     }
 
     private static Expiring expiring(InfoReply info) {
-        if (Inspection.expiringHashes(info)
+        if (InventoryReader.expiringHashes(info)
                         + info.number("expired_subkeys").orElse(0)
                         + info.number("expired_fields").orElse(0)
                 > 0) {

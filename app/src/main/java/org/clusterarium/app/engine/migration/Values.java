@@ -65,7 +65,7 @@ record Values(Inventory from, Inventory to, Set<Kind> accepted, boolean isWayBac
 
     /** Whether the other side may lack this value. */
     boolean mayLack(byte[] payload) {
-        return accepted.contains(Kind.MODULES) && PortableValue.isOfModule(payload);
+        return accepted.contains(Kind.MODULES) && PortableValue.isModuleValue(payload);
     }
 
     /**

@@ -86,7 +86,7 @@ final class WriteAccess implements AutoCloseable {
     }
 
     /** Saves the rights of all users, so that they can be given back even after a crash. */
-    void remember(Layout layout) {
+    void saveRights(Layout layout) {
         uncategorised = links.ask(layout.addresses().getFirst(), NodeCommand.of("COMMAND")).items().stream()
                 .map(NodeReply::items)
                 .filter(fields -> fields.size() > CATEGORIES
@@ -131,7 +131,7 @@ final class WriteAccess implements AutoCloseable {
         return closed().stream().filter(rights -> rights.server().equals(server.hostAndPort()));
     }
 
-    /** Creates the backup users and removes the write permission. Call it after {@link #remember}. Administrators can still move slots. */
+    /** Creates the backup users and removes the write permission. Call it after {@link #saveRights}. Administrators can still move slots. */
     void close(Layout layout) {
         change(layout, rights -> setUser(MigrationUsers.backupOf(rights.user()), "reset " + rights.commands()));
         layout.servers().forEach(server -> requireRights(server, MigrationUsers::backupOf));
@@ -167,8 +167,8 @@ final class WriteAccess implements AutoCloseable {
     void keepClosed() {
         if (!closed().isEmpty()) {
             links.close();
-            Layout layout = side.complete();
-            remember(layout);
+            Layout layout = side.completeLayout();
+            saveRights(layout);
             close(layout);
         }
     }
@@ -179,7 +179,7 @@ final class WriteAccess implements AutoCloseable {
             return;
         }
         links.close();
-        Layout layout = side.look();
+        Layout layout = side.poll();
         change(layout, rights -> setUser(rights.user(), rights.commands()));
         layout.servers().forEach(server -> requireRights(server, user -> user));
         change(layout, WriteAccess::deleteBackup);
@@ -209,7 +209,7 @@ final class WriteAccess implements AutoCloseable {
 
     /** Returns a notice that lists the servers with a configuration or ACL file, in which they may have saved the changed users. */
     Optional<Notice> savedRights() {
-        String servers = side.last().servers().stream()
+        String servers = side.lastLayout().servers().stream()
                 .filter(server -> !links.info(server, "server")
                                 .text("config_file")
                                 .orElse("")
@@ -230,7 +230,7 @@ final class WriteAccess implements AutoCloseable {
     void openMasters() {
         open();
         if (!closed().isEmpty()
-                && side.complete().addresses().stream()
+                && side.completeLayout().addresses().stream()
                         .anyMatch(master -> at(master).findAny().isPresent())) {
             throw new MigrationException(Notice.Kind.NO_MASTER, side.name());
         }
@@ -269,7 +269,7 @@ final class WriteAccess implements AutoCloseable {
 
     private List<Notice> quietly(NodeCommand... commands) {
         List<Notice> doubts = new ArrayList<>();
-        for (NodeAddress server : side.last().servers()) {
+        for (NodeAddress server : side.lastLayout().servers()) {
             try {
                 doubts.addAll(links.changeCounted(List.of(server), commands));
             } catch (MigrationException e) {
@@ -280,11 +280,11 @@ final class WriteAccess implements AutoCloseable {
     }
 
     /** Retries, at most once a second, to make servers writable that did not answer earlier. They would refuse writes after a failover. */
-    void openLate() {
+    void retryOpen() {
         if (!closed().isEmpty() && Pace.millis() - triedMillis > RETRY_MILLIS) {
             triedMillis = Pace.millis();
             try {
-                if (side.last().servers().stream()
+                if (side.lastLayout().servers().stream()
                         .anyMatch(server -> at(server).findAny().isPresent())) {
                     open();
                 }
@@ -314,7 +314,7 @@ final class WriteAccess implements AutoCloseable {
     /** Deletes the migration's ACL user on all servers. Returns a notice for each migration user that remains although it is no longer needed. */
     List<Notice> deleteUser() {
         List<Notice> left = new ArrayList<>();
-        for (NodeAddress server : side.last().servers()) {
+        for (NodeAddress server : side.lastLayout().servers()) {
             links.tryAsk(server, NodeCommand.of("ACL", "DELUSER", USER));
             boolean needsBackups = at(server).findAny().isPresent();
             links.tryAsk(server, NodeCommand.of("ACL", "USERS")).items().stream()

@@ -1,22 +1,18 @@
 package org.clusterarium.app.engine.operation;
 
-import java.util.concurrent.locks.LockSupport;
-import java.util.LinkedHashMap;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
-import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand.BigKeys;
@@ -33,7 +29,7 @@ import org.clusterarium.model.topology.SlotSet;
  */
 public final class KeyWeights {
     /** Maximum number of keys listed in one round trip. */
-    private static final int LISTED = 5_000;
+    private static final int MAX_LISTED_KEYS = 5_000;
 
     private final BlockingGateway gateway;
     private final int databases;
@@ -46,7 +42,7 @@ public final class KeyWeights {
     }
 
     /** A big key. */
-    public record Heavy(SlotPlace place, byte[] key, long bytes, boolean isString) {
+    public record BigKey(SlotPlace place, byte[] key, long bytes, boolean isString) {
         /** The longest time, in milliseconds, in which source and target serve no client while the key moves. */
         public long millis() {
             return MoveRates.millisOfKey(bytes, isString);
@@ -72,17 +68,17 @@ public final class KeyWeights {
      * @param isTold whether the node answers CLUSTER COUNTKEYSINSLOT
      */
     public record Weights(
-            List<Heavy> heavy, long seen, Map<Integer, Long> keys, Map<Integer, Long> bytes, boolean isTold) {
+            List<BigKey> heavy, long seen, Map<Integer, Long> keys, Map<Integer, Long> bytes, boolean isTold) {
         /** How many keys the slots have. */
         public long all() {
             return keys.values().stream().mapToLong(Long::longValue).sum();
         }
 
         /** The slowest key whose migration blocks its master for at least the node timeout, if any. */
-        public Optional<Heavy> stalling(long nodeTimeoutMillis) {
+        public Optional<BigKey> stalling(long nodeTimeoutMillis) {
             return heavy.stream()
                     .filter(one -> one.millis() >= nodeTimeoutMillis)
-                    .max(Comparator.comparingLong(Heavy::millis));
+                    .max(Comparator.comparingLong(BigKey::millis));
         }
 
         public BigKeys bigKeys() {
@@ -98,11 +94,12 @@ public final class KeyWeights {
      * @param maxKeys limit per database; above it, each slot is sampled
      */
     public Weights at(NodeAddress node, SlotSet slots, long maxKeys) {
-        Search search = new Search(node);
+        NodeScan search = new NodeScan(node);
         for (int database = 0; database < databases && pace.isWanted(); database++) {
             search.scan(database, new SlotKeys(gateway, databases).in(database, node, slots), maxKeys);
         }
-        return search.found(!search.keys.isEmpty() || countsKeys(node, slots.ranges().getFirst().first()));
+        return search.found(!search.keys.isEmpty()
+                || countsKeys(node, slots.ranges().getFirst().first()));
     }
 
     /** Whether the node answers COUNTKEYSINSLOT. The counts alone cannot distinguish an empty slot from a refused command. */
@@ -111,14 +108,14 @@ public final class KeyWeights {
     }
 
     /** The scan of one node. Its batches run one after the other. */
-    private final class Search {
+    private final class NodeScan {
         private final NodeAddress node;
-        private final List<Heavy> heavy = new ArrayList<>();
+        private final List<BigKey> heavy = new ArrayList<>();
         private final Map<Integer, Long> keys = new TreeMap<>();
         private final Map<Integer, Sample> samples = new TreeMap<>();
         private long seen;
 
-        Search(NodeAddress node) {
+        NodeScan(NodeAddress node) {
             this.node = node;
         }
 
@@ -131,8 +128,8 @@ public final class KeyWeights {
             long listed = 0;
             for (Map.Entry<Integer, Long> slot : counts.entrySet()) {
                 SlotPlace place = new SlotPlace(slot.getKey(), database);
-                int wanted = (int) Math.min(LISTED, Math.ceil(slot.getValue() * share));
-                if (listed + wanted > LISTED || batch.size() == SlotKeys.PIPELINE) {
+                int wanted = (int) Math.min(MAX_LISTED_KEYS, Math.ceil(slot.getValue() * share));
+                if (listed + wanted > MAX_LISTED_KEYS || batch.size() == SlotKeys.PIPELINE) {
                     measure(database, list(database, batch));
                     batch.clear();
                     listed = 0;
@@ -144,41 +141,47 @@ public final class KeyWeights {
         }
 
         /** Returns the keys that the commands list, without their sizes; none if the scan was cancelled. */
-        private List<Heavy> list(int database, Map<SlotPlace, NodeCommand> commands) {
+        private List<BigKey> list(int database, Map<SlotPlace, NodeCommand> commands) {
             List<SlotPlace> places = List.copyOf(commands.keySet());
-            List<NodeReply> replies = pace.isWanted() ? gateway.ask(node, database, List.copyOf(commands.values())) : List.of();
-            List<Heavy> listed = new ArrayList<>();
+            List<NodeReply> replies =
+                    pace.isWanted() ? gateway.ask(node, database, List.copyOf(commands.values())) : List.of();
+            List<BigKey> listed = new ArrayList<>();
             for (int i = 0; i < replies.size(); i++) {
                 for (byte[] key : replies.get(i).texts()) {
-                    listed.add(new Heavy(places.get(i), key, 0, false));
+                    listed.add(new BigKey(places.get(i), key, 0, false));
                 }
             }
             return listed;
         }
 
-        private void measure(int database, List<Heavy> listed) {
+        private void measure(int database, List<BigKey> listed) {
             for (int from = 0; from < listed.size() && pace.isWanted(); from += SlotKeys.PIPELINE) {
-                List<Heavy> batch = listed.subList(from, Math.min(listed.size(), from + SlotKeys.PIPELINE));
+                List<BigKey> batch = listed.subList(from, Math.min(listed.size(), from + SlotKeys.PIPELINE));
                 long began = System.nanoTime();
                 addWithTypes(database, weighed(batch, askEach(database, "MEMORY USAGE", batch)));
                 pace.pauseAfter(batch.size(), System.nanoTime() - began);
             }
         }
 
-        private List<NodeReply> askEach(int database, String command, List<Heavy> batch) {
-            return gateway.ask(node, database, batch.stream().map(one -> NodeCommand.ofKey(command, one.key())).toList());
+        private List<NodeReply> askEach(int database, String command, List<BigKey> batch) {
+            return gateway.ask(
+                    node,
+                    database,
+                    batch.stream()
+                            .map(one -> NodeCommand.ofKey(command, one.key()))
+                            .toList());
         }
 
-        private List<Heavy> weighed(List<Heavy> part, List<NodeReply> replies) {
-            List<Heavy> found = new ArrayList<>();
+        private List<BigKey> weighed(List<BigKey> part, List<NodeReply> replies) {
+            List<BigKey> found = new ArrayList<>();
             for (int i = 0; i < replies.size(); i++) {
                 if (replies.get(i) instanceof NodeReply.Int bytes) {
-                    Heavy one = part.get(i);
+                    BigKey one = part.get(i);
                     boolean isBig = bytes.value() >= BigKeys.MIN_BYTES;
                     seen++;
                     samples.merge(one.place().slot(), Sample.of(bytes.value(), isBig), Sample::plus);
                     if (isBig) {
-                        found.add(new Heavy(one.place(), one.key(), bytes.value(), false));
+                        found.add(new BigKey(one.place(), one.key(), bytes.value(), false));
                     }
                 }
             }
@@ -186,16 +189,20 @@ public final class KeyWeights {
         }
 
         /** Records the big keys with their TYPE: strings migrate much faster than collections, which both ends must serialize and parse. */
-        private void addWithTypes(int database, List<Heavy> big) {
+        private void addWithTypes(int database, List<BigKey> big) {
             List<NodeReply> types = askEach(database, "TYPE", big);
             for (int i = 0; i < types.size(); i++) {
-                Heavy one = big.get(i);
-                heavy.add(new Heavy(one.place(), one.key(), one.bytes(), types.get(i).exact().equals("string")));
+                BigKey one = big.get(i);
+                heavy.add(new BigKey(
+                        one.place(),
+                        one.key(),
+                        one.bytes(),
+                        types.get(i).exact().equals("string")));
             }
         }
 
         /** Builds the result. Keys that were not measured count with the average size of the small ones. */
-        Weights found(boolean isTold) {
+        Weights found(boolean isAvailable) {
             Sample all = samples.values().stream().reduce(Sample.NONE, Sample::plus);
             Map<Integer, Long> bytes = new TreeMap<>();
             keys.forEach((slot, count) -> {
@@ -203,7 +210,7 @@ public final class KeyWeights {
                 double each = own.small() > 0 ? own.averageOfSmall() : all.averageOfSmall();
                 bytes.put(slot, own.bytes() + Math.round(Math.max(0, count - own.keys()) * each));
             });
-            return new Weights(List.copyOf(heavy), seen, Map.copyOf(keys), Map.copyOf(bytes), isTold);
+            return new Weights(List.copyOf(heavy), seen, Map.copyOf(keys), Map.copyOf(bytes), isAvailable);
         }
     }
 
@@ -228,12 +235,12 @@ public final class KeyWeights {
     /** Limits the rate at which keys are measured, so that clients do not notice the scan. Safe to share between servers. */
     public static final class ScanPace {
         /** No limit, for a move that has begun: its clients wait for it anyway. */
-        public static final ScanPace FREE = new ScanPace(0, SurveyProgress.NONE, 0);
+        public static final ScanPace UNLIMITED = new ScanPace(0, SurveyProgress.NONE, 0);
 
         private final long keysPerSecond;
         private final SurveyProgress progress;
         private final int nodes;
-        private final AtomicLong looked = new AtomicLong();
+        private final AtomicLong measuredKeys = new AtomicLong();
 
         /**
          * Leaves a server at least as much time for its clients as the scan takes.
@@ -254,7 +261,7 @@ public final class KeyWeights {
         /** Reports progress, and sleeps after a batch of keys that took these nanoseconds. Without a limit it does neither. */
         void pauseAfter(int keys, long nanos) {
             if (keysPerSecond > 0) {
-                progress.reached(new SurveyProgress.Counts(0, nodes, looked.addAndGet(keys)));
+                progress.reached(new SurveyProgress.Counts(0, nodes, measuredKeys.addAndGet(keys)));
                 LockSupport.parkNanos(Math.max(nanos, TimeUnit.SECONDS.toNanos(keys) / keysPerSecond - nanos));
             }
         }

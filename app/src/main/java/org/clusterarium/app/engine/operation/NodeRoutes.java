@@ -83,21 +83,21 @@ public final class NodeRoutes {
     public MigrateCommand migrateTo(NodeId node, NodeAddress source) {
         NodeAddress target = ports.between(source, addressOf(node));
         return new MigrateCommand(
-                target, secrets.secretFor(target).map(NodeRoutes::words).orElse(List.of()));
+                target, secrets.secretFor(target).map(NodeRoutes::authArguments).orElse(List.of()));
     }
 
     /** The addresses of all nodes that should answer, except these. */
-    public List<NodeAddress> addressesBut(Collection<NodeId> some) {
-        return nodesBut(some).stream().map(this::addressOf).toList();
+    public List<NodeAddress> addressesExcept(Collection<NodeId> some) {
+        return nodesExcept(some).stream().map(this::addressOf).toList();
     }
 
     /** All nodes that should answer, except some. */
-    public List<NodeId> nodesBut(Collection<NodeId> some) {
+    public List<NodeId> nodesExcept(Collection<NodeId> some) {
         return members.stream().filter(node -> !some.contains(node)).toList();
     }
 
     /** Masters besides these two. */
-    public List<NodeId> others(NodeId source, NodeId target) {
+    public List<NodeId> otherMasters(NodeId source, NodeId target) {
         return masters.stream()
                 .filter(master -> !master.equals(source) && !master.equals(target))
                 .toList();
@@ -110,7 +110,7 @@ public final class NodeRoutes {
                 .anyMatch(secret -> CharBuffer.wrap(secret.password()).chars().anyMatch(Character::isWhitespace));
     }
 
-    private static List<byte[]> words(NodeSecret secret) {
+    private static List<byte[]> authArguments(NodeSecret secret) {
         byte[] password = bytes(new String(secret.password()));
         return secret.user()
                 .map(user -> List.of(bytes("AUTH2"), bytes(user), password))

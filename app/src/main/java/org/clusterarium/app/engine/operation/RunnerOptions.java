@@ -11,17 +11,17 @@ import org.clusterarium.model.topology.NodeId;
  * @param move how slots are moved
  * @param openSlots maximum number of slots of a step that are open at once, at least 1
  * @param relayed masters whose keys this operation may have copied before it marked their slots, and that have stayed masters since
- * @param accepted the risks from {@link #HARM} that the user has seen and accepted
+ * @param accepted the risks from {@link #ACCEPTABLE_RISKS} that the user has seen and accepted
  */
 public record RunnerOptions(MoveOptions move, int openSlots, Set<NodeId> relayed, Set<PlanObstacle> accepted) {
 
     /** Risks the user can accept: a key blocks its master for longer than the node timeout, a target evicts keys, or Sentinels forget a server. */
-    public static final Set<PlanObstacle> HARM =
+    public static final Set<PlanObstacle> ACCEPTABLE_RISKS =
             Set.of(PlanObstacle.KEY_STALLS, PlanObstacle.TARGET_EVICTS, PlanObstacle.SERVER_FORGOTTEN);
 
     /** The options of the window, which shows all risks before it begins. */
     public static final RunnerOptions DEFAULT =
-            new RunnerOptions(new MoveOptions(1, false, 8, false), 64, Set.of(), HARM);
+            new RunnerOptions(new MoveOptions(1, false, 8, false), 64, Set.of(), ACCEPTABLE_RISKS);
 
     /** Returns a copy with other options for moves. */
     public RunnerOptions withMove(MoveOptions other) {

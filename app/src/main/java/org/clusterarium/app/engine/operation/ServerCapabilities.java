@@ -67,9 +67,9 @@ public final class ServerCapabilities {
     private static final MoveConcurrency BY_MIGRATE = new MoveConcurrency(2, 16);
 
     /** Concurrency for MIGRATESLOTS: one job per source, because cancelling ends all its jobs. A target may import from several sources. */
-    private static final MoveConcurrency PUSHED = new MoveConcurrency(1, 8);
+    private static final MoveConcurrency BY_MIGRATESLOTS = new MoveConcurrency(1, 8);
 
-    private final Map<NodeId, ServerFeatures> said;
+    private final Map<NodeId, ServerFeatures> features;
     private final Set<NodeId> withOpenSlots;
     private final Set<Route> relayed;
     private final PeerPorts ports;
@@ -77,9 +77,9 @@ public final class ServerCapabilities {
     private final Map<NodeId, SlotSet> unreadable = new TreeMap<>();
 
     private ServerCapabilities(
-            Map<NodeId, ServerFeatures> said, Set<NodeId> withOpenSlots, Set<Route> relayed, PeerPorts ports) {
+            Map<NodeId, ServerFeatures> features, Set<NodeId> withOpenSlots, Set<Route> relayed, PeerPorts ports) {
         this.ports = ports;
-        this.said = said;
+        this.features = features;
         this.withOpenSlots = withOpenSlots;
         this.relayed = relayed;
     }
@@ -119,10 +119,10 @@ public final class ServerCapabilities {
         }
         NodeRoutes addresses = new NodeRoutes(now, plan.nodes(), context.secrets());
         Map<Route, CompletableFuture<Boolean>> relays = new LinkedHashMap<>();
-        routes.forEach(way -> relays.put(
-                way,
+        routes.forEach(route -> relays.put(
+                route,
                 context.gateway()
-                        .canRelay(addresses.addressOf(way.source()), addresses.addressOf(way.target()))
+                        .canRelay(addresses.addressOf(route.source()), addresses.addressOf(route.target()))
                         .toCompletableFuture()));
         Map<String, CompletableFuture<List<NodeReply>>> ports =
                 PeerPorts.ask(context.gateway(), peers(routes, steps, addresses, now));
@@ -140,20 +140,20 @@ public final class ServerCapabilities {
                 .map(Route::target)
                 .distinct()
                 .forEach(target -> asked.noteUnreadable(context.gateway(), addresses, target, replicas));
-        steps.forEach(step -> asked.requireWay(context, step, addresses, now));
-        routes.forEach(way -> asked.requireKeys(way, plan.kind(), replicas));
+        steps.forEach(step -> asked.requireFeasible(context, step, addresses, now));
+        routes.forEach(route -> asked.requireKeys(route, plan.kind(), replicas));
         copies.forEach(asked::requireDatabases);
-        copies.forEach(way -> asked.requireFormat(PlanObstacle.DATA_TOO_NEW, way, RdbVersions::canFollow));
+        copies.forEach(route -> asked.requireFormat(PlanObstacle.DATA_TOO_NEW, route, RdbVersions::canFollow));
         relays.entrySet()
-                .removeIf(way -> !way.getValue().join()
+                .removeIf(route -> !route.getValue().join()
                         || !hasFewKeys(
-                                now.node(way.getKey().source()),
-                                asked.of(way.getKey().source())));
+                                now.node(route.getKey().source()),
+                                asked.of(route.getKey().source())));
         return asked;
     }
 
     private void noteUnreadable(ClusterGateway gateway, NodeRoutes addresses, NodeId target, TargetReplicas replicas) {
-        if (known(target).contains("MIGRATESLOTS")) {
+        if (migrationCommands(target).contains("MIGRATESLOTS")) {
             unreadable.put(
                     target,
                     replicas.predateSlotMigration(target)
@@ -175,14 +175,14 @@ public final class ServerCapabilities {
     }
 
     /** Refuses a step that the servers cannot carry out. Checked up front, so that it does not fail while a slot is open. */
-    private void requireWay(OperationContext context, PlanStep step, NodeRoutes addresses, ClusterTopology now) {
+    private void requireFeasible(OperationContext context, PlanStep step, NodeRoutes addresses, ClusterTopology now) {
         if (step instanceof PlanStep.MoveSlots moved) {
             if (!driver(moved.move()).isAtomic()) {
                 ports.between(
                         addresses.addressOf(moved.move().source()),
                         addresses.addressOf(moved.move().target()));
             } else {
-                requireShown(context, moved.move().target(), addresses, now);
+                requireNoHiddenKeys(context, moved.move().target(), addresses, now);
             }
             requireWrites(moved.move().source(), moved.move().target());
         } else if (step instanceof PlanStep.MoveKeys moved) {
@@ -195,7 +195,8 @@ public final class ServerCapabilities {
     }
 
     /** Refuses if the target counts keys that none of its slots shows. Atomic migration would delete them, and a client may have written them. */
-    private void requireShown(OperationContext context, NodeId target, NodeRoutes addresses, ClusterTopology now) {
+    private void requireNoHiddenKeys(
+            OperationContext context, NodeId target, NodeRoutes addresses, ClusterTopology now) {
         long hidden = now.node(target)
                 .flatMap(node -> of(target)
                         .version()
@@ -241,8 +242,8 @@ public final class ServerCapabilities {
                 peers.addAll(masters(addresses, now));
             }
         }
-        routes.forEach(
-                way -> peers.addAll(List.of(addresses.addressOf(way.source()), addresses.addressOf(way.target()))));
+        routes.forEach(route ->
+                peers.addAll(List.of(addresses.addressOf(route.source()), addresses.addressOf(route.target()))));
         return peers;
     }
 
@@ -253,8 +254,8 @@ public final class ServerCapabilities {
     }
 
     /** Whether the node has so few keys per slot that nearly every slot can be relayed. */
-    private static boolean hasFewKeys(Optional<ClusterNode> node, ServerFeatures said) {
-        return node.filter(source -> said.keys() <= (long) source.slots().size() * SlotRelay.MAX_KEYS / 2)
+    private static boolean hasFewKeys(Optional<ClusterNode> node, ServerFeatures features) {
+        return node.filter(source -> features.keys() <= (long) source.slots().size() * SlotRelay.MAX_KEYS / 2)
                 .isPresent();
     }
 
@@ -264,52 +265,57 @@ public final class ServerCapabilities {
     private static Map<NodeId, ServerFeatures> ask(
             OperationContext context, NodeRoutes addresses, Stream<Route> routes) {
         Map<NodeId, CompletableFuture<List<NodeReply>>> asked = new TreeMap<>();
-        routes.flatMap(way -> Stream.of(way.source(), way.target()))
+        routes.flatMap(route -> Stream.of(route.source(), route.target()))
                 .forEach(node -> asked.computeIfAbsent(
                         node,
                         unasked -> ServerQuery.send(
                                         context.gateway(), addresses.addressOf(node), ServerFeatures.QUESTIONS)
                                 .toCompletableFuture()));
-        Map<NodeId, ServerFeatures> said = new TreeMap<>();
-        asked.forEach(
-                (node, replies) -> said.put(node, ServerFeatures.of(ServerQuery.requireAnswers(node, replies.join()))));
-        return said;
+        Map<NodeId, ServerFeatures> features = new TreeMap<>();
+        asked.forEach((node, replies) ->
+                features.put(node, ServerFeatures.of(ServerQuery.requireAnswers(node, replies.join()))));
+        return features;
     }
 
     private ServerFeatures of(NodeId node) {
-        return said.getOrDefault(node, ServerFeatures.SILENT);
+        return features.getOrDefault(node, ServerFeatures.UNKNOWN);
     }
 
-    private void requireKeys(Route way, PlanKind kind, TargetReplicas replicas) {
-        ServerFeatures source = of(way.source());
-        ServerFeatures target = of(way.target());
+    private void requireKeys(Route route, PlanKind kind, TargetReplicas replicas) {
+        ServerFeatures source = of(route.source());
+        ServerFeatures target = of(route.target());
         if (target.tells() && source.filled() > target.databases()) {
-            throw new RefusedException(PlanObstacle.TOO_FEW_DATABASES, way.source(), source.filled() - 1, way.target());
+            throw new RefusedException(
+                    PlanObstacle.TOO_FEW_DATABASES, route.source(), source.filled() - 1, route.target());
         }
         if (source.keys() > 0) {
-            requireFormat(PlanObstacle.KEYS_TOO_NEW, way, RdbVersions::takesKeysOf);
+            requireFormat(PlanObstacle.KEYS_TOO_NEW, route, RdbVersions::acceptsKeysOf);
             // a repair or a roll-back must be able to close slots. An old replica must not prevent that
             if (kind != PlanKind.FIX && kind != PlanKind.UNDO) {
-                replicas.requireFormat(way.source(), source.format(), way.target());
+                replicas.requireFormat(route.source(), source.format(), route.target());
             }
         }
     }
 
     /** Refuses a replica with fewer databases than its master. It would exit on the first key of a database that it lacks. */
-    private void requireDatabases(Route way) {
-        ServerFeatures master = of(way.source());
-        ServerFeatures replica = of(way.target());
+    private void requireDatabases(Route route) {
+        ServerFeatures master = of(route.source());
+        ServerFeatures replica = of(route.target());
         if (replica.tells() && master.databases() > replica.databases()) {
             throw new RefusedException(
-                    PlanObstacle.FEWER_DATABASES, way.target(), replica.databases(), way.source(), master.databases());
+                    PlanObstacle.FEWER_DATABASES,
+                    route.target(),
+                    replica.databases(),
+                    route.source(),
+                    master.databases());
         }
     }
 
-    private void requireFormat(PlanObstacle obstacle, Route way, BiPredicate<RdbVersions, RdbVersions> reads) {
-        KeyFormat source = format(way.source());
-        KeyFormat target = format(way.target());
+    private void requireFormat(PlanObstacle obstacle, Route route, BiPredicate<RdbVersions, RdbVersions> reads) {
+        KeyFormat source = format(route.source());
+        KeyFormat target = format(route.target());
         if (target.cannotRead(source, reads)) {
-            throw new RefusedException(obstacle, way.source(), source.name(), way.target(), target.name());
+            throw new RefusedException(obstacle, route.source(), source.name(), route.target(), target.name());
         }
     }
 
@@ -332,7 +338,7 @@ public final class ServerCapabilities {
                                 .isEmpty()
                         || !replacedFunctions(move).isEmpty()
                 ? MoveDriver.SETSLOT
-                : MoveDriver.choose(known(move.source()), known(move.target()));
+                : MoveDriver.choose(migrationCommands(move.source()), migrationCommands(move.target()));
     }
 
     private boolean mightBeEmptied(SlotMove move) {
@@ -394,7 +400,7 @@ public final class ServerCapabilities {
         }
     }
 
-    private Set<String> known(NodeId node) {
+    private Set<String> migrationCommands(NodeId node) {
         return of(node).migrations();
     }
 
@@ -445,7 +451,10 @@ public final class ServerCapabilities {
 
     /** The largest number of databases of any server, at least 1. */
     public int databases() {
-        return said.values().stream().mapToInt(ServerFeatures::databases).max().orElse(1);
+        return features.values().stream()
+                .mapToInt(ServerFeatures::databases)
+                .max()
+                .orElse(1);
     }
 
     /** How many slots a step should have at most. */
@@ -453,19 +462,21 @@ public final class ServerCapabilities {
         if (isSmallLab()) {
             return LAB_SLOTS_PER_STEP;
         }
-        return anyMovesByItself() ? SLOTS_PER_TASK : canRelay() ? RELAYED_PER_STEP : Operation.DEFAULT_SLOTS_PER_STEP;
+        return anySupportsAtomicMigration()
+                ? SLOTS_PER_TASK
+                : canRelay() ? RELAYED_PER_STEP : Operation.DEFAULT_SLOTS_PER_STEP;
     }
 
     /** How many slots of a move are open at once. Relayed slots are open only for milliseconds, so more are allowed. A limit below the default is kept. */
     public int openSlots(SlotMove move, int wanted) {
-        int most = isSmallLab() ? LAB_SLOTS_PER_STEP : canRelay(move) ? RELAYED_PER_STEP : wanted;
-        return wanted >= RunnerOptions.DEFAULT.openSlots() ? most : wanted;
+        int max = isSmallLab() ? LAB_SLOTS_PER_STEP : canRelay(move) ? RELAYED_PER_STEP : wanted;
+        return wanted >= RunnerOptions.DEFAULT.openSlots() ? max : wanted;
     }
 
     /** Whether all servers are Java nodes with so little data that a large wave is soon closed again. */
     private boolean isSmallLab() {
-        return !said.isEmpty()
-                && said.values().stream()
+        return !features.isEmpty()
+                && features.values().stream()
                         .allMatch(server -> server.usedBytes() < LARGE_BYTES
                                 && server.version()
                                         .filter(version -> version.product() == Product.CLUSTERARIUM)
@@ -475,11 +486,11 @@ public final class ServerCapabilities {
     /** How many moves run in parallel. A server with CLUSTER MIGRATION takes part in only one at a time. */
     public MoveConcurrency concurrency() {
         boolean allPush =
-                said.values().stream().allMatch(one -> one.migrations().contains("MIGRATESLOTS"));
-        return !anyMovesByItself() ? BY_MIGRATE : allPush ? PUSHED : MoveConcurrency.DISJOINT;
+                features.values().stream().allMatch(one -> one.migrations().contains("MIGRATESLOTS"));
+        return !anySupportsAtomicMigration() ? BY_MIGRATE : allPush ? BY_MIGRATESLOTS : MoveConcurrency.DISJOINT;
     }
 
-    private boolean anyMovesByItself() {
-        return said.values().stream().anyMatch(one -> !one.migrations().isEmpty());
+    private boolean anySupportsAtomicMigration() {
+        return features.values().stream().anyMatch(one -> !one.migrations().isEmpty());
     }
 }

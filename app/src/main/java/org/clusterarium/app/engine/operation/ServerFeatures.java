@@ -52,7 +52,7 @@ public record ServerFeatures(
     public static final NodeCommand LIBRARIES = NodeCommand.of("FUNCTION", "LIST", "WITHCODE");
 
     /** The features assumed for a server that refuses the queries or was not asked. */
-    static final ServerFeatures SILENT = new ServerFeatures(
+    static final ServerFeatures UNKNOWN = new ServerFeatures(
             KeyFormat.UNKNOWN, Set.of(), Map.of(), 1, 1, false, 0, Long.MAX_VALUE, false, 0, Long.MAX_VALUE, Set.of());
 
     /** Atomic slot migration sends large values as these commands. A target that has renamed one of them drops the keys. */
@@ -85,10 +85,10 @@ public record ServerFeatures(
     static ServerFeatures of(List<NodeReply> replies) {
         InfoReply info = InfoReply.of(replies.get(1));
         SortedMap<Integer, Long> keys = info.keysByDatabase();
-        int filled = keys.isEmpty() ? 1 : keys.lastKey() + 1;
-        boolean isAlone = info.number("cluster_enabled").orElse(1) == 0;
-        NodeReply told = replies.get(isAlone ? 4 : 2);
-        int databases = (int) Math.max(filled, told.parameter().orElse(1L));
+        int usedDatabases = keys.isEmpty() ? 1 : keys.lastKey() + 1;
+        boolean isStandalone = info.number("cluster_enabled").orElse(1) == 0;
+        NodeReply databasesReply = replies.get(isStandalone ? 4 : 2);
+        int databases = (int) Math.max(usedDatabases, databasesReply.parameter().orElse(1L));
         Optional<ReportedVersion> version = ReportedVersion.of(info);
         boolean mixes = databases > 1
                 && version.filter(KnownDefect.DATABASES_MIXED::affects).isPresent();
@@ -105,8 +105,8 @@ public record ServerFeatures(
                         : MasterProbes.slotMoveCommands(replies.get(0)),
                 libraries(replies.get(6)),
                 databases,
-                filled,
-                told instanceof NodeReply.Array,
+                usedDatabases,
+                databasesReply instanceof NodeReply.Array,
                 info.number("used_memory").orElse(0),
                 room(info),
                 info.text("maxmemory_policy")
@@ -143,8 +143,10 @@ public record ServerFeatures(
     }
 
     private static long room(InfoReply info) {
-        long most = info.number("maxmemory").orElse(0);
-        return most > 0 ? Math.max(0, most - info.number("used_memory").orElse(0)) : Long.MAX_VALUE;
+        long maxMemory = info.number("maxmemory").orElse(0);
+        return maxMemory > 0
+                ? Math.max(0, maxMemory - info.number("used_memory").orElse(0))
+                : Long.MAX_VALUE;
     }
 
     /** Whether the server may run scripts inside transactions: its command statistics show both. */

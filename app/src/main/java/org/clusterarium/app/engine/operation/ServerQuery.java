@@ -27,7 +27,7 @@ public final class ServerQuery {
     private static final int TRIES = 3;
 
     /** Connection failures that may be transient, and are retried. */
-    private static final Set<TroubleKind> BRIEF =
+    private static final Set<TroubleKind> TRANSIENT =
             EnumSet.of(TroubleKind.NO_ANSWER, TroubleKind.TIMED_OUT, TroubleKind.LOST);
 
     private ServerQuery() {}
@@ -42,14 +42,14 @@ public final class ServerQuery {
             ClusterGateway gateway, NodeAddress server, List<NodeCommand> questions, int attempt) {
         return gateway.sendAll(server, questions)
                 .thenCompose(replies -> attempt < TRIES
-                                && silence(replies)
-                                        .filter(lost -> BRIEF.contains(lost.kind()))
+                                && firstUnreachable(replies)
+                                        .filter(lost -> TRANSIENT.contains(lost.kind()))
                                         .isPresent()
                         ? send(gateway, server, questions, attempt + 1)
                         : CompletableFuture.completedStage(replies));
     }
 
-    private static Optional<NodeReply.Unreachable> silence(List<NodeReply> replies) {
+    private static Optional<NodeReply.Unreachable> firstUnreachable(List<NodeReply> replies) {
         return replies.stream()
                 .filter(NodeReply.Unreachable.class::isInstance)
                 .map(NodeReply.Unreachable.class::cast)
@@ -62,7 +62,7 @@ public final class ServerQuery {
      * @throws RefusedException if one of them is missing
      */
     static List<NodeReply> requireAnswers(Object server, List<NodeReply> replies) {
-        silence(replies).ifPresent(lost -> {
+        firstUnreachable(replies).ifPresent(lost -> {
             throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, server, lost.reason());
         });
         return replies;

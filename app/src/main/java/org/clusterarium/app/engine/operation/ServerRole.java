@@ -8,7 +8,7 @@ import org.clusterarium.model.topology.NodeAddress;
 /** The master of a server outside a cluster, and the commands that change it. */
 public final class ServerRole {
     /** Writes the role into the server's file, so that a restart does not undo it. A refusal is harmless: there is no file. */
-    public static final NodeCommand REMEMBER = NodeCommand.of("CONFIG", "REWRITE");
+    public static final NodeCommand CONFIG_REWRITE = NodeCommand.of("CONFIG", "REWRITE");
 
     private ServerRole() {}
 
@@ -19,11 +19,11 @@ public final class ServerRole {
 
     /** The commands that make a server a replica of this master. Send them in order; the first reply shows whether it worked. */
     public static List<NodeCommand> follow(NodeAddress master) {
-        return List.of(NodeCommand.of("REPLICAOF", master.host(), Integer.toString(master.port())), REMEMBER);
+        return List.of(NodeCommand.of("REPLICAOF", master.host(), Integer.toString(master.port())), CONFIG_REWRITE);
     }
 
     /** As {@link #follow}, but promotes the server to master. */
     public static List<NodeCommand> becomeMaster() {
-        return List.of(NodeCommand.of("REPLICAOF", "NO", "ONE"), REMEMBER);
+        return List.of(NodeCommand.of("REPLICAOF", "NO", "ONE"), CONFIG_REWRITE);
     }
 }

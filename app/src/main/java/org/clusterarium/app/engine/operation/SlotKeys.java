@@ -4,10 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
-import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
@@ -33,7 +30,7 @@ public record SlotKeys(BlockingGateway gateway, int databases) {
     }
 
     /** Any key that the node holds in a slot; empty if it reports none. */
-    public Optional<byte[]> one(NodeAddress node, int slot) {
+    public Optional<byte[]> anyKey(NodeAddress node, int slot) {
         for (int database = 0; database < databases; database++) {
             for (NodeReply reply : gateway.ask(node, database, List.of(new SlotPlace(slot, database).list(1)))) {
                 if (!reply.texts().isEmpty()) {
@@ -50,7 +47,8 @@ public record SlotKeys(BlockingGateway gateway, int databases) {
         Map<Integer, Long> counts = new TreeMap<>();
         for (int from = 0; from < all.size(); from += PIPELINE) {
             List<Integer> batch = all.subList(from, Math.min(all.size(), from + PIPELINE));
-            List<NodeReply> replies = gateway.ask(node, database, batch.stream().map(SlotKeys::count).toList());
+            List<NodeReply> replies = gateway.ask(
+                    node, database, batch.stream().map(SlotKeys::count).toList());
             for (int i = 0; i < replies.size(); i++) {
                 if (replies.get(i) instanceof NodeReply.Int keys && keys.value() > 0) {
                     counts.put(batch.get(i), keys.value());

@@ -41,7 +41,7 @@ final class TargetReplicas {
     /** @throws RefusedException if a replica of the target cannot read keys of the source. It would drop them, and keep its link up */
     void requireFormat(NodeId source, KeyFormat written, NodeId target) {
         for (ClusterNode replica : of(target)) {
-            if (format(replica).cannotRead(written, RdbVersions::takesKeysOf)) {
+            if (format(replica).cannotRead(written, RdbVersions::acceptsKeysOf)) {
                 throw new RefusedException(
                         PlanObstacle.REPLICA_TOO_OLD,
                         source,

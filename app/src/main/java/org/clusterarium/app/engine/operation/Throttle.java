@@ -12,12 +12,12 @@ public final class Throttle {
     private static final double MAX_LATE = 0.5;
 
     private OperationPace pace = OperationPace.FULL;
-    /** Keys sent ahead of schedule as of {@link #knownNanos}; negative if behind schedule. */
+    /** Keys sent ahead of schedule as of {@link #updatedNanos}; negative if behind schedule. */
     private double ahead;
 
     private boolean isAwaited;
 
-    private long knownNanos;
+    private long updatedNanos;
 
     /** Changes the pace. It also applies to the remaining wait for keys already sent. */
     public void pace(OperationPace newPace, long nowNanos) {
@@ -51,10 +51,10 @@ public final class Throttle {
     }
 
     private void catchUp(long nowNanos) {
-        double passed = pace.keysPerSecond() * ((nowNanos - knownNanos) / NANOS_PER_SECOND);
+        double passed = pace.keysPerSecond() * ((nowNanos - updatedNanos) / NANOS_PER_SECOND);
         // time in which no keys wait is not saved up
-        double least = isAwaited ? -pace.keysPerSecond() * MAX_LATE : Math.min(0, ahead);
-        ahead = pace.isLimited() ? Math.max(least, ahead - passed) : 0;
-        knownNanos = nowNanos;
+        double min = isAwaited ? -pace.keysPerSecond() * MAX_LATE : Math.min(0, ahead);
+        ahead = pace.isLimited() ? Math.max(min, ahead - passed) : 0;
+        updatedNanos = nowNanos;
     }
 }

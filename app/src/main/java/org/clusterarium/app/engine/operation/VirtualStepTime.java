@@ -53,7 +53,7 @@ public final class VirtualStepTime implements StepTime {
         while (inbox.isEmpty()) {
             Alarm first = alarms.peek();
             long until = first == null ? deadline : Math.min(deadline, first.atMicros());
-            lab.runTowards(unused -> !inbox.isEmpty(), Math.max(0, until - lab.nowMicros()));
+            lab.tryRunUntil(unused -> !inbox.isEmpty(), Math.max(0, until - lab.nowMicros()));
             // finish all events of this instant before any outside input, as a replay does
             lab.runFor(0);
             while (first != null && first.atMicros() <= lab.nowMicros()) {

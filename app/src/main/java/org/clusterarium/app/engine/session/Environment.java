@@ -211,7 +211,7 @@ public record Environment(
     }
 
     private Path ownFolder(String name) {
-        return OwnerOnly.closed(stateFolder().resolve(name));
+        return OwnerOnly.restricted(stateFolder().resolve(name));
     }
 
     /** Where the journals of operations are; it need not exist. */

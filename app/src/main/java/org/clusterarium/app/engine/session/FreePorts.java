@@ -29,7 +29,7 @@ public final class FreePorts {
         int port = session.addresses().getFirst().port();
         if (isElsewhere(wanted, port)) {
             // an earlier notice would be gone before the user sees the lab
-            session.cluster().onceSeen(() -> elsewhere.accept(port));
+            session.cluster().onFirstSnapshot(() -> elsewhere.accept(port));
         }
         return session;
     }

@@ -23,7 +23,7 @@ public final class LabBorder {
     public LabBorder(Lab lab, Function<Trouble, String> words) {
         this.words = words;
         this.lab = lab;
-        lab.closeBorder();
+        lab.isolate();
     }
 
     /** The tunnel that such commands must use. It reaches only the lab's servers. */

@@ -53,7 +53,7 @@ public final class MigrationSide implements AutoCloseable {
                     settings.name(), "", List.of(), session.sentinels().masterNames());
         }
         Supplier<Optional<NodeAddress>> named =
-                () -> master.flatMap(name -> session.watching().again().leading(name))
+                () -> master.flatMap(name -> session.watching().refresh().leading(name))
                         .filter(opinion -> opinion.sentinel().answers())
                         .map(opinion -> session.gateway()
                                 .routes()

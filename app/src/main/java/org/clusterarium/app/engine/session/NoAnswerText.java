@@ -53,8 +53,8 @@ record NoAnswerText(
 
     /** Explains why a server that is reachable does not return its cluster view to this user. */
     private String refusal(NodeAddress seed) {
-        NodeReply told = gateway.forPolling().ask(seed, NodeCommand.of("CLUSTER", "NODES"));
-        if (!(told instanceof NodeReply.Error refused)) {
+        NodeReply reply = gateway.forPolling().ask(seed, NodeCommand.of("CLUSTER", "NODES"));
+        if (!(reply instanceof NodeReply.Error refused)) {
             return "No usable answer from " + seed.hostAndPort() + ".";
         }
         String user = secrets.secretFor(seed).flatMap(NodeSecret::user).orElse("default");

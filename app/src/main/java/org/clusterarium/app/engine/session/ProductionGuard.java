@@ -25,11 +25,11 @@ public record ProductionGuard(ConnectionSettings target, List<ConnectionSettings
     /**
      * Refuses unless the name of a PROD connection to these servers was typed. If several lead there, any of their names is enough.
      *
-     * @param places the servers, as {@code host:port}
+     * @param servers the servers, as {@code host:port}
      * @throws IllegalStateException if a name is needed and was not typed
      */
-    public void require(Set<String> places) {
-        List<String> names = Stream.concat(Stream.of(target), others.stream().filter(other -> leadsTo(other, places)))
+    public void require(Set<String> servers) {
+        List<String> names = Stream.concat(Stream.of(target), others.stream().filter(other -> leadsTo(other, servers)))
                 .filter(connection -> connection.label() == ConnectionLabel.PROD)
                 .map(ConnectionSettings::name)
                 .toList();
@@ -43,10 +43,10 @@ public record ProductionGuard(ConnectionSettings target, List<ConnectionSettings
      * The saved connection that leads to these servers, for the audit log: the one with the strictest label, and of several the one whose name was typed.
      * The target itself if none does.
      *
-     * @param places of the servers, as {@code host:port}
+     * @param servers of the servers, as {@code host:port}
      */
-    public ConnectionSettings recognised(Set<String> places) {
-        return Stream.concat(others.stream().filter(other -> leadsTo(other, places)), Stream.of(target))
+    public ConnectionSettings recognised(Set<String> servers) {
+        return Stream.concat(others.stream().filter(other -> leadsTo(other, servers)), Stream.of(target))
                 .sorted(Comparator.comparing(ConnectionSettings::label)
                         .reversed()
                         .thenComparing(connection -> !connection.name().equals(confirmation)))
@@ -55,10 +55,10 @@ public record ProductionGuard(ConnectionSettings target, List<ConnectionSettings
     }
 
     /** Whether a saved connection has one of these servers. Behind another SSH server, a loopback address is another machine. */
-    private boolean leadsTo(ConnectionSettings other, Set<String> places) {
+    private boolean leadsTo(ConnectionSettings other, Set<String> servers) {
         boolean sameMachine = other.ssh().host().equals(target.ssh().host());
         return Stream.concat(other.seeds().stream(), other.lastKnown().stream())
                 .filter(address -> sameMachine || !NodeAddress.isLoopback(address.host()))
-                .anyMatch(address -> places.contains(address.hostAndPort()));
+                .anyMatch(address -> servers.contains(address.hostAndPort()));
     }
 }

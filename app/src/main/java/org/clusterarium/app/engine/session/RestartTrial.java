@@ -51,7 +51,7 @@ import org.clusterarium.simulator.virtual.VirtualLab;
 public final class RestartTrial implements OperationListener {
     private static final long SECOND = 1_000_000;
     /** How long a node is down during a restart, in microseconds. */
-    private static final long AWAY = 2 * SECOND;
+    private static final long DOWNTIME_MICROS = 2 * SECOND;
 
     private static final long VERIFICATION = 2 * SECOND;
 
@@ -88,11 +88,11 @@ public final class RestartTrial implements OperationListener {
     }
 
     private ForecastRun play() {
-        Map<NodeAddress, SlotSet> before = lab.writtenAt();
+        Map<NodeAddress, SlotSet> before = lab.slotsByNode();
         long from = lab.nowMicros();
         boolean isDone = restart() == OperationPhase.DONE;
         lab.runFor(SECOND);
-        boolean isRecovered = isDone && !lab.isOut();
+        boolean isRecovered = isDone && !lab.hasOutage();
         long now = lab.nowMicros();
         CompletableFuture<ProbeReport> found = lab.verifyWrites().toCompletableFuture();
         lab.runFor(VERIFICATION);
@@ -173,7 +173,7 @@ public final class RestartTrial implements OperationListener {
                     if (step.step() instanceof PlanStep.HandOver(String host, List<NodeId> nodes)) {
                         handedOver = step.number();
                         nodes.forEach(node -> lab.gateway().send(addressOf(node), NodeCommand.of("SHUTDOWN")));
-                        time.at(AWAY, () -> comeBack(nodes));
+                        time.at(DOWNTIME_MICROS, () -> comeBack(nodes));
                     }
                 });
     }
@@ -183,10 +183,10 @@ public final class RestartTrial implements OperationListener {
     }
 
     private void comeBack(List<NodeId> nodes) {
-        boolean isAway = nodes.stream()
+        boolean isDown = nodes.stream()
                 .allMatch(node -> lab.nodes().stream()
                         .anyMatch(one -> one.id().equals(node) && one.state() == ProcessState.KILLED));
-        if (isAway) {
+        if (isDown) {
             nodes.forEach(node -> lab.inject(new Fault.BootNode(node)));
             onReturn.run();
         } else {

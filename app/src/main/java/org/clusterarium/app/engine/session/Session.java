@@ -81,9 +81,9 @@ public record Session(
     }
 
     /** Asks the same nodes and Sentinels once more. */
-    public Session again() {
+    public Session refresh() {
         if (!watching.known().isEmpty()) {
-            watching.again();
+            watching.refresh();
         }
         return with(List.of());
     }
@@ -107,12 +107,12 @@ public record Session(
 
     /** Surveys these nodes, and records errors for those that no longer answer. */
     private Session of(List<NodeAddress> nodes) {
-        List<NodeObservation> told = new Survey(gateway.forPolling(), gateway.routes()).of(nodes);
-        MappedSurvey survey = new MappedSurvey(told, gateway.routes(), AddressMap.EMPTY);
+        List<NodeObservation> observations = new Survey(gateway.forPolling(), gateway.routes()).of(nodes);
+        MappedSurvey survey = new MappedSurvey(observations, gateway.routes(), AddressMap.EMPTY);
         return new Session(
                 gateway,
                 secrets,
-                NodeObservation.inGroups(told, watching.known()),
+                NodeObservation.inGroups(observations, watching.known()),
                 survey.missed(troublesNow.get(), nodes),
                 troublesNow,
                 watching);
@@ -120,7 +120,7 @@ public record Session(
 
     /** Nodes that answered, but belong to another cluster, or to none. */
     public List<NodeObservation> strangers() {
-        return MemberViews.ofOthers(answers);
+        return MemberViews.foreignAnswers(answers);
     }
 
     /** @throws RefusedException if the seeds lead to several clusters, naming a node of each; one cluster would otherwise be silently ignored */
@@ -285,8 +285,9 @@ public record Session(
 
         /** Finds the Sentinels that monitor these servers, on the first call only. Skipped for cluster nodes. */
         SentinelReports watching(List<NodeObservation> servers) {
-            boolean canBe = servers.stream().noneMatch(answer -> answer.shape().has(Capability.BUS));
-            if (!isDone && canBe) {
+            boolean mayHaveSentinels =
+                    servers.stream().noneMatch(answer -> answer.shape().has(Capability.BUS));
+            if (!isDone && mayHaveSentinels) {
                 isDone = true;
                 List<NodeAddress> addresses =
                         servers.stream().map(NodeObservation::address).toList();
@@ -301,7 +302,7 @@ public record Session(
         }
 
         /** Queries the known Sentinels again. */
-        SentinelReports again() {
+        SentinelReports refresh() {
             reports = survey().of(List.of(), reports);
             return reports;
         }

@@ -81,7 +81,7 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             MappedSurvey survey = MappedSurvey.of(gateway.forPolling(), seeds, settings.addressMap());
             List<Trouble> atFirst = troubles.now();
             boolean mayBeSentinels =
-                    survey.answers().isEmpty() && !troubles.speaking(seeds).isEmpty();
+                    survey.answers().isEmpty() && !troubles.speakingResp(seeds).isEmpty();
             if (mayBeSentinels && !sentinels.ofSeeds().isEmpty()) {
                 seeds = sentinels.known().servers().stream()
                         .map(settings.addressMap()::reachable)
@@ -103,8 +103,8 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             gateway.routes(survey.routes());
             List<NodeObservation> answers = NodeObservation.inGroups(survey.answers(), sentinels.known());
 
-            complainOfGuessed(survey.guessed());
-            warnOfOpenPassword(settings, secrets, answers);
+            warnOfGuessedAddresses(survey.guessed());
+            warnOfUnencryptedPassword(settings, secrets, answers);
             List<NodeAddress> expected = expected(gateway, seeds, survey.unvisited(settings.addressMap()));
             return new Session(
                     gateway, secrets, answers, survey.missed(troubles.now(), expected), troubles::now, sentinels);
@@ -176,18 +176,18 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
                 new Listeners(List.of(listeners)));
     }
 
-    private void warnOfOpenPassword(
+    private void warnOfUnencryptedPassword(
             ConnectionSettings settings, SecretSupplier secrets, List<NodeObservation> answers) {
         List<NodeAddress> reached =
                 answers.stream().map(NodeObservation::address).toList();
-        boolean isOpen = !settings.tls().enabled() && !settings.ssh().enabled();
+        boolean isUnencrypted = !settings.tls().enabled() && !settings.ssh().enabled();
         Predicate<NodeAddress> hasPassword = node -> secrets.secretFor(node)
                 .filter(login -> login.password().length > 0)
                 .isPresent();
-        if (!isOpen || reached.stream().noneMatch(hasPassword)) {
+        if (!isUnencrypted || reached.stream().noneMatch(hasPassword)) {
             return;
         }
-        OpenPassword.elsewhere(settings.known(), reached)
+        UnencryptedPassword.elsewhere(settings.known(), reached)
                 .filter(hasPassword)
                 .ifPresent(
                         node -> warnings.accept(
@@ -195,7 +195,7 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
                                         + " without encryption, and this is another network than that of the named nodes; --tls or --ssh encrypts it"));
     }
 
-    private void complainOfGuessed(AddressMap guessed) {
+    private void warnOfGuessedAddresses(AddressMap guessed) {
         if (!guessed.entries().isEmpty()) {
             StringBuilder options = new StringBuilder();
             guessed.asText()

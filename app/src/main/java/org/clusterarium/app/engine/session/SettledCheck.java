@@ -32,7 +32,7 @@ public record SettledCheck(
 
     /** Checks the servers, and waits for transient problems such as a handshake to clear. */
     public static SettledCheck ofServers(Session session) {
-        return settled(session, Session.SETTLING_NANOS, check -> check.finds(SettledCheck::mayPass));
+        return settled(session, Session.SETTLING_NANOS, check -> check.finds(SettledCheck::isTransient));
     }
 
     /** Checks the Sentinels, and waits for a few seconds while anything is wrong. No server needs to answer. */
@@ -60,7 +60,7 @@ public record SettledCheck(
         long deadline = System.nanoTime() + timeoutNanos;
         while (waits.test(last) && System.nanoTime() < deadline) {
             LockSupport.parkNanos(Session.POLL_NANOS);
-            SettledCheck next = once(last.session.again());
+            SettledCheck next = once(last.session.refresh());
             last = new SettledCheck(
                     next.session,
                     next.sentinels,
@@ -76,7 +76,7 @@ public record SettledCheck(
                 .anyMatch(kind);
     }
 
-    private static boolean mayPass(Finding finding) {
+    private static boolean isTransient(Finding finding) {
         return finding.remedy() == Finding.Remedy.WAIT
                 || finding instanceof SentinelFinding
                 || finding instanceof MembershipFinding.NotKnownToAll

@@ -42,22 +42,22 @@ public final class AtomicFile {
         } else {
             Files.createDirectories(folder);
         }
-        Path neighbour = Files.createTempFile(
+        Path temp = Files.createTempFile(
                 folder,
                 file.getFileName().toString(),
                 ".tmp",
                 OwnerOnly.attributes(folder, isPrivate ? OwnerOnly.FILE : OwnerOnly.PUBLIC_FILE));
         try {
-            try (FileChannel channel = FileChannel.open(neighbour, StandardOpenOption.WRITE)) {
+            try (FileChannel channel = FileChannel.open(temp, StandardOpenOption.WRITE)) {
                 ByteBuffer bytes = ByteBuffer.wrap(content);
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);
                 }
                 channel.force(true);
             }
-            BusyFiles.move(neighbour, file);
+            BusyFiles.move(temp, file);
         } finally {
-            Files.deleteIfExists(neighbour);
+            Files.deleteIfExists(temp);
         }
     }
 }

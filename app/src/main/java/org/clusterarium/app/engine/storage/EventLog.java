@@ -86,7 +86,7 @@ public final class EventLog {
             }
             return PastEventsText.read(lines);
         } catch (IOException e) {
-            tell(e);
+            logFailure(e);
             return PastEvents.NONE;
         }
     }
@@ -129,11 +129,11 @@ public final class EventLog {
         try (FileChannel channel = OwnerOnly.append(file)) {
             OwnerOnly.write(channel, lines.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            tell(e);
+            logFailure(e);
         }
     }
 
-    private void tell(IOException failure) {
+    private void logFailure(IOException failure) {
         failed = true;
         LoggerFactory.getLogger(EventLog.class).warn("Events are not kept in {}", file, failure);
     }

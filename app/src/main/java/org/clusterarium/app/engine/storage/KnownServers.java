@@ -24,10 +24,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class KnownServers {
     /** How long a server is remembered. One that was shut down on purpose is reported as missing for at most this long. */
-    private static final Duration KEPT = Duration.ofDays(1);
+    private static final Duration RETENTION = Duration.ofDays(1);
 
     /** How long an address is trusted after the server was last seen. Later, another server may have it. */
-    private static final Duration VOUCHED = Duration.ofMinutes(10);
+    private static final Duration TRUSTED_FOR = Duration.ofMinutes(10);
 
     private static final Pattern SERVER = Pattern.compile("(\\S+)@([0-9]{1,12})");
 
@@ -57,7 +57,7 @@ public final class KnownServers {
 
     /** Whether the server was present at the last survey of its group, at most ten minutes ago. Only then is it likely to still have its address. */
     public boolean wasJustSeen(String server) {
-        long oldest = clock.instant().minus(VOUCHED).getEpochSecond();
+        long oldest = clock.instant().minus(TRUSTED_FOR).getEpochSecond();
         return read().stream()
                 .anyMatch(group -> group.getOrDefault(server, 0L) >= oldest
                         && Collections.max(group.values()).equals(group.get(server)));
@@ -115,7 +115,7 @@ public final class KnownServers {
 
     private List<Map<String, Long>> read() {
         List<Map<String, Long>> groups = new ArrayList<>();
-        long oldest = clock.instant().minus(KEPT).getEpochSecond();
+        long oldest = clock.instant().minus(RETENTION).getEpochSecond();
         try {
             for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
                 Map<String, Long> group = new LinkedHashMap<>();

@@ -46,7 +46,7 @@ public final class OwnerOnly {
     }
 
     /** Restricts a folder of this application to its owner, if an earlier version left it open. A missing folder, or one of another user, stays as it is. */
-    public static Path closed(Path folder) {
+    public static Path restricted(Path folder) {
         try {
             if (isPosix(folder)
                     && Files.isDirectory(folder)

@@ -21,7 +21,7 @@ public final class ProcessLock implements AutoCloseable {
     private static final String SUFFIX = ".lock";
     private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
     /** Offset of the locked byte: far beyond the holder's text, so that other processes can read that text on every system. */
-    private static final long PLACE = 1L << 40;
+    private static final long LOCK_OFFSET = 1L << 40;
 
     private static final int MAX_BYTES = 200;
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -48,7 +48,7 @@ public final class ProcessLock implements AutoCloseable {
         try {
             OwnerOnly.create(file);
             channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            if (channel.tryLock(PLACE, 1, false) == null) {
+            if (channel.tryLock(LOCK_OFFSET, 1, false) == null) {
                 throw inUse(journal, read(channel));
             }
             channel.truncate(0);

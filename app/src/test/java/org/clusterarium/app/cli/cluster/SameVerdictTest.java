@@ -49,8 +49,8 @@ import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.views.doctor.HealthViewModel;
-import org.clusterarium.views.moment.AnswerTimes;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.ReplyLatencies;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,7 +200,7 @@ class SameVerdictTest {
                 Optional<Verdict> command = Optional.of(check(seed));
                 Optional<Verdict> collected = collector.now().stream()
                         .findFirst()
-                        .map(status -> Verdict.of(status.standing().health()));
+                        .map(status -> Verdict.of(status.verdict().health()));
                 seen.set(List.of(command, collected, window.verdict()));
                 return Set.copyOf(seen.get()).size() == 1;
             });
@@ -240,7 +240,7 @@ class SameVerdictTest {
         private final Queue<Runnable> later = new ConcurrentLinkedQueue<>();
         private final MomentViewModel moment = new MomentViewModel();
         private final HealthViewModel health =
-                new HealthViewModel(moment, new AnswerTimes(moment), Optional::empty, Optional::empty, later::add);
+                new HealthViewModel(moment, new ReplyLatencies(moment), Optional::empty, Optional::empty, later::add);
         private long frameNanos = System.nanoTime();
 
         Window(RemoteSession session) {
@@ -255,7 +255,7 @@ class SameVerdictTest {
             for (Runnable task = later.poll(); task != null; task = later.poll()) {
                 task.run();
             }
-            return health.standing().get().map(standing -> Verdict.of(standing.health()));
+            return health.verdict().get().map(standing -> Verdict.of(standing.health()));
         }
     }
 }

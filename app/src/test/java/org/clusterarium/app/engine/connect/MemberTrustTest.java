@@ -33,7 +33,7 @@ class MemberTrustTest {
     }
 
     private void says(int port, int... others) {
-        trust.heard(
+        trust.recordView(
                 node(port),
                 list(IntStream.concat(IntStream.of(port), IntStream.of(others)).toArray()),
                 Set.of(),
@@ -46,7 +46,7 @@ class MemberTrustTest {
 
     @Test
     void whomMostMembersListGetsThePasswordAndWhomOneListsDoesNot() {
-        trust.named(List.of(node(1)));
+        trust.trustSeeds(List.of(node(1)));
         says(1, 2, 3, 4, 5);
         CompletableFuture<Void> second = ask(2);
         CompletableFuture<Void> third = ask(3);
@@ -66,8 +66,8 @@ class MemberTrustTest {
     @Test
     void aSingleSeedThatLiesGivesThePasswordToOneAtMost() {
         MemberTrust hasty = new MemberTrust(Duration.ofMillis(1));
-        hasty.named(List.of(node(1)));
-        hasty.heard(node(1), list(1, 2, 3, 4, 5), Set.of(), AddressMap.EMPTY);
+        hasty.trustSeeds(List.of(node(1)));
+        hasty.recordView(node(1), list(1, 2, 3, 4, 5), Set.of(), AddressMap.EMPTY);
         hasty.confirmed(node(2)).toCompletableFuture().join();
         for (int port : new int[] {3, 4, 5}) {
             assertThatThrownBy(() ->
@@ -79,7 +79,7 @@ class MemberTrustTest {
 
     /** Outside a cluster. */
     private void servesAs(int port, String history, int... others) {
-        trust.heard(
+        trust.recordView(
                 node(port),
                 new ClusterTopology(
                         Shape.REPLICATION,
@@ -92,7 +92,7 @@ class MemberTrustTest {
 
     @Test
     void replicasGetThePasswordOneAfterTheOther() {
-        trust.named(List.of(node(1)));
+        trust.trustSeeds(List.of(node(1)));
         servesAs(1, "data", 2, 3, 4);
         CompletableFuture<Void> second = ask(2);
         CompletableFuture<Void> third = ask(3);
@@ -110,7 +110,7 @@ class MemberTrustTest {
 
     @Test
     void aMasterThatNamesStrangersGivesThePasswordToOneAtMost() {
-        trust.named(List.of(node(1)));
+        trust.trustSeeds(List.of(node(1)));
         servesAs(1, "data", 2, 3);
         assertThat(ask(2)).isCompleted();
         CompletableFuture<Void> third = ask(3);
@@ -123,7 +123,7 @@ class MemberTrustTest {
 
     @Test
     void aGuessedAddressGetsThePasswordOnlyAfterTheLastOneShowedWhoItIs() {
-        trust.named(List.of(node(1)));
+        trust.trustSeeds(List.of(node(1)));
         says(1, 2, 3);
         trust.guessed(List.of(node(12), node(13)), true);
         trust.guessed(List.of(node(66)), false);
@@ -138,7 +138,7 @@ class MemberTrustTest {
 
     @Test
     void aMemberThatJoinsLaterIsKnownToTheNewestLists() {
-        trust.named(List.of(node(1)));
+        trust.trustSeeds(List.of(node(1)));
         int[] all = IntStream.rangeClosed(1, 40).toArray();
         for (int port : all) {
             says(port, all);
@@ -156,7 +156,7 @@ class MemberTrustTest {
 
     @Test
     void whatOneMemberOfManyListsIsNotTakenForNamedByAPersonLater() {
-        trust.named(List.of(node(1)));
+        trust.trustSeeds(List.of(node(1)));
         int[] all = IntStream.rangeClosed(1, 40).toArray();
         says(1, 2, 99);
         for (int port = 2; port <= 40; port++) {

@@ -43,7 +43,7 @@ class RdbDownloadTest {
             KeyReading reading = new KeyReading((name, bytes, size) -> {});
 
             try (DirectSocket socket = DirectSocket.open(options, redis.address())) {
-                reading.read("a server", sink -> new RdbDownload(socket, redis.address()).to(sink, largeBytes));
+                reading.read("a server", sink -> new RdbDownload(socket, redis.address()).downloadTo(sink, largeBytes));
             }
 
             assertThat(reading.result().sources()).singleElement().satisfies(source -> {

@@ -107,16 +107,17 @@ class RelayCommandsTest {
         NodeReply watch = list("watch", new NodeReply.Int(-2), list("noscript", "fast"));
         NodeReply setslot = list("cluster|setslot", new NodeReply.Int(-4), list("admin", "stale"));
         NodeReply ok = NodeReply.Text.of("OK");
-        assertThat(RelayCommands.shownBy(List.of(list(watch, setslot), ok))).isTrue();
+        assertThat(RelayCommands.repliesShowSupport(List.of(list(watch, setslot), ok)))
+                .isTrue();
         assertThat(RelayCommands.versionSupportsRelay(redis)).isTrue();
         assertThat(RelayCommands.versionSupportsRelay(valkey)).isFalse();
         assertThat(RelayCommands.versionSupportsRelay(
                         NodeReply.Text.of("redis_version:7.0.15\r\nclusterarium_version:0.1.0\r\n")))
                 .isFalse();
-        assertThat(RelayCommands.shownBy(List.of(list(watch, new NodeReply.Nil()), ok)))
+        assertThat(RelayCommands.repliesShowSupport(List.of(list(watch, new NodeReply.Nil()), ok)))
                 .as("servers before 7.0")
                 .isFalse();
-        assertThat(RelayCommands.shownBy(List.of(list(watch, setslot), new NodeReply.Error("NOPERM"))))
+        assertThat(RelayCommands.repliesShowSupport(List.of(list(watch, setslot), new NodeReply.Error("NOPERM"))))
                 .isFalse();
     }
 }

@@ -126,7 +126,7 @@ class TypedCommandsTest {
     }
 
     private static CommandTable table(ServerGateway gateway, RedisProcess server) {
-        List<NodeReply> replies = gateway.sendAll(server.address(), CommandTable.QUESTIONS)
+        List<NodeReply> replies = gateway.sendAll(server.address(), CommandTable.QUERIES)
                 .toCompletableFuture()
                 .join();
         return CommandTable.parse(replies.getFirst(), replies.getLast());

@@ -235,13 +235,13 @@ class MigrationChecksTest {
         // the steps of a switch up to the one that makes the source read-only
         try (ServerGateway gateway = Client.gateway()) {
             Side side = old.side(gateway);
-            side.complete();
+            side.completeLayout();
             MigrationRecord record = MigrationRecord.of("old", "new").withServers(side.places(), List.of("gone:6379"));
             try (MigrationFolder state =
                             MigrationFolder.take(migrations.resolve("killed"), none -> Optional.of(record));
                     WriteAccess access = new WriteAccess(side, "old", state)) {
-                access.remember(side.last());
-                access.close(side.last());
+                access.saveRights(side.lastLayout());
+                access.close(side.lastLayout());
             }
         }
         assertThat(old.ask("SET", "a", 1).complaint()).startsWith("NOPERM");

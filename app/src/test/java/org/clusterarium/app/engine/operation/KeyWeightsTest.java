@@ -13,8 +13,8 @@ class KeyWeightsTest {
     @Test
     void theKeyThatStopsItsMasterLongestIsNamedAndStringsTravelFaster() {
         SlotPlace place = new SlotPlace(HashSlot.of(bytes("a")), 0);
-        KeyWeights.Heavy text = new KeyWeights.Heavy(place, bytes("text"), 150_000_000, true);
-        KeyWeights.Heavy hash = new KeyWeights.Heavy(place, bytes("ha\nsh"), 100_000_000, false);
+        KeyWeights.BigKey text = new KeyWeights.BigKey(place, bytes("text"), 150_000_000, true);
+        KeyWeights.BigKey hash = new KeyWeights.BigKey(place, bytes("ha\nsh"), 100_000_000, false);
         KeyWeights.Weights found = new KeyWeights.Weights(List.of(text, hash), 2, Map.of(), Map.of(), true);
         assertThat(found.stalling(2_000)).contains(hash);
         assertThat(hash.name()).isEqualTo("ha\\x0ash");

@@ -99,7 +99,7 @@ class ServerFeaturesTest {
     void whatIsNotToldIsTakenForHarmless() {
         NodeReply refused = new NodeReply.Error("NOPERM no permissions");
         ServerFeatures server = ServerFeatures.of(Collections.nCopies(ServerFeatures.QUESTIONS.size(), refused));
-        assertThat(server).isEqualTo(ServerFeatures.SILENT);
+        assertThat(server).isEqualTo(ServerFeatures.UNKNOWN);
         assertThat(server.mayHoldKeyThatStalls()).isFalse();
     }
 

@@ -91,7 +91,7 @@ public final class AccessControl implements AccessService {
             throw new AclException("Error in user declaration '" + words.get(0)
                     + "': Duplicate user found. A user can only be defined once in config files");
         }
-        List<String> rules = UserRules.merged(latin.subList(1, latin.size()), new ArrayList<>());
+        List<String> rules = UserRules.mergeSelectors(latin.subList(1, latin.size()), new ArrayList<>());
         if (rules == null) {
             throw new AclException("Unmatched parenthesis in the rules of the user '" + words.get(0) + "'");
         }
@@ -111,7 +111,7 @@ public final class AccessControl implements AccessService {
 
     private void apply(AclUser user, String name, String rule) {
         try {
-            UserRules.apply(user, rule, allChannelsAtFirst());
+            UserRules.apply(user, rule, allChannelsByDefault());
         } catch (RuleException e) {
             boolean secret =
                     rule.startsWith(">") || rule.startsWith("<") || rule.startsWith("#") || rule.startsWith("!");
@@ -132,11 +132,11 @@ public final class AccessControl implements AccessService {
     }
 
     AclUser newUser(String name) {
-        return new AclUser(name, index(), allChannelsAtFirst());
+        return new AclUser(name, index(), allChannelsByDefault());
     }
 
     /** Whether new users may use all channels, according to {@code acl-pubsub-default}. */
-    boolean allChannelsAtFirst() {
+    boolean allChannelsByDefault() {
         return node.config().get(Directives.ACL_PUBSUB_DEFAULT).equals("allchannels");
     }
 
@@ -174,11 +174,11 @@ public final class AccessControl implements AccessService {
         client.user = defaultUser();
         client.authenticated = false;
         if (isOpen()) {
-            letIn(client);
+            markAuthenticated(client);
         }
     }
 
-    private void letIn(Client client) {
+    private void markAuthenticated(Client client) {
         if (!client.authenticated) {
             client.authenticated = true;
             node.emit(new Effect.ClientAuthenticated(client.id()));
@@ -198,7 +198,7 @@ public final class AccessControl implements AccessService {
     @Override
     public boolean authenticate(Client client, byte[] command, byte[] name, byte[] password) {
         AclUser user = users.get(Latin.text(name));
-        if (user == null || !user.isEnabled() || !(user.needsNoPassword() || knows(user, password))) {
+        if (user == null || !user.isEnabled() || !(user.needsNoPassword() || hasPassword(user, password))) {
             log.add(
                     client,
                     Denial.Reason.AUTH,
@@ -208,11 +208,11 @@ public final class AccessControl implements AccessService {
             return false;
         }
         client.user = user;
-        letIn(client);
+        markAuthenticated(client);
         return true;
     }
 
-    private static boolean knows(AclUser user, byte[] password) {
+    private static boolean hasPassword(AclUser user, byte[] password) {
         String hash = UserRules.hash(password);
         boolean known = false;
         for (String other : user.passwords()) {
@@ -249,7 +249,7 @@ public final class AccessControl implements AccessService {
      * @param inExec the command was allowed when it was queued
      */
     public @Nullable String refusal(Client client, Command command, byte[][] args, boolean inExec) {
-        Denial denial = noted(client, command, args, context(inExec || client.transaction != null));
+        Denial denial = checkAndLog(client, command, args, context(inExec || client.transaction != null));
         if (denial == null) {
             return null;
         }
@@ -258,7 +258,7 @@ public final class AccessControl implements AccessService {
 
     /** As {@link #refusal}, for a command of the client's script. */
     public @Nullable String refusalInScript(Client client, Command command, byte[][] args) {
-        Denial denial = noted(client, command, args, "lua");
+        Denial denial = checkAndLog(client, command, args, "lua");
         return denial == null ? null : denial.refusalInScript();
     }
 
@@ -271,7 +271,7 @@ public final class AccessControl implements AccessService {
         return inTransaction ? "multi" : "toplevel";
     }
 
-    private @Nullable Denial noted(Client client, Command command, byte[][] args, String context) {
+    private @Nullable Denial checkAndLog(Client client, Command command, byte[][] args, String context) {
         if (!(client.user instanceof AclUser user) || user.mayDoEverything()) {
             return null;
         }
@@ -316,7 +316,7 @@ public final class AccessControl implements AccessService {
         } else {
             closeSubscribersWithout(user, rules, current);
         }
-        user.become(rules);
+        user.copyFrom(rules);
         openIfNoPassword();
     }
 
@@ -363,12 +363,12 @@ public final class AccessControl implements AccessService {
     String load(String text, @Nullable Client current) {
         Map<String, AclUser> loaded;
         try {
-            loaded = AclFile.read(node.config().get(Directives.ACLFILE), text, index(), allChannelsAtFirst());
+            loaded = AclFile.read(node.config().get(Directives.ACLFILE), text, index(), allChannelsByDefault());
         } catch (RuleException e) {
             return e.text();
         }
         AclUser forDefault = loaded.remove(DEFAULT);
-        defaultUser().become(forDefault == null ? newDefaultUser() : forDefault);
+        defaultUser().copyFrom(forDefault == null ? newDefaultUser() : forDefault);
         for (String name : List.copyOf(users.keySet())) {
             if (!name.equals(DEFAULT)) {
                 remove(name, current);

@@ -34,7 +34,7 @@ public final class AclCommands {
     }
 
     public List<CommandSpec> specs() {
-        return HelpCommand.family(
+        return HelpCommand.withHelp(
                 "acl",
                 command("acl|cat", this::cat),
                 command("acl|deluser", this::delete),
@@ -89,7 +89,7 @@ public final class AclCommands {
             words.add(Latin.text(args[at]));
         }
         List<String> open = new ArrayList<>();
-        List<String> rules = UserRules.merged(words, open);
+        List<String> rules = UserRules.mergeSelectors(words, open);
         if (rules == null) {
             throw new CommandError("ERR Unmatched parenthesis in acl selector starting at '"
                     + Latin.toUnicode(open.get(open.size() - 1)) + "'.");
@@ -97,11 +97,11 @@ public final class AclCommands {
         AclUser staged = access.newUser(name);
         AclUser before = access.user(name);
         if (before != null) {
-            staged.become(before);
+            staged.copyFrom(before);
         }
         for (String rule : rules) {
             try {
-                UserRules.apply(staged, rule, access.allChannelsAtFirst());
+                UserRules.apply(staged, rule, access.allChannelsByDefault());
             } catch (RuleException e) {
                 throw new CommandError(
                         "ERR Error in ACL SETUSER modifier '" + Latin.toUnicode(rule) + "': " + e.text());
@@ -149,8 +149,8 @@ public final class AclCommands {
 
     private static void describe(ReplyWriter reply, Selector selector) {
         reply.field("commands", Latin.bytes(CommandRules.of(selector.commands())));
-        reply.field("keys", Latin.bytes(selector.describedKeys()));
-        reply.field("channels", Latin.bytes(selector.describedChannels()));
+        reply.field("keys", Latin.bytes(selector.describeKeys()));
+        reply.field("channels", Latin.bytes(selector.describeChannels()));
     }
 
     private void generatePassword(CommandCall call) {
@@ -210,6 +210,6 @@ public final class AclCommands {
 
     /** Whether ACL DRYRUN cannot judge this command: it is not offered, so its keys are unknown. CLUSTER subcommands have no keys and can be judged. */
     private static boolean isMissing(Command command) {
-        return command.isNotOffered && !command.spec().name().startsWith("cluster|");
+        return command.isUnsupported && !command.spec().name().startsWith("cluster|");
     }
 }

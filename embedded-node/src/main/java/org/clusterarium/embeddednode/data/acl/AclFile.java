@@ -59,7 +59,7 @@ final class AclFile {
     }
 
     private void rules(int number, AclUser user, List<String> words) {
-        List<String> rules = UserRules.merged(words, new ArrayList<>());
+        List<String> rules = UserRules.mergeSelectors(words, new ArrayList<>());
         if (rules == null) {
             errors.append(path + ":" + number + ": Unmatched parenthesis in selector definition.");
             return;

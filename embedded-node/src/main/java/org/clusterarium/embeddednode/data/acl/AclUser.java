@@ -29,7 +29,7 @@ final class AclUser implements User {
     }
 
     /** Copies everything from another user except the name. */
-    void become(AclUser other) {
+    void copyFrom(AclUser other) {
         List<Selector> copies = new ArrayList<>();
         other.selectors.forEach(selector -> copies.add(selector.copy()));
         List<String> hashes = List.copyOf(other.passwords);
@@ -123,15 +123,15 @@ final class AclUser implements User {
     @Nullable
     Denial denial(Command command, byte[][] args) {
         Call call = Call.of(command, args);
-        Denial told = Denial.OF_COMMAND;
+        Denial reported = Denial.OF_COMMAND;
         for (Selector selector : selectors) {
             Denial denial = selector.denial(call);
             if (denial == null) {
                 return null;
             }
-            told = told.orRather(denial);
+            reported = reported.moreRelevant(denial);
         }
-        return told;
+        return reported;
     }
 
     boolean mayReadAllKeys(Command command, byte[][] args) {
@@ -157,11 +157,11 @@ final class AclUser implements User {
     String described() {
         StringBuilder rules = new StringBuilder(String.join(" ", flags()));
         passwords.forEach(hash -> rules.append(" #").append(hash));
-        rules.append(' ').append(root().described());
+        rules.append(' ').append(root().describe());
         selectors.stream()
                 .skip(1)
                 .forEach(selector ->
-                        rules.append(" (").append(selector.described()).append(')'));
+                        rules.append(" (").append(selector.describe()).append(')'));
         return rules.toString();
     }
 }

@@ -26,7 +26,7 @@ record Denial(Reason reason, int position, byte @Nullable [] object) {
     static final Denial OF_COMMAND = new Denial(Reason.COMMAND, 0, null);
 
     /** Chooses which denial to report when two selectors refuse (ACLCheckAllUserCommandPerm). */
-    Denial orRather(Denial other) {
+    Denial moreRelevant(Denial other) {
         int order = other.reason.compareTo(reason);
         return order > 0 || (order == 0 && other.position > position) ? other : this;
     }

@@ -131,7 +131,7 @@ final class Selector {
                         pattern -> isPattern ? pattern.equals(text) : new Glob(Latin.bytes(pattern)).matches(channel));
     }
 
-    String describedKeys() {
+    String describeKeys() {
         if (allKeys) {
             return "~*";
         }
@@ -141,16 +141,16 @@ final class Selector {
         return String.join(" ", words);
     }
 
-    String describedChannels() {
+    String describeChannels() {
         List<String> words = new ArrayList<>();
         channels.forEach(pattern -> words.add("&" + pattern));
         return allChannels ? "&*" : String.join(" ", words);
     }
 
     /** This selector as a string of ACL rules (ACLDescribeSelector). */
-    String described() {
-        String keyRules = describedKeys();
-        String channelRules = describedChannels();
+    String describe() {
+        String keyRules = describeKeys();
+        String channelRules = describeChannels();
         return (keyRules.isEmpty() ? "" : keyRules + " ")
                 + (allChannels ? "&* " : "resetchannels " + (channelRules.isEmpty() ? "" : channelRules + " "))
                 + CommandRules.of(commands);

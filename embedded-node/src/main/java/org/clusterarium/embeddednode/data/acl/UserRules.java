@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies rules to users (ACLSetUser, acl.c). */
 final class UserRules {
-    private static final int HASH_LETTERS = 64;
+    private static final int HASH_LENGTH = 64;
 
     private UserRules() {}
 
@@ -80,7 +80,7 @@ final class UserRules {
     private static String checkedHash(String hash) throws RuleException {
         boolean hexadecimal =
                 hash.chars().allMatch(digit -> digit >= '0' && digit <= '9' || digit >= 'a' && digit <= 'f');
-        if (hash.length() != HASH_LETTERS || !hexadecimal) {
+        if (hash.length() != HASH_LENGTH || !hexadecimal) {
             throw new RuleException("The password hash must be exactly 64 characters and contain only lowercase "
                     + "hexadecimal characters");
         }
@@ -106,7 +106,7 @@ final class UserRules {
      * Joins selectors that span several arguments (ACLMergeSelectorArguments).
      * Returns null if a parenthesis is not closed; the last element of {@code open} is then the word that opened it.
      */
-    static @Nullable List<String> merged(List<String> words, List<String> open) {
+    static @Nullable List<String> mergeSelectors(List<String> words, List<String> open) {
         List<String> rules = new ArrayList<>();
         StringBuilder selector = null;
         for (String word : words) {

@@ -16,7 +16,7 @@ public final class AclCategories {
                     .split(" "));
 
     /** Further categories of a container command and all its sub-commands. */
-    private static final Map<String, List<String>> MORE = CommandTips.byName(List.of(
+    private static final Map<String, List<String>> ADDED = CommandTips.byName(List.of(
             "@list = sort sort_ro",
             "@set = sort sort_ro",
             "@sortedset = sort sort_ro",
@@ -26,7 +26,7 @@ public final class AclCategories {
             "@dangerous = flushall flushdb info keys lastsave migrate restore restore-asking role swapdb",
             "@dangerous = sort sort_ro"));
 
-    private static final Map<String, List<String>> LESS = CommandTips.byName(List.of(
+    private static final Map<String, List<String>> REMOVED = CommandTips.byName(List.of(
             "@connection = client",
             "@keyspace = object wait sort sort_ro",
             "@read = eval_ro evalsha_ro fcall_ro",
@@ -46,8 +46,8 @@ public final class AclCategories {
         } else if (ALL.contains(group) && !group.equals("pubsub")) {
             categories.add("@" + group);
         }
-        categories.addAll(MORE.getOrDefault(spec.name().split("\\|")[0], List.of()));
-        categories.removeAll(LESS.getOrDefault(spec.name(), List.of()));
+        categories.addAll(ADDED.getOrDefault(spec.name().split("\\|")[0], List.of()));
+        categories.removeAll(REMOVED.getOrDefault(spec.name(), List.of()));
         return categories;
     }
 

@@ -42,8 +42,8 @@ public final class Arguments {
     }
 
     /** Parses a 64-bit integer of at least {@code min}; otherwise fails with the given error. */
-    public static long atLeast(byte[] argument, long least, String error) {
-        CommandError.refuseIf(!Decimal.isLong(argument) || Decimal.toLong(argument) < least, error);
+    public static long atLeast(byte[] argument, long min, String error) {
+        CommandError.refuseIf(!Decimal.isLong(argument) || Decimal.toLong(argument) < min, error);
         return Decimal.toLong(argument);
     }
 
@@ -58,7 +58,7 @@ public final class Arguments {
     }
 
     /** Parses a double; fails with the given error for invalid input and for NaN. */
-    static double floating(byte[] argument, String error) {
+    static double parseDouble(byte[] argument, String error) {
         double number = DoubleText.exact(argument);
         CommandError.refuseIf(Double.isNaN(number), error);
         return number;
@@ -78,9 +78,9 @@ public final class Arguments {
     }
 
     /** Parses an integer within inclusive bounds; a value outside them gets the "not an integer" error. */
-    public static int integer(byte[] argument, int least, int most) {
+    public static int integer(byte[] argument, int min, int max) {
         long value = integer(argument);
-        if (value < least || value > most) {
+        if (value < min || value > max) {
             throw CommandError.notAnInteger();
         }
         return (int) value;
@@ -106,8 +106,8 @@ public final class Arguments {
     }
 
     /** Decodes at most {@code max} bytes as UTF-8, for an error message. */
-    public static String printable(byte[] argument, int most) {
-        return new String(argument, 0, Math.min(argument.length, most), StandardCharsets.UTF_8);
+    public static String printable(byte[] argument, int max) {
+        return new String(argument, 0, Math.min(argument.length, max), StandardCharsets.UTF_8);
     }
 
     public static byte[] bytes(String text) {

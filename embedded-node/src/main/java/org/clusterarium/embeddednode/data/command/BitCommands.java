@@ -33,7 +33,7 @@ final class BitCommands {
     }
 
     static long checkedOffset(long offset) {
-        if (offset < 0 || offset >> 3 >= Strings.LONGEST) {
+        if (offset < 0 || offset >> 3 >= Strings.MAX_LENGTH) {
             throw badOffset();
         }
         return offset;

@@ -32,17 +32,17 @@ final class BitFieldCommands {
 
     /** A type such as {@code i16} or {@code u8}. */
     private record Type(boolean signed, int bits) {
-        long most() {
+        long max() {
             return signed ? -1L >>> 1 >>> (MAX_SIGNED_BITS - bits) : (1L << bits) - 1;
         }
 
-        long least() {
-            return signed ? -most() - 1 : 0;
+        long min() {
+            return signed ? -max() - 1 : 0;
         }
 
         long wrapped(long value) {
             int above = MAX_SIGNED_BITS - bits;
-            return signed ? value << above >> above : value & most();
+            return signed ? value << above >> above : value & max();
         }
     }
 
@@ -165,8 +165,9 @@ final class BitFieldCommands {
             return false;
         }
         boolean sets = operation.kind() == Kind.SET;
-        Long after =
-                sets ? fitting(operation, operation.operand(), 0) : fitting(operation, before, operation.operand());
+        Long after = sets
+                ? addWithOverflowMode(operation, operation.operand(), 0)
+                : addWithOverflowMode(operation, before, operation.operand());
         if (after == null) {
             call.reply().nullBulk();
             return false;
@@ -177,7 +178,7 @@ final class BitFieldCommands {
     }
 
     /** The sum of value and increment under the operation's overflow mode; null if it overflows in mode FAIL. */
-    private static @Nullable Long fitting(Operation operation, long value, long increment) {
+    private static @Nullable Long addWithOverflowMode(Operation operation, long value, long increment) {
         Type type = operation.type();
         int over = type.signed() ? signedOverflow(type, value, increment) : unsignedOverflow(type, value, increment);
         if (over == 0) {
@@ -185,14 +186,14 @@ final class BitFieldCommands {
         }
         return switch (operation.overflow()) {
             case WRAP -> type.wrapped(value + increment);
-            case SAT -> over > 0 ? type.most() : type.least();
+            case SAT -> over > 0 ? type.max() : type.min();
             case FAIL -> null;
         };
     }
 
     /** 1 above the type's range, -1 below, 0 inside (checkUnsignedBitfieldOverflow). */
     private static int unsignedOverflow(Type type, long value, long increment) {
-        if (Long.compareUnsigned(value, type.most()) > 0 || (increment > 0 && increment > type.most() - value)) {
+        if (Long.compareUnsigned(value, type.max()) > 0 || (increment > 0 && increment > type.max() - value)) {
             return 1;
         }
         return increment < 0 && increment < -value ? -1 : 0;
@@ -201,13 +202,13 @@ final class BitFieldCommands {
     /** As {@link #unsignedOverflow} (checkSignedBitfieldOverflow, whose differences wrap around too). */
     private static int signedOverflow(Type type, long value, long increment) {
         boolean narrow = type.bits() < MAX_SIGNED_BITS;
-        long roomAbove = type.most() - value;
-        long roomBelow = type.least() - value;
-        if (value > type.most() || (increment > roomAbove && (narrow || (value >= 0 && increment > 0)))) {
+        long roomAbove = type.max() - value;
+        long roomBelow = type.min() - value;
+        if (value > type.max() || (increment > roomAbove && (narrow || (value >= 0 && increment > 0)))) {
             return 1;
         }
         boolean below = increment < roomBelow && (narrow || (value < 0 && increment < 0));
-        return value < type.least() || below ? -1 : 0;
+        return value < type.min() || below ? -1 : 0;
     }
 
     private static long read(StringValue value, Type type, long offset) {

@@ -31,10 +31,10 @@ public final class BlockedClients {
     private final NodeEnvironment node;
     private final Databases keyspace;
     private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
-    private final Map<Place, Set<Waiting>> byKey = new LinkedHashMap<>();
-    private final Deque<Place> ready = new ArrayDeque<>();
+    private final Map<DbKey, Set<Waiting>> byKey = new LinkedHashMap<>();
+    private final Deque<DbKey> ready = new ArrayDeque<>();
     private BiConsumer<Client, byte[][]> runAgain = (client, args) -> {};
-    private BiFunction<Client, byte[][], @Nullable String> elsewhere = (client, args) -> null;
+    private BiFunction<Client, byte[][], @Nullable String> redirection = (client, args) -> null;
 
     /** Decides how a blocked command resumes when one of its keys has changed. */
     interface Resumption {
@@ -62,7 +62,7 @@ public final class BlockedClients {
     private static final class Waiting {
         private final Client client;
         private final byte[][] args;
-        private final List<Place> places;
+        private final List<DbKey> dbKeys;
         private final ValueType type;
         private final long untilMillis;
         private final boolean onReplica;
@@ -71,14 +71,14 @@ public final class BlockedClients {
 
         Waiting(
                 CommandCall call,
-                List<Place> places,
+                List<DbKey> dbKeys,
                 ValueType type,
                 long untilMillis,
                 boolean onReplica,
                 Resumption resumption) {
             this.client = call.client();
             this.args = call.args();
-            this.places = places;
+            this.dbKeys = dbKeys;
             this.type = type;
             this.untilMillis = untilMillis;
             this.onReplica = onReplica;
@@ -86,18 +86,18 @@ public final class BlockedClients {
         }
     }
 
-    private static final class Place {
+    private static final class DbKey {
         private final int db;
         private final byte[] key;
 
-        Place(int db, byte[] key) {
+        DbKey(int db, byte[] key) {
             this.db = db;
             this.key = key;
         }
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof Place place && place.db == db && Arrays.equals(place.key, key);
+            return other instanceof DbKey dbKey && dbKey.db == db && Arrays.equals(dbKey.key, key);
         }
 
         @Override
@@ -119,7 +119,7 @@ public final class BlockedClients {
      */
     public void wire(BiConsumer<Client, byte[][]> again, BiFunction<Client, byte[][], @Nullable String> redirect) {
         runAgain = again;
-        elsewhere = redirect;
+        redirection = redirect;
     }
 
     /**
@@ -144,30 +144,30 @@ public final class BlockedClients {
             return;
         }
         long until = timeoutMillis == 0 ? Long.MAX_VALUE : node.nowMillis() + timeoutMillis;
-        Set<Place> places = new LinkedHashSet<>();
-        keys.forEach(key -> places.add(new Place(client.db, key)));
+        Set<DbKey> dbKeys = new LinkedHashSet<>();
+        keys.forEach(key -> dbKeys.add(new DbKey(client.db, key)));
         boolean onReplica = node.replication().isReplica();
-        Waiting one = new Waiting(call, List.copyOf(places), type, until, onReplica, resumption);
-        waiting.put(client.id(), one);
-        places.forEach(place ->
-                byKey.computeIfAbsent(place, any -> new LinkedHashSet<>()).add(one));
+        Waiting waiter = new Waiting(call, List.copyOf(dbKeys), type, until, onReplica, resumption);
+        waiting.put(client.id(), waiter);
+        dbKeys.forEach(dbKey ->
+                byKey.computeIfAbsent(dbKey, any -> new LinkedHashSet<>()).add(waiter));
         node.clients().block(client);
-        client.endBlock = error -> endWith(one, error);
+        client.endBlock = error -> endWith(waiter, error);
     }
 
     /** Marks changed keys as ready if clients are blocked on them. */
     public void changed(int db, List<byte[]> keys) {
         for (byte[] key : keys) {
-            Place place = new Place(db, key);
-            if (byKey.containsKey(place)) {
-                ready.add(place);
+            DbKey dbKey = new DbKey(db, key);
+            if (byKey.containsKey(dbKey)) {
+                ready.add(dbKey);
             }
         }
     }
 
     /** Marks all awaited keys of a database as ready, after it was flushed or swapped. */
     public void cleared(int db) {
-        byKey.keySet().stream().filter(place -> place.db == db).forEach(ready::add);
+        byKey.keySet().stream().filter(dbKey -> dbKey.db == db).forEach(ready::add);
     }
 
     /** Appends {@code clients_in_timeout_table} to INFO clients. */
@@ -176,7 +176,7 @@ public final class BlockedClients {
                 text,
                 "clients_in_timeout_table",
                 waiting.values().stream()
-                        .filter(one -> one.untilMillis != Long.MAX_VALUE)
+                        .filter(waiter -> waiter.untilMillis != Long.MAX_VALUE)
                         .count());
     }
 
@@ -187,46 +187,46 @@ public final class BlockedClients {
 
     /** Resumes the clients blocked on changed keys. Call it after each client command, never during one. */
     public void serve() {
-        Place place;
-        while ((place = ready.poll()) != null) {
-            for (Waiting one : List.copyOf(byKey.getOrDefault(place, Set.of()))) {
-                if (waiting.get(one.client.id()) == one) {
-                    resume(one, place);
+        DbKey dbKey;
+        while ((dbKey = ready.poll()) != null) {
+            for (Waiting waiter : List.copyOf(byKey.getOrDefault(dbKey, Set.of()))) {
+                if (waiting.get(waiter.client.id()) == waiter) {
+                    resume(waiter, dbKey);
                 }
             }
         }
     }
 
-    private void resume(Waiting one, Place place) {
-        Entry entry = keyspace.db(place.db).find(place.key);
+    private void resume(Waiting waiter, DbKey dbKey) {
+        Entry entry = keyspace.db(dbKey.db).find(dbKey.key);
         Value value = entry == null ? null : entry.value();
-        String refusal = one.resumption.refusal(value);
+        String refusal = waiter.resumption.refusal(value);
         if (refusal != null) {
-            endWith(one, refusal);
-        } else if (value != null && value.type() == one.type) {
-            tryAgain(one, one.resumption.again(place.key));
+            endWith(waiter, refusal);
+        } else if (value != null && value.type() == waiter.type) {
+            tryAgain(waiter, waiter.resumption.again(dbKey.key));
         }
     }
 
-    private void tryAgain(Waiting one, byte[][] command) {
-        one.satisfied = true;
-        runAgain.accept(one.client, command);
-        if (one.satisfied) {
-            end(one);
+    private void tryAgain(Waiting waiter, byte[][] command) {
+        waiter.satisfied = true;
+        runAgain.accept(waiter.client, command);
+        if (waiter.satisfied) {
+            end(waiter);
         }
     }
 
-    private void end(Waiting one) {
-        forget(one);
-        node.clients().unblock(one.client);
+    private void end(Waiting waiter) {
+        forget(waiter);
+        node.clients().unblock(waiter.client);
     }
 
-    private void forget(Waiting one) {
-        waiting.remove(one.client.id());
-        for (Place place : one.places) {
-            Set<Waiting> queue = byKey.get(place);
-            if (queue != null && queue.remove(one) && queue.isEmpty()) {
-                byKey.remove(place);
+    private void forget(Waiting waiter) {
+        waiting.remove(waiter.client.id());
+        for (DbKey dbKey : waiter.dbKeys) {
+            Set<Waiting> queue = byKey.get(dbKey);
+            if (queue != null && queue.remove(waiter) && queue.isEmpty()) {
+                byKey.remove(dbKey);
             }
         }
     }
@@ -234,40 +234,40 @@ public final class BlockedClients {
     /** Unblocks clients that timed out, whose slot has moved or is down, or whose master has become a replica. */
     public void tick() {
         serve();
-        for (Waiting one : List.copyOf(waiting.values())) {
-            String refusal = refusal(one);
+        for (Waiting waiter : List.copyOf(waiting.values())) {
+            String refusal = refusal(waiter);
             if (refusal != null) {
-                endWith(one, refusal);
-            } else if (node.nowMillis() >= one.untilMillis) {
-                endWith(one, null);
+                endWith(waiter, refusal);
+            } else if (node.nowMillis() >= waiter.untilMillis) {
+                endWith(waiter, null);
             }
         }
     }
 
-    private @Nullable String refusal(Waiting one) {
-        String redirect = elsewhere.apply(one.client, one.args);
+    private @Nullable String refusal(Waiting waiter) {
+        String redirect = redirection.apply(waiter.client, waiter.args);
         if (redirect != null && (redirect.startsWith("MOVED ") || redirect.startsWith("CLUSTERDOWN "))) {
             return redirect;
         }
-        return node.replication().isReplica() && !one.onReplica ? BECAME_REPLICA : null;
+        return node.replication().isReplica() && !waiter.onReplica ? BECAME_REPLICA : null;
     }
 
     /** Unblocks a client with the given error, or with the timeout reply if the error is null. */
-    private void endWith(Waiting one, @Nullable String error) {
+    private void endWith(Waiting waiter, @Nullable String error) {
         if (error == null) {
-            one.client.reply().nullArray();
+            waiter.client.reply().nullArray();
         } else {
-            one.client.reply().error(error);
+            waiter.client.reply().error(error);
             node.stats().error(error.split(" ", 2)[0]);
         }
-        end(one);
+        end(waiter);
     }
 
     /** Forgets a client that has disconnected. */
     public void closed(Client client) {
-        Waiting one = waiting.get(client.id());
-        if (one != null) {
-            forget(one);
+        Waiting waiter = waiting.get(client.id());
+        if (waiter != null) {
+            forget(waiter);
         }
     }
 }

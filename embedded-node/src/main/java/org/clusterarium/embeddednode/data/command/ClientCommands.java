@@ -29,14 +29,17 @@ public final class ClientCommands {
     }
 
     public List<CommandSpec> specs() {
-        return HelpCommand.family(
+        return HelpCommand.withHelp(
                 "client",
-                Stream.of(own(), tracking.specs(), newer(node.config().get(Directives.ANSWER_AS)))
+                Stream.of(
+                                baseSpecs(),
+                                tracking.specs(),
+                                newerSpecs(node.config().get(Directives.ANSWER_AS)))
                         .flatMap(List::stream)
                         .toArray(CommandSpec[]::new));
     }
 
-    private List<CommandSpec> own() {
+    private List<CommandSpec> baseSpecs() {
         return List.of(
                 command("client|id", call -> call.reply().integer(call.client().shownId())),
                 command("client|getname", this::getname),
@@ -52,7 +55,7 @@ public final class ClientCommands {
     }
 
     /** The sub-commands added after redis-server 7.0 that the emulated version has. */
-    private List<CommandSpec> newer(ServerVersion version) {
+    private List<CommandSpec> newerSpecs(ServerVersion version) {
         CommandSpec info = command("client|setinfo", ClientCommands::setInfo);
         CommandSpec touch = command("client|no-touch", ClientCommands::noTouch);
         // No client capability affects this node's replies.

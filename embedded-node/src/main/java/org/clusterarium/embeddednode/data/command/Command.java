@@ -49,12 +49,12 @@ public final class Command {
     /** Whether a subscriber may send it in RESP2. */
     public final boolean isForSubscribers;
     /** Whether this node knows the command's name but does not implement it. */
-    public final boolean isNotOffered;
+    public final boolean isUnsupported;
     /** Whether its changes can wake a blocked client. */
-    public final boolean wakes;
+    public final boolean wakesBlockedClients;
 
     /** Whether it replies with pub/sub messages, which are sent even if CLIENT REPLY has turned replies off. */
-    public final boolean answersByMessages;
+    public final boolean repliesWithMessages;
 
     /** Whether it is EVAL, FCALL or one of their variants. */
     public final boolean runsScript;
@@ -87,10 +87,10 @@ public final class Command {
         this.runsScript = spec.name().startsWith("eval") || spec.name().startsWith("fcall");
         this.forbiddenInScripts = spec.is(CommandFlag.NOSCRIPT) || spec.name().equals("migrate");
         this.isExec = spec.name().equals("exec");
-        this.isNotOffered = spec.is(CommandFlag.NOT_OFFERED);
+        this.isUnsupported = spec.is(CommandFlag.NOT_OFFERED);
         this.isForSubscribers = FOR_SUBSCRIBERS.contains(spec.name());
-        this.answersByMessages = spec.name().endsWith("subscribe");
-        this.wakes = !spec.doc().group().equals("stream") || WAKING_READERS.contains(spec.name());
+        this.repliesWithMessages = spec.name().endsWith("subscribe");
+        this.wakesBlockedClients = !spec.doc().group().equals("stream") || WAKING_READERS.contains(spec.name());
         this.isNeverQueued = NEVER_QUEUED.contains(spec.name());
         this.touchesKeyspace = isWrite || spec.is(CommandFlag.READONLY) || spec.is(CommandFlag.MAY_REPLICATE);
     }

@@ -29,19 +29,19 @@ public record CommandEvents(Databases keyspace, int db) {
     /**
      * Emits the events of an executed command.
      *
-     * @param instead the commands propagated to replicas in its place; empty if the call itself is propagated
+     * @param propagated the commands propagated to replicas in its place; empty if the call itself is propagated
      */
-    public void executed(Command command, byte[][] args, List<byte[][]> instead) {
+    public void executed(Command command, byte[][] args, List<byte[][]> propagated) {
         String name = command.spec().name();
         if (name.equals("sort") || name.startsWith("georadius")) {
             List<byte[]> keys = command.keys(args);
             boolean sorts = name.equals("sort");
             stored(sorts ? LIST : SORTED_SET, sorts ? "sortstore" : "georadiusstore", keys.get(keys.size() - 1));
         } else if (args.length > 1 && !OWN_EVENTS.contains(name)) {
-            if (instead.isEmpty() || AS_SENT.contains(name)) {
+            if (propagated.isEmpty() || AS_SENT.contains(name)) {
                 of(name, args);
             } else {
-                instead.forEach(words -> of(word(words[0]), words));
+                propagated.forEach(words -> of(word(words[0]), words));
             }
         }
     }
@@ -53,45 +53,45 @@ public record CommandEvents(Databases keyspace, int db) {
     private void of(String name, byte[][] args) {
         byte[] key = args[1];
         switch (name) {
-            case "del", "persist", "restore" -> tell(GENERIC, name, key);
-            case "restore-asking" -> tell(GENERIC, "restore", key);
-            case "pexpireat" -> tell(GENERIC, "expire", key);
+            case "del", "persist", "restore" -> emit(GENERIC, name, key);
+            case "restore-asking" -> emit(GENERIC, "restore", key);
+            case "pexpireat" -> emit(GENERIC, "expire", key);
             case "set", "setnx" -> set(args);
             case "mset", "msetnx" -> {
                 for (int at = 1; at < args.length; at += 2) {
-                    tell(STRING, "set", args[at]);
+                    emit(STRING, "set", args[at]);
                 }
             }
-            case "append", "setrange", "incrbyfloat", "setbit", "pfadd" -> tell(STRING, name, key);
-            case "incr", "decr", "incrby", "decrby" -> tell(STRING, "incrby", key);
-            case "bitfield" -> tell(STRING, "setbit", key);
-            case "pfmerge" -> tell(STRING, "pfadd", key);
+            case "append", "setrange", "incrbyfloat", "setbit", "pfadd" -> emit(STRING, name, key);
+            case "incr", "decr", "incrby", "decrby" -> emit(STRING, "incrby", key);
+            case "bitfield" -> emit(STRING, "setbit", key);
+            case "pfmerge" -> emit(STRING, "pfadd", key);
             case "bitop" -> stored(STRING, "set", args[2]);
-            case "xdel", "xtrim", "xsetid" -> tell(STREAM, name, key);
+            case "xdel", "xtrim", "xsetid" -> emit(STREAM, name, key);
             case "xgroup|create", "xgroup|setid", "xgroup|destroy", "xgroup|createconsumer", "xgroup|delconsumer" ->
-                tell(STREAM, name.replace('|', '-'), args[2]);
+                emit(STREAM, name.replace('|', '-'), args[2]);
             default -> ofCollection(name, args, key);
         }
     }
 
     private void ofCollection(String name, byte[][] args, byte[] key) {
         switch (name) {
-            case "lpush", "rpush", "lpushx", "rpushx" -> tell(LIST, name.replace("x", ""), key);
-            case "linsert", "lset" -> tell(LIST, name, key);
+            case "lpush", "rpush", "lpushx", "rpushx" -> emit(LIST, name.replace("x", ""), key);
+            case "linsert", "lset" -> emit(LIST, name, key);
             case "lpop", "rpop", "lrem", "ltrim" -> removed(LIST, name, key);
             case "rpoplpush" -> moved(args, false, true);
             case "lmove" -> moved(args, Arguments.is(args[3], "left"), Arguments.is(args[4], "left"));
-            case "hset", "hsetnx", "hmset" -> tell(HASH, "hset", key);
-            case "hincrby", "hincrbyfloat", "hpersist" -> tell(HASH, name, key);
+            case "hset", "hsetnx", "hmset" -> emit(HASH, "hset", key);
+            case "hincrby", "hincrbyfloat", "hpersist" -> emit(HASH, name, key);
             case "hsetex" -> {
-                tell(HASH, "hset", key);
+                emit(HASH, "hset", key);
                 if (Arrays.stream(args, 2, 5).anyMatch(option -> Arguments.is(option, "pxat"))) {
-                    tell(HASH, "hexpire", key);
+                    emit(HASH, "hexpire", key);
                 }
             }
-            case "hpexpireat" -> tell(HASH, "hexpire", key);
+            case "hpexpireat" -> emit(HASH, "hexpire", key);
             case "hdel" -> removed(HASH, name, key);
-            case "sadd" -> tell(SET, name, key);
+            case "sadd" -> emit(SET, name, key);
             case "srem", "spop" -> removed(SET, name, key);
             case "sinterstore", "sunionstore", "sdiffstore" -> stored(SET, name, key);
             case "zrem", "zpopmin", "zpopmax", "zremrangebyrank", "zremrangebyscore", "zremrangebylex" ->
@@ -103,32 +103,32 @@ public record CommandEvents(Databases keyspace, int db) {
     }
 
     private void set(byte[][] args) {
-        tell(STRING, "set", args[1]);
+        emit(STRING, "set", args[1]);
         if (Arrays.stream(args, 3, args.length).anyMatch(option -> EXPIRY_OPTIONS.contains(word(option)))) {
-            tell(GENERIC, "expire", args[1]);
+            emit(GENERIC, "expire", args[1]);
         }
     }
 
     private void moved(byte[][] args, boolean fromLeft, boolean toLeft) {
-        tell(LIST, toLeft ? "lpush" : "rpush", args[2]);
+        emit(LIST, toLeft ? "lpush" : "rpush", args[2]);
         removed(LIST, fromLeft ? "lpop" : "rpop", args[1]);
     }
 
     /** Emits the event for removed elements, followed by {@code del} if the key is now gone. */
     public void removed(EventClass kind, String event, byte[] key) {
-        tell(kind, event, key);
+        emit(kind, event, key);
         if (!keyspace.db(db).isStored(key)) {
-            tell(GENERIC, "del", key);
+            emit(GENERIC, "del", key);
         }
     }
 
     /** Emits the event for a stored result, or {@code del} if an empty result deleted the key. */
     private void stored(EventClass kind, String event, byte[] key) {
         boolean exists = keyspace.db(db).isStored(key);
-        tell(exists ? kind : GENERIC, exists ? event : "del", key);
+        emit(exists ? kind : GENERIC, exists ? event : "del", key);
     }
 
-    private void tell(EventClass kind, String event, byte[] key) {
+    private void emit(EventClass kind, String event, byte[] key) {
         keyspace.event(db, kind, event, key);
     }
 }

@@ -16,7 +16,7 @@ public final class CommandTable {
     private static final int HASH_FACTOR = 31;
 
     private final Map<String, Command> byName = new TreeMap<>();
-    private final List<Command> offered = new ArrayList<>();
+    private final List<Command> supported = new ArrayList<>();
     private final @Nullable Command[] buckets;
     private final byte[][] names;
 
@@ -44,8 +44,8 @@ public final class CommandTable {
         names = new byte[size][];
         byName.forEach(this::index);
         for (Command command : byName.values()) {
-            if (!command.isNotOffered) {
-                offered.add(command);
+            if (!command.isUnsupported) {
+                supported.add(command);
             }
         }
     }
@@ -110,7 +110,7 @@ public final class CommandTable {
 
     /** All supported commands, sorted by name; without sub-commands. */
     public Collection<Command> all() {
-        return offered;
+        return supported;
     }
 
     /** The number of commands, including unsupported ones; without sub-commands. */
@@ -132,8 +132,8 @@ public final class CommandTable {
     }
 
     /** As {@link #withSubcommands}, but only supported commands. */
-    Stream<Command> offeredWithSubcommands() {
-        return withSubcommands().stream().filter(command -> !command.isNotOffered);
+    Stream<Command> supportedWithSubcommands() {
+        return withSubcommands().stream().filter(command -> !command.isUnsupported);
     }
 
     /** Sets all counters to zero, those of sub-commands too. */

@@ -32,7 +32,7 @@ public final class ConfigCommands {
     }
 
     public List<CommandSpec> specs() {
-        return HelpCommand.family(
+        return HelpCommand.withHelp(
                 "config",
                 command("config|get", this::get),
                 command("config|set", this::set),

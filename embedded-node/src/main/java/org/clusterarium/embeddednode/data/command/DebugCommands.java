@@ -2,7 +2,6 @@ package org.clusterarium.embeddednode.data.command;
 
 import static org.clusterarium.embeddednode.data.command.CommandList.command;
 
-import org.clusterarium.embeddednode.core.Client;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -10,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.clusterarium.embeddednode.config.Directives;
+import org.clusterarium.embeddednode.core.Client;
 import org.clusterarium.embeddednode.core.CommandCall;
 import org.clusterarium.embeddednode.core.CommandSpec;
 import org.clusterarium.embeddednode.core.Effect;
@@ -216,12 +216,12 @@ public final class DebugCommands {
                     reply.map(3);
                     IntStream.range(0, 3).forEach(key -> {
                         reply.integer(key);
-                        truth(reply, key == 1);
+                        writeBoolean(reply, key == 1);
                     });
                 }
                 case "attrib" -> attribute(reply);
                 case "push" -> push(reply);
-                case "true", "false" -> truth(reply, type.equals("true"));
+                case "true", "false" -> writeBoolean(reply, type.equals("true"));
                 case "verbatim" -> reply.verbatim("This is a verbatim\nstring");
                 default ->
                     throw new CommandError("ERR Wrong protocol type name. Please use one of the following: "
@@ -229,7 +229,7 @@ public final class DebugCommands {
             }
         }
 
-        private static void truth(ReplyWriter reply, boolean value) {
+        private static void writeBoolean(ReplyWriter reply, boolean value) {
             either(reply, value ? ":1" : ":0", value ? "#t" : "#f");
         }
 

@@ -60,7 +60,7 @@ final class DumpCommands {
         Value value = value(call, args[3]);
         long expireAt = ttl == 0 || options.absolute
                 ? ttl
-                : ExpiryTime.PX.any(ttl, call.keyspace().nowMillis(), "restore");
+                : ExpiryTime.PX.toUnixMillis(ttl, call.keyspace().nowMillis(), "restore");
         boolean existed = options.replace && db.remove(args[1]);
         call.reply().ok();
         if (expireAt > 0 && expireAt <= call.keyspace().nowMillis() && !call.client().isMasterLink) {
@@ -74,7 +74,7 @@ final class DumpCommands {
         if (expireAt > 0) {
             db.expireAt(entry, expireAt);
         }
-        if (call.keyspace().frequency().isCounted()) {
+        if (call.keyspace().frequency().isLfuActive()) {
             if (options.frequency >= 0) {
                 call.keyspace().frequency().set(entry, (int) options.frequency);
             }
@@ -84,7 +84,7 @@ final class DumpCommands {
         call.changed(1);
         boolean relative = expireAt > 0 && !options.absolute;
         if (relative || !DumpPayload.isWidelyReadable(args[3])) {
-            call.propagateInstead(forOthers(args, value, relative ? expireAt : 0));
+            call.propagateInstead(forReplicas(args, value, relative ? expireAt : 0));
         }
     }
 
@@ -98,7 +98,7 @@ final class DumpCommands {
     }
 
     /** The RESTORE to propagate: a TTL becomes an absolute time, and the payload is re-encoded if older replicas could not read it. */
-    private static byte[][] forOthers(byte[][] args, Value value, long expireAt) {
+    private static byte[][] forReplicas(byte[][] args, Value value, long expireAt) {
         List<byte[]> command = new ArrayList<>(List.of(args));
         if (expireAt > 0) {
             command.set(2, Arguments.bytes(expireAt));
@@ -112,7 +112,7 @@ final class DumpCommands {
 
     /** {@code [REPLACE] [ABSTTL] [IDLETIME seconds] [FREQ frequency]} (restoreCommand). */
     private static final class RestoreOptions {
-        private static final int MAX_FREQUENT = 255;
+        private static final int MAX_FREQUENCY = 255;
 
         private boolean replace;
         private boolean absolute;
@@ -133,7 +133,7 @@ final class DumpCommands {
                 } else if (Arguments.is(args[at], "freq") && more && options.idleSeconds == -1) {
                     options.frequency = Arguments.integer(args[++at]);
                     refuseIf(
-                            options.frequency < 0 || options.frequency > MAX_FREQUENT,
+                            options.frequency < 0 || options.frequency > MAX_FREQUENCY,
                             "ERR Invalid FREQ value, must be >= 0 and <= 255");
                 } else {
                     throw CommandError.syntax();

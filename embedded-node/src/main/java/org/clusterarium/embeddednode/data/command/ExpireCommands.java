@@ -35,7 +35,8 @@ final class ExpireCommands {
     private static void expire(CommandCall call, ExpiryTime unit, String name) {
         byte[][] args = call.args();
         ExpiryConditions conditions = ExpiryConditions.of(args, FIRST_OPTION, args.length);
-        long when = unit.any(Arguments.integer(args[2]), call.keyspace().nowMillis(), name);
+        long when =
+                unit.toUnixMillis(Arguments.integer(args[2]), call.keyspace().nowMillis(), name);
         Database db = call.db();
         Entry entry = db.find(args[1]);
         if (entry == null || !conditions.allow(db.expireAt(entry), when)) {

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads an expiry argument into absolute Unix milliseconds (getExpireMillisecondsOrReply of t_string.c, expireGenericCommand of expire.c). */
 record ExpiryTime(boolean seconds, boolean absolute) {
     private static final long MILLIS_PER_SECOND = 1000;
-    private static final long MAX_OF_REDIS_FIELDS = (1L << 46) - 1;
+    private static final long MAX_REDIS_FIELD_EXPIRY = (1L << 46) - 1;
 
     static final ExpiryTime EX = new ExpiryTime(true, false);
     static final ExpiryTime PX = new ExpiryTime(false, false);
@@ -25,16 +25,16 @@ record ExpiryTime(boolean seconds, boolean absolute) {
     }
 
     /** Reads the expiry of SET, GETEX and SETEX, which take only positive numbers. */
-    long positive(byte[] argument, long nowMillis, String command) {
+    long parsePositive(byte[] argument, long nowMillis, String command) {
         long value = Arguments.integer(argument);
         if (value <= 0) {
             throw invalid(command);
         }
-        return any(value, nowMillis, command);
+        return toUnixMillis(value, nowMillis, command);
     }
 
     /** Reads the expiry of EXPIRE and the like, which take any number whose time can be represented. */
-    long any(long value, long nowMillis, String command) {
+    long toUnixMillis(long value, long nowMillis, String command) {
         long millis = value;
         if (seconds) {
             if (value > Long.MAX_VALUE / MILLIS_PER_SECOND || value < Long.MIN_VALUE / MILLIS_PER_SECOND) {
@@ -57,8 +57,8 @@ record ExpiryTime(boolean seconds, boolean absolute) {
         if (value < 0) {
             throw valkey ? invalid(command) : new CommandError("ERR invalid expire time, must be >= 0");
         }
-        long millis = any(value, nowMillis, command);
-        if (!valkey && millis > MAX_OF_REDIS_FIELDS) {
+        long millis = toUnixMillis(value, nowMillis, command);
+        if (!valkey && millis > MAX_REDIS_FIELD_EXPIRY) {
             throw invalid(command);
         }
         return millis;

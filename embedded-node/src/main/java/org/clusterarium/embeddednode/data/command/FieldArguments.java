@@ -7,7 +7,7 @@ import java.util.List;
  * errors differ.
  */
 record FieldArguments(int keyword, List<byte[]> fields) {
-    private static final String COUNT_OF_VALKEY =
+    private static final String VALKEY_COUNT_ERROR =
             "ERR numfields should be greater than 0 and match the provided number of fields";
 
     static final String NOT_POSITIVE = "ERR Number of fields must be a positive integer";
@@ -42,13 +42,13 @@ record FieldArguments(int keyword, List<byte[]> fields) {
     }
 
     /** Parses the fields as Valkey 9 does, with {@code argsPerField} arguments for each field. */
-    static FieldArguments ofValkey(byte[][] args, int keyword, int each) {
+    static FieldArguments ofValkey(byte[][] args, int keyword, int argsPerField) {
         if (keyword >= args.length - 1) {
-            throw new CommandError(COUNT_OF_VALKEY);
+            throw new CommandError(VALKEY_COUNT_ERROR);
         }
         long count = Arguments.integer(args[keyword + 1]);
-        if (count <= 0 || count > args.length || count * each != args.length - keyword - 2) {
-            throw new CommandError(COUNT_OF_VALKEY);
+        if (count <= 0 || count > args.length || count * argsPerField != args.length - keyword - 2) {
+            throw new CommandError(VALKEY_COUNT_ERROR);
         }
         return new FieldArguments(keyword, Arguments.from(args, keyword + 2));
     }

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /** The parsed arguments of HGETEX and HSETEX: the options before FIELDS, and the fields (with values) after it. */
 final class FieldOptions {
     private static final int FIRST = 2;
-    private static final String ONE_TIME = "ERR Only one of EX, PX, EXAT, PXAT or KEEPTTL arguments can be specified";
+    private static final String CONFLICTING_EXPIRY =
+            "ERR Only one of EX, PX, EXAT, PXAT or KEEPTTL arguments can be specified";
 
     private final boolean ofSet;
     private final boolean valkey;
@@ -86,7 +87,7 @@ final class FieldOptions {
     private int option(byte[][] args, int at) {
         ExpiryTime given = ExpiryTime.named(args[at]);
         if (given != null && at + 1 < args.length) {
-            once(unit != null || persist || keepTtl, ONE_TIME);
+            refuseConflict(unit != null || persist || keepTtl, CONFLICTING_EXPIRY);
             unit = given;
             time = args[at + 1];
             if (!valkey) {
@@ -95,26 +96,26 @@ final class FieldOptions {
             return 2;
         }
         if (!ofSet && Arguments.is(args[at], "persist")) {
-            once(unit != null || persist, ONE_TIME);
+            refuseConflict(unit != null || persist, CONFLICTING_EXPIRY);
             persist = true;
             return 1;
         }
         if (ofSet && Arguments.is(args[at], "keepttl")) {
-            once(unit != null || keepTtl, ONE_TIME);
+            refuseConflict(unit != null || keepTtl, CONFLICTING_EXPIRY);
             keepTtl = true;
             return 1;
         }
         boolean ofFields = Arguments.is(args[at], "fnx") || Arguments.is(args[at], "fxx");
         boolean ofKey = valkey && (Arguments.is(args[at], "nx") || Arguments.is(args[at], "xx"));
         if (ofSet && (ofFields || ofKey)) {
-            once(!condition.isEmpty(), "ERR Only one of FXX or FNX arguments can be specified");
+            refuseConflict(!condition.isEmpty(), "ERR Only one of FXX or FNX arguments can be specified");
             condition = Arguments.lowerCase(args[at]);
             return 1;
         }
         return 0;
     }
 
-    private void once(boolean again, String error) {
+    private void refuseConflict(boolean again, String error) {
         if (again) {
             throw valkey ? CommandError.syntax() : new CommandError(error);
         }
@@ -133,8 +134,8 @@ final class FieldOptions {
             return (hash != null) == condition.equals("xx");
         }
         for (int at = 0; !condition.isEmpty() && at < fields.size(); at += 2) {
-            boolean there = hash != null && hash.get(fields.get(at)) != null;
-            if (there != condition.equals("fxx")) {
+            boolean exists = hash != null && hash.get(fields.get(at)) != null;
+            if (exists != condition.equals("fxx")) {
                 return false;
             }
         }

@@ -23,7 +23,7 @@ record GeoArea(GeoPoint center, double halfWidth, double halfHeight, boolean isB
     record Match(ScoredMember member, GeoPoint point, double meters) {}
 
     /** The members inside the area, at most {@code max}. */
-    List<Match> search(SortedSetValue set, long most) {
+    List<Match> search(SortedSetValue set, long max) {
         int bits = bits();
         long mask = (1L << bits) - 1;
         long column = GeoPoint.cell(center.longitude(), bits, GeoPoint.MAX_LONGITUDE);
@@ -38,7 +38,7 @@ record GeoArea(GeoPoint center, double halfWidth, double halfHeight, boolean isB
                 int from = set.countBefore((score, member) -> score < (double) (cell << shift));
                 int to = set.countBefore((score, member) -> score < (double) ((cell + 1) << shift));
                 set.walk(from, to - from, false, member -> {
-                    if (found.size() < most) {
+                    if (found.size() < max) {
                         addIfInside(member, found);
                     }
                 });
@@ -78,10 +78,10 @@ record GeoArea(GeoPoint center, double halfWidth, double halfHeight, boolean isB
     }
 
     /** Whether the neighbouring cells on one axis extend at least {@code reach} degrees to both sides. */
-    private static boolean covers(double degrees, double reach, int bits, double most) {
+    private static boolean covers(double degrees, double reach, int bits, double max) {
         long mask = (1L << bits) - 1;
-        long cell = GeoPoint.cell(degrees, bits, most);
-        return GeoPoint.edge(((cell + 1) & mask) + 1, bits, most) >= degrees + reach
-                && GeoPoint.edge((cell - 1) & mask, bits, most) <= degrees - reach;
+        long cell = GeoPoint.cell(degrees, bits, max);
+        return GeoPoint.edge(((cell + 1) & mask) + 1, bits, max) >= degrees + reach
+                && GeoPoint.edge((cell - 1) & mask, bits, max) <= degrees - reach;
     }
 }

@@ -22,8 +22,8 @@ record GeoPoint(double longitude, double latitude) {
     /** Reads longitude and latitude from two arguments. */
     static GeoPoint parse(byte[][] args, int at) {
         GeoPoint point = new GeoPoint(
-                Arguments.floating(args[at], "ERR value is not a valid float"),
-                Arguments.floating(args[at + 1], "ERR value is not a valid float"));
+                Arguments.parseDouble(args[at], "ERR value is not a valid float"),
+                Arguments.parseDouble(args[at + 1], "ERR value is not a valid float"));
         if (Math.abs(point.longitude) > MAX_LONGITUDE || Math.abs(point.latitude) > MAX_LATITUDE) {
             throw new CommandError("ERR invalid longitude,latitude pair " + DoubleText.fixed(point.longitude, 6) + ","
                     + DoubleText.fixed(point.latitude, 6));
@@ -43,17 +43,17 @@ record GeoPoint(double longitude, double latitude) {
         return new GeoPoint(middle(column, MAX_LONGITUDE), middle(row, MAX_LATITUDE));
     }
 
-    private static double middle(long cell, double most) {
-        return Math.min(most, (edge(cell, BITS, most) + edge(cell + 1, BITS, most)) / 2);
+    private static double middle(long cell, double max) {
+        return Math.min(max, (edge(cell, BITS, max) + edge(cell + 1, BITS, max)) / 2);
     }
 
     /** The lower edge of a row or column, on an axis from {@code -max} to {@code max} that is halved {@code bits} times. */
-    static double edge(long cell, int bits, double most) {
-        return -most + (double) cell / (1L << bits) * (2 * most);
+    static double edge(long cell, int bits, double max) {
+        return -max + (double) cell / (1L << bits) * (2 * max);
     }
 
-    static long cell(double degrees, int bits, double most) {
-        return (long) ((degrees + most) / (2 * most) * (1L << bits));
+    static long cell(double degrees, int bits, double max) {
+        return (long) ((degrees + max) / (2 * max) * (1L << bits));
     }
 
     static long interleave(long column, long row) {
@@ -68,8 +68,8 @@ record GeoPoint(double longitude, double latitude) {
         return hash(MAX_LATITUDE);
     }
 
-    private long hash(double mostLatitude) {
-        return interleave(cell(longitude, BITS, MAX_LONGITUDE), cell(latitude, BITS, mostLatitude));
+    private long hash(double maxLatitude) {
+        return interleave(cell(longitude, BITS, MAX_LONGITUDE), cell(latitude, BITS, maxLatitude));
     }
 
     /** The standard geohash string (latitude up to 90 degrees). Its last character is always 0, because 52 bits do not fill it. */

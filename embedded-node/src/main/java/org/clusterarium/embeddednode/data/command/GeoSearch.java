@@ -66,8 +66,8 @@ final class GeoSearch {
         };
     }
 
-    private static void require(boolean right, String problem) {
-        if (!right) {
+    private static void require(boolean condition, String problem) {
+        if (!condition) {
             throw new CommandError("ERR " + problem);
         }
     }
@@ -125,11 +125,11 @@ final class GeoSearch {
     private void size(String option) {
         by = option;
         if (option.equals("bybox")) {
-            halfWidth = Arguments.floating(args[at++], "ERR need numeric width") / 2;
-            halfHeight = Arguments.floating(args[at++], "ERR need numeric height") / 2;
+            halfWidth = Arguments.parseDouble(args[at++], "ERR need numeric width") / 2;
+            halfHeight = Arguments.parseDouble(args[at++], "ERR need numeric height") / 2;
             require(halfWidth >= 0 && halfHeight >= 0, "height or width cannot be negative");
         } else {
-            halfWidth = Arguments.floating(args[at++], "ERR need numeric radius");
+            halfWidth = Arguments.parseDouble(args[at++], "ERR need numeric radius");
             halfHeight = halfWidth;
             require(halfWidth >= 0, "radius cannot be negative");
         }

@@ -19,7 +19,7 @@ public final class Glob {
         int star = -1;
         int starRead = 0;
         while (read < text.length) {
-            int next = at < pattern.length && pattern[at] != '*' ? one(at, text[read]) : -1;
+            int next = at < pattern.length && pattern[at] != '*' ? matchElement(at, text[read]) : -1;
             if (at < pattern.length && pattern[at] == '*') {
                 star = at++;
                 starRead = read;
@@ -40,10 +40,10 @@ public final class Glob {
     }
 
     /** Matches one byte against the pattern element at the index. Returns the index after the element, or -1 for a mismatch. */
-    private int one(int at, byte letter) {
+    private int matchElement(int at, byte letter) {
         return switch (pattern[at]) {
             case '?' -> at + 1;
-            case '[' -> oneOf(at + 1, letter);
+            case '[' -> matchClass(at + 1, letter);
             case '\\' -> {
                 int literal = at + 1 < pattern.length ? at + 1 : at;
                 yield pattern[literal] == letter ? literal + 1 : -1;
@@ -52,7 +52,7 @@ public final class Glob {
         };
     }
 
-    private int oneOf(int from, byte letter) {
+    private int matchClass(int from, byte letter) {
         int at = from;
         boolean not = at < pattern.length && pattern[at] == '^';
         if (not) {

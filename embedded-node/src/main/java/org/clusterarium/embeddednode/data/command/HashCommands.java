@@ -44,7 +44,7 @@ final class HashCommands {
     }
 
     /** The hash at the command's first key, created if it is missing. */
-    static HashValue toChange(CommandCall call) {
+    static HashValue findOrCreate(CommandCall call) {
         HashValue hash = TypedValues.find(call, HashValue.class);
         return hash == null ? TypedValues.create(call, call.args()[1], ValueFactory::hash) : hash;
     }
@@ -54,7 +54,7 @@ final class HashCommands {
         if (args.length % 2 != 0) {
             throw CommandError.arity(answersOk ? "hmset" : "hset");
         }
-        HashValue hash = toChange(call);
+        HashValue hash = findOrCreate(call);
         int added = 0;
         for (int at = 2; at < args.length; at += 2) {
             added += hash.put(args[at], args[at + 1]) ? 1 : 0;
@@ -69,7 +69,7 @@ final class HashCommands {
 
     private static void setnx(CommandCall call) {
         byte[][] args = call.args();
-        HashValue hash = toChange(call);
+        HashValue hash = findOrCreate(call);
         if (hash.get(args[2]) != null) {
             call.reply().integer(0);
             return;
@@ -165,7 +165,7 @@ final class HashCommands {
     /** Stores the new number and keeps the field's expiry. Returns that expiry. */
     private static long store(CommandCall call, byte[] text) {
         byte[] field = call.args()[2];
-        HashValue hash = toChange(call);
+        HashValue hash = findOrCreate(call);
         long expireAt = hash.expireAt(field);
         hash.put(field, text);
         if (expireAt != KeyspaceVisitor.NO_EXPIRY) {

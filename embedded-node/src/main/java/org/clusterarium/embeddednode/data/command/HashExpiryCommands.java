@@ -25,7 +25,7 @@ final class HashExpiryCommands {
     private static final byte[] KEEPTTL = Arguments.bytes("KEEPTTL");
     private static final byte[] FIELDS = Arguments.bytes("FIELDS");
     private static final int FIRST_OPTION = 3;
-    private static final int FIELDS_OF_READERS = 2;
+    private static final int FIELDS_POSITION = 2;
     private static final int NO_FIELD = -2;
     private static final int NO_EXPIRY = -1;
     private static final int NOT_ALLOWED = 0;
@@ -79,7 +79,7 @@ final class HashExpiryCommands {
             conditions = ExpiryConditions.of(args, FIRST_OPTION, keyword);
             fields = FieldArguments.ofRedis(args, keyword, "ERR Parameter `numFields` should be greater than 0");
         }
-        answerExpiry(call, hash, fields.fields(), conditions, when);
+        applyExpiry(call, hash, fields.fields(), conditions, when);
     }
 
     private static boolean isCondition(byte[] word) {
@@ -89,31 +89,31 @@ final class HashExpiryCommands {
                 || Arguments.is(word, "lt");
     }
 
-    private void answerExpiry(
+    private void applyExpiry(
             CommandCall call, @Nullable HashValue hash, List<byte[]> fields, ExpiryConditions conditions, long when) {
         ReplyWriter reply = call.reply();
         reply.array(fields.size());
         if (hash != null && !valkey) {
-            hash.mayExpire();
+            hash.enableFieldExpiry();
         }
         List<byte[]> changed = new ArrayList<>();
-        boolean over = when <= call.keyspace().nowMillis() && !call.client().isMasterLink;
+        boolean expired = when <= call.keyspace().nowMillis() && !call.client().isMasterLink;
         for (byte[] field : fields) {
             if (hash == null || hash.get(field) == null) {
                 reply.integer(NO_FIELD);
             } else if (!conditions.allow(hash.expireAt(field), when)) {
                 reply.integer(NOT_ALLOWED);
             } else {
-                if (over) {
+                if (expired) {
                     hash.remove(field);
                 } else {
                     hash.expireAt(field, when);
                 }
                 changed.add(field);
-                reply.integer(over ? DELETED : DONE);
+                reply.integer(expired ? DELETED : DONE);
             }
         }
-        if (hash != null && over) {
+        if (hash != null && expired) {
             deleted(call, hash, changed);
         } else if (hash != null) {
             expiring(call, hash, changed, when);
@@ -125,11 +125,11 @@ final class HashExpiryCommands {
         HashValue hash = TypedValues.read(call, HashValue.class);
         call.reply().array(fields.size());
         for (byte[] field : fields) {
-            boolean there = hash != null && hash.get(field) != null;
+            boolean existing = hash != null && hash.get(field) != null;
             call.reply()
                     .integer(
-                            there && hash != null
-                                    ? shown(
+                            existing && hash != null
+                                    ? expiryReply(
                                             hash.expireAt(field),
                                             unit,
                                             call.keyspace().nowMillis())
@@ -137,7 +137,7 @@ final class HashExpiryCommands {
         }
     }
 
-    private long shown(long expireAt, ExpiryTime unit, long nowMillis) {
+    private long expiryReply(long expireAt, ExpiryTime unit, long nowMillis) {
         if (expireAt == KeyspaceVisitor.NO_EXPIRY) {
             return NO_EXPIRY;
         }
@@ -150,21 +150,21 @@ final class HashExpiryCommands {
         byte[][] args = call.args();
         if (!valkey) {
             TypedValues.of(call.db().peek(args[1]), HashValue.class);
-            return FieldArguments.ofRedis(args, FIELDS_OF_READERS, FieldArguments.NOT_POSITIVE);
+            return FieldArguments.ofRedis(args, FIELDS_POSITION, FieldArguments.NOT_POSITIVE);
         }
-        if (!Arguments.is(args[FIELDS_OF_READERS], "fields")
-                || Arguments.integer(args[FIELDS_OF_READERS + 1]) != args.length - FIELDS_OF_READERS - 2) {
+        if (!Arguments.is(args[FIELDS_POSITION], "fields")
+                || Arguments.integer(args[FIELDS_POSITION + 1]) != args.length - FIELDS_POSITION - 2) {
             throw CommandError.syntax();
         }
-        return FieldArguments.ofValkey(args, FIELDS_OF_READERS, 1);
+        return FieldArguments.ofValkey(args, FIELDS_POSITION, 1);
     }
 
     private void persist(CommandCall call) {
         byte[][] args = call.args();
-        if (valkey && !Arguments.is(args[FIELDS_OF_READERS], "fields")) {
+        if (valkey && !Arguments.is(args[FIELDS_POSITION], "fields")) {
             throw CommandError.syntax();
         }
-        FieldArguments fields = valkey ? FieldArguments.ofValkey(args, FIELDS_OF_READERS, 1) : readFields(call);
+        FieldArguments fields = valkey ? FieldArguments.ofValkey(args, FIELDS_POSITION, 1) : readFields(call);
         HashValue hash = TypedValues.find(call, HashValue.class);
         call.reply().array(fields.fields().size());
         List<byte[]> changed = new ArrayList<>();
@@ -191,20 +191,20 @@ final class HashExpiryCommands {
         HashValue hash = TypedValues.find(call, HashValue.class);
         options.readTime();
         if (hash != null && (options.expires() || options.persist()) && !valkey) {
-            hash.mayExpire();
+            hash.enableFieldExpiry();
         }
-        boolean over =
+        boolean expired =
                 options.expires() && options.expireAt() <= call.keyspace().nowMillis();
         List<byte[]> changed = new ArrayList<>();
         call.reply().array(options.fields().size());
         for (byte[] field : options.fields()) {
             byte[] value = hash == null ? null : hash.get(field);
             call.reply().bulkOrNull(value);
-            if (hash != null && value != null && change(hash, field, options, over)) {
+            if (hash != null && value != null && change(hash, field, options, expired)) {
                 changed.add(field);
             }
         }
-        if (hash != null && over) {
+        if (hash != null && expired) {
             deleted(call, hash, changed);
         } else if (hash != null && options.expires()) {
             expiring(call, hash, changed, options.expireAt());
@@ -213,8 +213,8 @@ final class HashExpiryCommands {
         }
     }
 
-    private static boolean change(HashValue hash, byte[] field, FieldOptions options, boolean over) {
-        if (over) {
+    private static boolean change(HashValue hash, byte[] field, FieldOptions options, boolean expired) {
+        if (expired) {
             return hash.remove(field);
         }
         if (options.expires()) {
@@ -225,21 +225,21 @@ final class HashExpiryCommands {
 
     private void setex(CommandCall call) {
         FieldOptions options = FieldOptions.ofSet(call.args(), call.keyspace().nowMillis(), valkey);
-        HashValue there = TypedValues.find(call, HashValue.class);
+        HashValue existing = TypedValues.find(call, HashValue.class);
         options.readTime();
-        if (!options.allows(there)) {
+        if (!options.allows(existing)) {
             call.reply().integer(0);
             return;
         }
         call.reply().integer(1);
-        if (there != null && options.expires() && !valkey) {
-            there.mayExpire();
+        if (existing != null && options.expires() && !valkey) {
+            existing.enableFieldExpiry();
         }
         if (options.expires() && options.expireAt() <= call.keyspace().nowMillis() && !call.client().isMasterLink) {
-            deleteThose(call, there, options);
+            deleteFields(call, existing, options);
             return;
         }
-        HashValue hash = there == null ? HashCommands.toChange(call) : there;
+        HashValue hash = existing == null ? HashCommands.findOrCreate(call) : existing;
         List<byte[]> pairs = options.fields();
         for (int at = 0; at < pairs.size(); at += 2) {
             byte[] field = pairs.get(at);
@@ -249,12 +249,12 @@ final class HashExpiryCommands {
                 hash.expireAt(field, expireAt);
             }
         }
-        note(call, hash);
+        updateFieldExpiry(call, hash);
         call.changed(pairs.size() / 2);
-        call.propagateInstead(forOthers(call, options));
+        call.propagateInstead(forReplicas(call, options));
     }
 
-    private void deleteThose(CommandCall call, @Nullable HashValue hash, FieldOptions options) {
+    private void deleteFields(CommandCall call, @Nullable HashValue hash, FieldOptions options) {
         List<byte[]> deleted = new ArrayList<>();
         for (int at = 0; hash != null && at < options.fields().size(); at += 2) {
             if (hash.remove(options.fields().get(at))) {
@@ -267,7 +267,7 @@ final class HashExpiryCommands {
     }
 
     /** The HSETEX to propagate: without the conditions, which already hold, and with an absolute expiry. */
-    private static byte[][] forOthers(CommandCall call, FieldOptions options) {
+    private static byte[][] forReplicas(CommandCall call, FieldOptions options) {
         List<byte[]> command = new ArrayList<>(List.of(HSETEX, call.args()[1]));
         if (options.keepTtl()) {
             command.add(KEEPTTL);
@@ -333,7 +333,7 @@ final class HashExpiryCommands {
     }
 
     private static void changed(CommandCall call, HashValue hash, List<byte[]> fields, byte[]... command) {
-        note(call, hash);
+        updateFieldExpiry(call, hash);
         List<byte[]> words = new ArrayList<>(List.of(command));
         words.addAll(fields);
         call.propagateInstead(words.toArray(byte[][]::new));
@@ -341,11 +341,11 @@ final class HashExpiryCommands {
     }
 
     /** Tells the database when the next field of the hash expires. */
-    private static void note(CommandCall call, HashValue hash) {
+    private static void updateFieldExpiry(CommandCall call, HashValue hash) {
         Database db = call.db();
         Entry entry = db.peek(call.args()[1]);
         if (entry != null) {
-            db.fieldsExpire(entry, hash);
+            db.fieldExpiriesChanged(entry, hash);
         }
     }
 }

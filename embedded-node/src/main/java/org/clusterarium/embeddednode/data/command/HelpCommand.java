@@ -12,7 +12,7 @@ public final class HelpCommand {
     private HelpCommand() {}
 
     /** The given sub-commands plus a generated HELP. A stub for the container is added unless the first row is the container itself. */
-    public static List<CommandSpec> family(String container, CommandSpec... rows) {
+    public static List<CommandSpec> withHelp(String container, CommandSpec... rows) {
         List<CommandSpec> all = new ArrayList<>(List.of(rows));
         if (!rows[0].name().equals(container)) {
             all.add(container(container));

@@ -39,32 +39,32 @@ final class HyperLogLogCommands {
         return found;
     }
 
-    private static HyperLogLog sound(HyperLogLog one) {
-        if (!one.isSound()) {
+    private static HyperLogLog requireValid(HyperLogLog hll) {
+        if (!hll.isValid()) {
             throw new CommandError("INVALIDOBJ Corrupted HLL object detected");
         }
-        return one;
+        return hll;
     }
 
-    private void store(CommandCall call, byte[] key, HyperLogLog one) {
-        byte[] bytes = one.bytes();
+    private void store(CommandCall call, byte[] key, HyperLogLog hll) {
+        byte[] bytes = hll.bytes();
         call.db().put(key, new GrowingStringValue(bytes, bytes.length));
     }
 
     private void add(CommandCall call) {
         byte[][] args = call.args();
         HyperLogLog found = of(call.db().find(args[1]));
-        HyperLogLog one = found == null ? HyperLogLog.empty() : sound(found);
+        HyperLogLog hll = found == null ? HyperLogLog.empty() : requireValid(found);
         int changes = found == null ? 1 : 0;
         long sparseBytes = sparseBytes();
         for (int at = 2; at < args.length; at++) {
-            if (one.add(args[at], sparseBytes)) {
+            if (hll.add(args[at], sparseBytes)) {
                 changes++;
             }
         }
         if (changes > 0) {
-            one.forgetCardinality();
-            store(call, args[1], one);
+            hll.invalidateCardinality();
+            store(call, args[1], hll);
             call.changed(changes);
         }
         call.reply().integer(changes > 0 ? 1 : 0);
@@ -74,31 +74,31 @@ final class HyperLogLogCommands {
     private void count(CommandCall call) {
         byte[][] args = call.args();
         if (args.length > 2) {
-            byte[] registers = HyperLogLog.noRegisters();
-            raiseAll(call, registers);
+            byte[] registers = HyperLogLog.emptyRegisters();
+            mergeRegisters(call, registers);
             call.reply().integer(HyperLogLog.cardinality(registers));
             return;
         }
-        HyperLogLog one = of(call.db().read(args[1]));
-        long cardinality = one == null ? 0 : one.knownCardinality();
-        if (one != null && cardinality < 0) {
-            cardinality = sound(one).cardinality();
-            one.know(cardinality);
-            store(call, args[1], one);
+        HyperLogLog hll = of(call.db().read(args[1]));
+        long cardinality = hll == null ? 0 : hll.cachedCardinality();
+        if (hll != null && cardinality < 0) {
+            cardinality = requireValid(hll).cardinality();
+            hll.cacheCardinality(cardinality);
+            store(call, args[1], hll);
             call.changed(1);
         }
         call.reply().integer(cardinality);
     }
 
     /** Merges the registers of all keys of the call into the array. Returns whether any key uses the dense encoding. */
-    private boolean raiseAll(CommandCall call, byte[] registers) {
+    private boolean mergeRegisters(CommandCall call, byte[] registers) {
         byte[][] args = call.args();
         boolean dense = false;
         for (int at = 1; at < args.length; at++) {
-            HyperLogLog one = of(call.db().read(args[at]));
-            if (one != null) {
-                sound(one).raiseAll(registers);
-                dense |= one.isDense();
+            HyperLogLog hll = of(call.db().read(args[at]));
+            if (hll != null) {
+                requireValid(hll).mergeInto(registers);
+                dense |= hll.isDense();
             }
         }
         return dense;
@@ -106,12 +106,12 @@ final class HyperLogLogCommands {
 
     private void merge(CommandCall call) {
         byte[] key = call.args()[1];
-        byte[] registers = HyperLogLog.noRegisters();
-        boolean dense = raiseAll(call, registers);
+        byte[] registers = HyperLogLog.emptyRegisters();
+        boolean dense = mergeRegisters(call, registers);
         HyperLogLog found = of(call.db().find(key));
         HyperLogLog merged = found == null ? HyperLogLog.empty() : found;
-        merged.take(registers, dense, sparseBytes());
-        merged.forgetCardinality();
+        merged.mergeFrom(registers, dense, sparseBytes());
+        merged.invalidateCardinality();
         store(call, key, merged);
         call.changed(1);
         call.reply().ok();

@@ -44,7 +44,7 @@ public final class InfoCommand {
 
     public List<CommandSpec> specs() {
         List<CommandSpec> rows = new ArrayList<>(
-                HelpCommand.family("memory", ObjectCommands.usageSpec(), command("memory|stats", memory::stats)));
+                HelpCommand.withHelp("memory", ObjectCommands.usageSpec(), command("memory|stats", memory::stats)));
         rows.add(command("info", call -> call.reply().verbatim(InfoSections.text(call.args(), sections))));
         return rows;
     }
@@ -128,19 +128,20 @@ public final class InfoCommand {
         field(text, "evicted_keys", keyspace.evictedKeys());
         field(text, "keyspace_hits", keyspace.hits());
         field(text, "keyspace_misses", keyspace.misses());
-        common.audience(text);
+        common.pubsubAndErrors(text);
         common.counts(text, Count.UNEXPECTED_ERROR_REPLIES);
-        InfoSections.never(
+        InfoSections.zeroFields(
                 text,
                 "evicted_clients total_eviction_exceeded_time current_eviction_exceeded_time latest_fork_usec total_forks");
-        InfoSections.never(
+        InfoSections.zeroFields(
                 text,
                 "active_defrag_hits active_defrag_misses active_defrag_key_hits active_defrag_key_misses total_active_defrag_time");
-        InfoSections.never(text, "current_active_defrag_time io_threaded_reads_processed io_threaded_writes_processed");
+        InfoSections.zeroFields(
+                text, "current_active_defrag_time io_threaded_reads_processed io_threaded_writes_processed");
     }
 
     private static void commandStats(StringBuilder text, CommandTable table) {
-        table.offeredWithSubcommands().forEach(command -> {
+        table.supportedWithSubcommands().forEach(command -> {
             if (command.calls() + command.rejected() + command.failed() > 0) {
                 double each = command.calls() == 0 ? 0 : (double) command.micros() / command.calls();
                 String values = String.format(

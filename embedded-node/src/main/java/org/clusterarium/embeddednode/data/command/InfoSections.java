@@ -81,7 +81,7 @@ public final class InfoSections {
     }
 
     /** Appends the value 0 for counters of things that this node never does, such as forks. The names are separated by spaces. */
-    static void never(StringBuilder text, String names) {
+    static void zeroFields(StringBuilder text, String names) {
         Arrays.stream(names.split(" ")).forEach(name -> field(text, name, 0));
     }
 
@@ -97,7 +97,7 @@ public final class InfoSections {
         }
         // as a redis-server that was not built from git reports it
         field(text, "redis_git_sha1", "00000000");
-        never(text, "redis_git_dirty");
+        zeroFields(text, "redis_git_dirty");
         field(text, "clusterarium_version", HostFacts.VERSION);
         field(text, version.isValkey() ? "server_mode" : "redis_mode", node.mode());
         field(text, "os", host.operatingSystem());
@@ -112,7 +112,7 @@ public final class InfoSections {
         field(text, "configured_hz", node.config().get(Directives.HZ));
         field(text, "lru_clock", node.nowMicros() / MICROS_PER_SECOND % LRU_CLOCK_PERIOD);
         field(text, "process_supervised", "no");
-        never(text, "io_threads_active");
+        zeroFields(text, "io_threads_active");
         field(text, "executable", host.executable());
         field(text, "config_file", host.configFile());
         if (version.isValkey()) {
@@ -129,11 +129,11 @@ public final class InfoSections {
         field(
                 text,
                 "client_recent_max_input_buffer",
-                most(client -> ClientListing.bytes(client.waiting) + ClientListing.bytes(client.running)));
+                maxOverClients(client -> ClientListing.bytes(client.waiting) + ClientListing.bytes(client.running)));
         field(
                 text,
                 "client_recent_max_output_buffer",
-                most(client -> client.reply().peak()));
+                maxOverClients(client -> client.reply().peak()));
         field(
                 text,
                 "blocked_clients",
@@ -146,7 +146,7 @@ public final class InfoSections {
                         .count());
     }
 
-    private long most(ToLongFunction<Client> bytes) {
+    private long maxOverClients(ToLongFunction<Client> bytes) {
         return node.clients().all().stream().mapToLong(bytes).max().orElse(0);
     }
 
@@ -178,7 +178,7 @@ public final class InfoSections {
     }
 
     /** The end of the section {@code stats}: subscribers and errors. */
-    public void audience(StringBuilder text) {
+    public void pubsubAndErrors(StringBuilder text) {
         field(text, "pubsub_channels", pubsub.channelCount());
         field(text, "pubsub_patterns", pubsub.patternCount());
         field(text, "pubsubshard_channels", pubsub.shardedChannelCount());

@@ -30,7 +30,7 @@ public final class IntrospectionCommands {
 
     public List<CommandSpec> specs() {
         CommandSpec container = command("command", this::describeAll);
-        return HelpCommand.family(
+        return HelpCommand.withHelp(
                 "command",
                 container,
                 command(
@@ -45,7 +45,7 @@ public final class IntrospectionCommands {
 
     private @Nullable Command find(byte[] name) {
         Command found = table().named(Arguments.text(name));
-        return found == null || found.isNotOffered ? null : found;
+        return found == null || found.isUnsupported ? null : found;
     }
 
     private void info(CommandCall call) {
@@ -91,7 +91,7 @@ public final class IntrospectionCommands {
         } else if (args.length != 2) {
             throw CommandError.syntax();
         }
-        List<Command> found = table().offeredWithSubcommands().filter(wanted).toList();
+        List<Command> found = table().supportedWithSubcommands().filter(wanted).toList();
         call.reply().set(found, command -> call.reply().bulk(command.spec().name()));
     }
 
@@ -113,7 +113,7 @@ public final class IntrospectionCommands {
     private void keys(CommandCall call, boolean withFlags) {
         byte[][] inner = Arrays.copyOfRange(call.args(), 2, call.args().length);
         Command command = table().ofCall(inner);
-        if (command == null || command.isNotOffered) {
+        if (command == null || command.isUnsupported) {
             throw new CommandError("ERR Invalid command specified");
         }
         if (!command.namesKeys()) {

@@ -19,13 +19,13 @@ public final class KeyspaceEvents implements Databases.EventListener {
     }
 
     /** Whether client tracking or keyspace notifications are on. */
-    public boolean isWanted() {
+    public boolean isEnabled() {
         return tracking.isOn() || !config.get(Directives.NOTIFY_KEYSPACE_EVENTS).isEmpty();
     }
 
     @Override
     public void happened(int db, EventClass kind, String event, byte[] key) {
-        if (!isWanted()) {
+        if (!isEnabled()) {
             return;
         }
         if (kind != EventClass.NEW && kind != EventClass.KEY_MISS && !event.startsWith("xgroup-")) {

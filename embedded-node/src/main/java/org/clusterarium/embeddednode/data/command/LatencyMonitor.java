@@ -37,7 +37,7 @@ public final class LatencyMonitor {
     }
 
     public List<CommandSpec> specs(Supplier<CommandTable> table) {
-        return HelpCommand.family(
+        return HelpCommand.withHelp(
                 "latency",
                 command("latency|latest", this::latest),
                 command("latency|history", this::history),
@@ -133,7 +133,7 @@ public final class LatencyMonitor {
 
     private static Map<String, LatencyHistogram> measured(CommandTable table) {
         Map<String, LatencyHistogram> found = new TreeMap<>();
-        table.offeredWithSubcommands().forEach(command -> {
+        table.supportedWithSubcommands().forEach(command -> {
             if (command.latencies != null) {
                 found.put(command.spec().name(), command.latencies);
             }

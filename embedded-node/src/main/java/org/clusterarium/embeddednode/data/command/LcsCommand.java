@@ -23,12 +23,12 @@ final class LcsCommand {
     }
 
     /** The options LEN, IDX, MINMATCHLEN and WITHMATCHLEN. */
-    private record Options(boolean length, boolean index, long leastMatch, boolean matchLengths) {
+    private record Options(boolean length, boolean index, long minMatchLength, boolean matchLengths) {
         static Options of(byte[][] args) {
             boolean length = false;
             boolean index = false;
             boolean matchLengths = false;
-            long least = 0;
+            long minLength = 0;
             for (int at = 3; at < args.length; at++) {
                 if (Arguments.is(args[at], "idx")) {
                     index = true;
@@ -37,7 +37,7 @@ final class LcsCommand {
                 } else if (Arguments.is(args[at], "withmatchlen")) {
                     matchLengths = true;
                 } else if (Arguments.is(args[at], "minmatchlen") && at + 1 < args.length) {
-                    least = Math.max(0, Arguments.integer(args[++at]));
+                    minLength = Math.max(0, Arguments.integer(args[++at]));
                 } else {
                     throw CommandError.syntax();
                 }
@@ -45,7 +45,7 @@ final class LcsCommand {
             if (index && length) {
                 throw new CommandError("ERR If you want both the length and indexes, please just use IDX.");
             }
-            return new Options(length, index, least, matchLengths);
+            return new Options(length, index, minLength, matchLengths);
         }
     }
 
@@ -59,7 +59,7 @@ final class LcsCommand {
         byte[] a = text(first);
         byte[] b = text(second);
         Options options = Options.of(call.args());
-        if ((a.length + 1L) * (b.length + 1L) * CELL_BYTES > Strings.LONGEST) {
+        if ((a.length + 1L) * (b.length + 1L) * CELL_BYTES > Strings.MAX_LENGTH) {
             throw new CommandError("ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
         }
         int[][] lengths = lengths(a, b);
@@ -132,7 +132,7 @@ final class LcsCommand {
 
     private static void answerIndex(ReplyWriter reply, List<Match> matches, int length, Options options) {
         List<Match> shown = matches.stream()
-                .filter(match -> match.length() >= options.leastMatch())
+                .filter(match -> match.length() >= options.minMatchLength())
                 .toList();
         reply.map(2);
         reply.bulk("matches");

@@ -56,11 +56,11 @@ final class ListCommands {
             return;
         }
         long index = Arguments.integer(call.args()[2]);
-        long place = index < 0 ? list.size() + index : index;
-        if (place < 0 || place >= list.size()) {
+        long position = index < 0 ? list.size() + index : index;
+        if (position < 0 || position >= list.size()) {
             call.reply().nullBulk();
         } else {
-            call.reply().bulk(list.get((int) place));
+            call.reply().bulk(list.get((int) position));
         }
     }
 
@@ -91,11 +91,11 @@ final class ListCommands {
             throw new CommandError("ERR no such key");
         }
         long index = Arguments.integer(call.args()[2]);
-        long place = index < 0 ? list.size() + index : index;
-        if (place < 0 || place >= list.size()) {
+        long position = index < 0 ? list.size() + index : index;
+        if (position < 0 || position >= list.size()) {
             throw new CommandError("ERR index out of range");
         }
-        list.set((int) place, call.args()[3]);
+        list.set((int) position, call.args()[3]);
         call.changed(1);
         call.reply().ok();
     }
@@ -126,8 +126,8 @@ final class ListCommands {
             call.reply().integer(0);
             return;
         }
-        int most = count == 0 ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, Math.abs(count));
-        int removed = list.removeEqual(call.args()[3], count == Long.MIN_VALUE ? Integer.MAX_VALUE : most, count < 0);
+        int max = count == 0 ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, Math.abs(count));
+        int removed = list.removeEqual(call.args()[3], count == Long.MIN_VALUE ? Integer.MAX_VALUE : max, count < 0);
         TypedValues.removed(call, call.args()[1], list, removed);
         call.reply().integer(removed);
     }
@@ -153,7 +153,7 @@ final class ListCommands {
         byte[][] args = call.args();
         long rank = 1;
         long count = -1;
-        long longest = 0;
+        long maxLen = 0;
         for (int at = 3; at < args.length; at += 2) {
             boolean hasValue = at + 1 < args.length;
             if (hasValue && Arguments.is(args[at], "rank")) {
@@ -161,15 +161,15 @@ final class ListCommands {
             } else if (hasValue && Arguments.is(args[at], "count")) {
                 count = Arguments.atLeast(args[at + 1], 0, "ERR COUNT can't be negative");
             } else if (hasValue && Arguments.is(args[at], "maxlen")) {
-                longest = Arguments.atLeast(args[at + 1], 0, "ERR MAXLEN can't be negative");
+                maxLen = Arguments.atLeast(args[at + 1], 0, "ERR MAXLEN can't be negative");
             } else {
                 throw CommandError.syntax();
             }
         }
         ListValue list = TypedValues.read(call, ListValue.class);
-        List<Integer> found = list == null ? List.of() : search(list, args[2], new Search(rank, count, longest));
+        List<Integer> found = list == null ? List.of() : search(list, args[2], new Search(rank, count, maxLen));
         if (count >= 0) {
-            call.reply().array(found, place -> call.reply().integer(place));
+            call.reply().array(found, position -> call.reply().integer(position));
         } else if (found.isEmpty()) {
             call.reply().nullBulk();
         } else {
@@ -191,26 +191,26 @@ final class ListCommands {
      *
      * @param rank which match to return first; negative searches from the end
      * @param count the maximum number of matches; 0 for all, -1 for one
-     * @param longest the maximum number of elements to compare; 0 for all
+     * @param maxLen the maximum number of elements to compare; 0 for all
      */
-    private record Search(long rank, long count, long longest) {}
+    private record Search(long rank, long count, long maxLen) {}
 
     private static List<Integer> search(ListValue list, byte[] element, Search search) {
         List<Integer> found = new ArrayList<>();
         boolean fromEnd = search.rank() < 0;
         long skip = search.rank() == Long.MIN_VALUE ? 0 : Math.abs(search.rank()) - 1;
         long wanted = search.count() < 0 ? 1 : search.count();
-        long compared = search.longest() == 0 ? list.size() : Math.min(list.size(), search.longest());
+        long compared = search.maxLen() == 0 ? list.size() : Math.min(list.size(), search.maxLen());
         for (int at = 0; at < compared; at++) {
-            int place = fromEnd ? list.size() - 1 - at : at;
-            if (!Arrays.equals(list.get(place), element)) {
+            int position = fromEnd ? list.size() - 1 - at : at;
+            if (!Arrays.equals(list.get(position), element)) {
                 continue;
             }
             if (skip > 0) {
                 skip--;
                 continue;
             }
-            found.add(place);
+            found.add(position);
             if (found.size() == wanted) {
                 break;
             }

@@ -17,7 +17,7 @@ final class MemoryReport {
     private static final int CLIENT_BYTES = 2048;
 
     /** Used memory in bytes, by category. */
-    private record Use(long dataset, long backlog, long clients, long replicas) {
+    private record Usage(long dataset, long backlog, long clients, long replicas) {
         long total() {
             return dataset + overhead();
         }
@@ -38,10 +38,10 @@ final class MemoryReport {
         this.host = host;
     }
 
-    private Use measure() {
+    private Usage measure() {
         long replicas =
                 node.clients().all().stream().filter(client -> client.isReplica).count();
-        Use use = new Use(
+        Usage use = new Usage(
                 keyspace.memoryBytes(),
                 node.replication().backlogBytes(),
                 (node.clients().all().size() - replicas) * CLIENT_BYTES,
@@ -55,7 +55,7 @@ final class MemoryReport {
     }
 
     void info(StringBuilder text) {
-        Use use = measure();
+        Usage use = measure();
         bytes(text, "used_memory", use.total());
         bytes(text, "used_memory_rss", host.committedMemoryBytes());
         bytes(text, "used_memory_peak", peak);
@@ -72,11 +72,11 @@ final class MemoryReport {
         bytes(text, "maxmemory", node.config().get(Directives.MAXMEMORY));
         field(text, "maxmemory_policy", node.config().get(Directives.MAXMEMORY_POLICY));
         field(text, "mem_allocator", "jvm");
-        InfoSections.never(text, "active_defrag_running lazyfree_pending_objects lazyfreed_objects");
+        InfoSections.zeroFields(text, "active_defrag_running lazyfree_pending_objects lazyfreed_objects");
     }
 
     void stats(CommandCall call) {
-        Use use = measure();
+        Usage use = measure();
         ReplyWriter reply = call.reply();
         reply.map(11);
         reply.field("peak.allocated", peak);

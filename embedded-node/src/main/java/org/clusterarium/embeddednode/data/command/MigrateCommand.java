@@ -68,7 +68,7 @@ public final class MigrateCommand {
         RunningMigrate migration = running;
         if (input instanceof Input.Tick) {
             endIf(migration != null && migration.timedOut());
-            connections.closeRested(running == null ? null : running.peer());
+            connections.closeIdle(running == null ? null : running.peer());
         } else if (input instanceof Input.PeerLinkConnected connected) {
             connected(connected.link());
         } else if (input instanceof Input.PeerLinkReceived received) {

@@ -12,14 +12,14 @@ public final class NumKeys {
     private NumKeys() {}
 
     /** A key finder for commands that have numkeys at the given index. */
-    public static CommandSpec.KeyFinder at(int place) {
-        return args -> new ArrayList<>(found(args, place));
+    public static CommandSpec.KeyFinder at(int index) {
+        return args -> new ArrayList<>(found(args, index));
     }
 
     /** As {@link #at}, with a key to store the result in as first argument; no keys at all when their number is bad. */
-    static CommandSpec.KeyFinder withDestination(int place) {
+    static CommandSpec.KeyFinder withDestination(int index) {
         return args -> {
-            List<byte[]> found = found(args, place);
+            List<byte[]> found = found(args, index);
             List<byte[]> keys = new ArrayList<>();
             if (!found.isEmpty()) {
                 keys.add(args[1]);
@@ -29,17 +29,17 @@ public final class NumKeys {
         };
     }
 
-    private static List<byte[]> found(byte[][] args, int place) {
-        long count = place < args.length ? Arguments.integerOr(args[place], 0) : 0;
-        return count < 1 || count > args.length - place - 1
+    private static List<byte[]> found(byte[][] args, int index) {
+        long count = index < args.length ? Arguments.integerOr(args[index], 0) : 0;
+        return count < 1 || count > args.length - index - 1
                 ? List.of()
-                : Arrays.asList(args).subList(place + 1, place + 1 + (int) count);
+                : Arrays.asList(args).subList(index + 1, index + 1 + (int) count);
     }
 
     /** The keys after numkeys, which must be at least 1. Fails with the given error if numkeys exceeds the remaining arguments. */
-    static List<byte[]> read(byte[][] args, int place, String tooMany) {
-        long count = Arguments.atLeast(args[place], 1, "ERR numkeys should be greater than 0");
-        refuseIf(count > args.length - place - 1, tooMany);
-        return found(args, place);
+    static List<byte[]> read(byte[][] args, int index, String tooMany) {
+        long count = Arguments.atLeast(args[index], 1, "ERR numkeys should be greater than 0");
+        refuseIf(count > args.length - index - 1, tooMany);
+        return found(args, index);
     }
 }

@@ -15,7 +15,7 @@ final class ObjectCommands {
     private ObjectCommands() {}
 
     static List<CommandSpec> specs() {
-        return HelpCommand.family(
+        return HelpCommand.withHelp(
                 "object",
                 object(
                         "encoding",
@@ -34,7 +34,7 @@ final class ObjectCommands {
     }
 
     private static void requireCounters(CommandCall call, boolean wanted, String problem) {
-        if (call.keyspace().frequency().isCounted() != wanted) {
+        if (call.keyspace().frequency().isLfuActive() != wanted) {
             throw new CommandError("ERR An LFU maxmemory policy is " + problem + " not tracked. Please note that when "
                     + "switching between policies at runtime LRU and LFU data will take some time to adjust.");
         }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A cache of the connections to MIGRATE targets ({@code migrateGetSocket}, cluster.c). */
 final class PeerConnections {
     private static final int MAX = 64;
-    private static final long REST_MILLIS = 10_000;
+    private static final long MAX_IDLE_MILLIS = 10_000;
 
     private final NodeEnvironment node;
     private final Map<String, Peer> peers = new LinkedHashMap<>();
@@ -81,13 +81,13 @@ final class PeerConnections {
     }
 
     /** Closes connections that have been idle for over 10 seconds, except the one in use. */
-    void closeRested(@Nullable Peer inUse) {
-        List<Peer> rested = new ArrayList<>();
+    void closeIdle(@Nullable Peer inUse) {
+        List<Peer> idle = new ArrayList<>();
         for (Peer peer : peers.values()) {
-            if (peer != inUse && node.nowMillis() - peer.usedMillis > REST_MILLIS) {
-                rested.add(peer);
+            if (peer != inUse && node.nowMillis() - peer.usedMillis > MAX_IDLE_MILLIS) {
+                idle.add(peer);
             }
         }
-        rested.forEach(this::close);
+        idle.forEach(this::close);
     }
 }

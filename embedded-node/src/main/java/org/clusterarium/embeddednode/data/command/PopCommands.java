@@ -56,9 +56,9 @@ final class PopCommands {
 
     /** {@code numkeys key [key …] end [COUNT count]}. */
     private record MultiPop(List<byte[]> keys, End end, long count) {
-        static MultiPop of(byte[][] args, int place, ValueType type) {
-            List<byte[]> keys = NumKeys.read(args, place, "ERR syntax error");
-            List<byte[]> rest = Arguments.from(args, place + 1 + keys.size());
+        static MultiPop of(byte[][] args, int index, ValueType type) {
+            List<byte[]> keys = NumKeys.read(args, index, "ERR syntax error");
+            List<byte[]> rest = Arguments.from(args, index + 1 + keys.size());
             if (rest.isEmpty()) {
                 throw CommandError.syntax();
             }
@@ -136,10 +136,10 @@ final class PopCommands {
             throw CommandError.arity(name);
         }
         boolean counted = args.length == 3;
-        long most = counted ? Arguments.count(args[2]) : 1;
+        long max = counted ? Arguments.count(args[2]) : 1;
         ListValue list = TypedValues.find(call, ListValue.class);
         if (list != null) {
-            int count = (int) Math.min(most, list.size());
+            int count = (int) Math.min(max, list.size());
             if (counted) {
                 call.reply().array(count);
             }
@@ -157,13 +157,13 @@ final class PopCommands {
             throw CommandError.syntax();
         }
         boolean counted = args.length == 3;
-        long most = counted ? Arguments.count(args[2]) : 1;
+        long max = counted ? Arguments.count(args[2]) : 1;
         SortedSetValue set = TypedValues.find(call, SortedSetValue.class);
         if (set == null) {
             call.reply().array(0);
             return;
         }
-        int count = (int) Math.min(most, set.size());
+        int count = (int) Math.min(max, set.size());
         boolean nested = counted && call.reply().protocol() > 2;
         call.reply().array(nested ? count : 2 * count);
         take(call, args[1], set, end, count, nested);

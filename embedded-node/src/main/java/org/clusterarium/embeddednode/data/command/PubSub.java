@@ -71,13 +71,13 @@ public final class PubSub {
     void subscribe(Client client, Kind kind, byte[] name) {
         of(kind).add(client, name);
         count(client);
-        tell(client, kind, kind.subscribe, name);
+        confirm(client, kind, kind.subscribe, name);
     }
 
     void unsubscribe(Client client, Kind kind, byte[] name) {
         of(kind).remove(client, name);
         count(client);
-        tell(client, kind, kind.unsubscribe, name);
+        confirm(client, kind, kind.unsubscribe, name);
     }
 
     /** Ends all of a client's subscriptions of one kind. If it has none, it still gets a reply, with null as the name. */
@@ -85,11 +85,11 @@ public final class PubSub {
         List<byte[]> names = of(kind).of(client);
         names.forEach(name -> unsubscribe(client, kind, name));
         if (names.isEmpty()) {
-            tell(client, kind, kind.unsubscribe, NOTHING);
+            confirm(client, kind, kind.unsubscribe, NOTHING);
         }
     }
 
-    private void tell(Client client, Kind kind, String what, byte[] name) {
+    private void confirm(Client client, Kind kind, String what, byte[] name) {
         ReplyWriter reply = client.reply();
         reply.push(3);
         reply.bulk(what);

@@ -24,7 +24,7 @@ public final class PubSubCommands {
         List<CommandSpec> rows = subscriptions(pubsub);
         rows.add(command("publish", call -> publish(call, false)));
         rows.add(command("spublish", call -> publish(call, true)));
-        rows.addAll(HelpCommand.family(
+        rows.addAll(HelpCommand.withHelp(
                 "pubsub",
                 command("pubsub|channels", call -> channels(call, Kind.CHANNEL)),
                 command("pubsub|numsub", call -> counts(call, Kind.CHANNEL)),

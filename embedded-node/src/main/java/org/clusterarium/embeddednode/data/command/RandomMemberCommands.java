@@ -109,10 +109,10 @@ final class RandomMemberCommands {
         } else if (!counted) {
             one.accept(value);
         } else if (count >= 0) {
-            int most = (int) Math.min(value.size(), count);
-            ScoreReplies.open(call.reply(), most, pairs);
-            if (most > 0) {
-                several.accept(value, most);
+            int limit = (int) Math.min(value.size(), count);
+            ScoreReplies.open(call.reply(), limit, pairs);
+            if (limit > 0) {
+                several.accept(value, limit);
             }
         } else {
             refuseIf(count < -MAX_REPEATS, OUT_OF_RANGE);

@@ -35,14 +35,14 @@ final class RangeOptions {
     }
 
     /** Parses the two bounds at the given index and the options after them; fails with an error reply if they are invalid. */
-    SortedSetRange read(byte[][] args, int place) {
-        for (int at = place + 2; at < args.length; at++) {
+    SortedSetRange read(byte[][] args, int index) {
+        for (int at = index + 2; at < args.length; at++) {
             if (Arguments.is(args[at], "limit") && at + 2 < args.length) {
                 offset = Arguments.integer(args[at + 1]);
                 limit = Arguments.integer(args[at + 2]);
                 at += 2;
             } else {
-                take(args[at]);
+                parseFlag(args[at]);
             }
         }
         SortedSetRange.Kind chosen = kind == null ? SortedSetRange.Kind.RANK : kind;
@@ -57,10 +57,10 @@ final class RangeOptions {
             offset = 0;
         }
         boolean maxFirst = isDescending() && chosen != SortedSetRange.Kind.RANK;
-        return maxFirst ? chosen.of(args[place + 1], args[place]) : chosen.of(args[place], args[place + 1]);
+        return maxFirst ? chosen.of(args[index + 1], args[index]) : chosen.of(args[index], args[index + 1]);
     }
 
-    private void take(byte[] word) {
+    private void parseFlag(byte[] word) {
         if (scoresAllowed && Arguments.is(word, "withscores")) {
             withScores = true;
         } else if (descending == null && Arguments.is(word, "rev")) {

@@ -29,14 +29,14 @@ final class RunningMigrate {
     private final MigrateRequest request;
     private final List<byte[]> keys;
     /** The keys that the target has accepted. */
-    private final List<byte[]> taken = new ArrayList<>();
+    private final List<byte[]> accepted = new ArrayList<>();
 
     private PeerConnections.Peer peer;
     private PeerReplies replies = new PeerReplies();
     private boolean mayRetry = true;
     private int repliesBeforeKeys;
     private int received;
-    private long heardMillis;
+    private long lastActivityMillis;
     private boolean refusedBeforeKeys;
     private @Nullable String error;
 
@@ -54,7 +54,7 @@ final class RunningMigrate {
         this.source = source;
         this.request = request;
         this.keys = keys;
-        this.heardMillis = node.nowMillis();
+        this.lastActivityMillis = node.nowMillis();
         this.peer = connections.to(request.target());
     }
 
@@ -75,7 +75,7 @@ final class RunningMigrate {
         if (!peer.connected) {
             return;
         }
-        heardMillis = node.nowMillis();
+        lastActivityMillis = node.nowMillis();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         boolean selects = peer.db != request.target().db();
         repliesBeforeKeys = (request.auth().length > 0 ? 1 : 0) + (selects ? 1 : 0);
@@ -88,13 +88,13 @@ final class RunningMigrate {
         for (byte[] key : keys) {
             Entry entry = source.peek(key);
             if (entry != null) {
-                out.writeBytes(CommandEncoder.encode(restoring(restore, entry)));
+                out.writeBytes(CommandEncoder.encode(restoreCommand(restore, entry)));
             }
         }
         node.emit(new Effect.SendPeerLink(peer.link, out.toByteArray()));
     }
 
-    private byte[][] restoring(byte[] restore, Entry entry) {
+    private byte[][] restoreCommand(byte[] restore, Entry entry) {
         long expireAt = source.expireAt(entry);
         long ttl = expireAt == KeyspaceVisitor.NO_EXPIRY ? 0 : Math.max(1, expireAt - node.nowMillis());
         byte[] payload = DumpPayload.of(entry.value(), node.config().get(Directives.RDBCOMPRESSION));
@@ -106,7 +106,7 @@ final class RunningMigrate {
 
     /** Processes bytes from the target. Returns true when the migration is over. */
     boolean received(byte[] bytes) {
-        heardMillis = node.nowMillis();
+        lastActivityMillis = node.nowMillis();
         try {
             for (String line : replies.add(bytes)) {
                 reply(line);
@@ -129,7 +129,7 @@ final class RunningMigrate {
             }
             refusedBeforeKeys = refusedBeforeKeys || key < 0;
         } else if (key >= 0 && key < keys.size() && !refusedBeforeKeys) {
-            taken.add(keys.get(key));
+            accepted.add(keys.get(key));
         }
     }
 
@@ -152,7 +152,7 @@ final class RunningMigrate {
 
     /** Whether the target has sent nothing for longer than the timeout. If so, closes the connection; there is no retry. */
     boolean timedOut() {
-        if (node.nowMillis() - heardMillis <= request.timeoutMillis()) {
+        if (node.nowMillis() - lastActivityMillis <= request.timeoutMillis()) {
             return false;
         }
         connections.close(peer);
@@ -166,7 +166,7 @@ final class RunningMigrate {
 
     /** Deletes the moved keys, propagates the deletion to replicas and the AOF, and replies to the client. */
     void finish() {
-        if (!request.copy() && !taken.isEmpty()) {
+        if (!request.copy() && !accepted.isEmpty()) {
             if (node.replication().isReplica()) {
                 error = "READONLY This node became a replica while keys moved; they are still here.";
             } else {
@@ -182,7 +182,7 @@ final class RunningMigrate {
 
     private void delete() {
         List<byte[]> command = new ArrayList<>(List.of(DEL));
-        for (byte[] key : taken) {
+        for (byte[] key : accepted) {
             if (source.remove(key)) {
                 source.event(EventClass.GENERIC, "del", key);
                 command.add(key);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** SCAN, HSCAN, SSCAN and ZSCAN (scanGenericCommand, db.c). */
 final class ScanCommands {
     /** How many empty buckets a call may visit for each element that COUNT asks for. */
-    private static final long EMPTY_PLACES = 10;
+    private static final long EMPTY_BUCKETS_PER_ELEMENT = 10;
 
     private ScanCommands() {}
 
@@ -34,13 +34,13 @@ final class ScanCommands {
     private static void keys(CommandCall call) {
         Scan scan = new Scan(call.args(), 1, true);
         Database db = call.db();
-        long places = Math.min(Integer.MAX_VALUE, scan.count * EMPTY_PLACES);
+        long bucketsLeft = Math.min(Integer.MAX_VALUE, scan.count * EMPTY_BUCKETS_PER_ELEMENT);
         do {
             scan.cursor = db.scan(scan.cursor, entry -> scan.found.add(entry.key()));
-        } while (scan.cursor != 0 && --places > 0 && scan.found.size() < scan.count);
+        } while (scan.cursor != 0 && --bucketsLeft > 0 && scan.found.size() < scan.count);
         scan.found.removeIf(key -> {
             Entry entry = db.peek(key);
-            return entry == null || !scan.wants(entry);
+            return entry == null || !scan.matches(entry);
         });
         answer(call.reply(), scan.cursor, scan.found);
     }
@@ -50,7 +50,7 @@ final class ScanCommands {
                 call,
                 HashValue.class,
                 (hash, scan) -> hash.scan(scan.cursor, (field, value) -> {
-                    if (scan.wants(field)) {
+                    if (scan.matches(field)) {
                         scan.found.add(field);
                         scan.found.add(value);
                     }
@@ -62,7 +62,7 @@ final class ScanCommands {
                 call,
                 SetValue.class,
                 (set, scan) -> set.scan(scan.cursor, member -> {
-                    if (scan.wants(member)) {
+                    if (scan.matches(member)) {
                         scan.found.add(member);
                     }
                 }));
@@ -73,7 +73,7 @@ final class ScanCommands {
                 call,
                 SortedSetValue.class,
                 (set, scan) -> set.scan(scan.cursor, member -> {
-                    if (scan.wants(member.key())) {
+                    if (scan.matches(member.key())) {
                         scan.found.add(member.key());
                         scan.found.add(Arguments.bytes(set.storedText(member, call.reply()::text)));
                     }
@@ -93,10 +93,10 @@ final class ScanCommands {
             return;
         }
         Scan scan = new Scan(call.args(), 2, false);
-        long places = scan.count * EMPTY_PLACES;
+        long bucketsLeft = scan.count * EMPTY_BUCKETS_PER_ELEMENT;
         do {
             scan.cursor = step.applyAsLong(value, scan);
-        } while (scan.cursor != 0 && places-- > 0 && scan.found.size() < scan.count);
+        } while (scan.cursor != 0 && bucketsLeft-- > 0 && scan.found.size() < scan.count);
         answer(call.reply(), scan.cursor, scan.found);
     }
 
@@ -123,7 +123,7 @@ final class ScanCommands {
                 if (at + 1 == args.length) {
                     throw CommandError.syntax();
                 }
-                take(args[at], args[at + 1], ofKeys);
+                parseOption(args[at], args[at + 1], ofKeys);
             }
         }
 
@@ -142,7 +142,7 @@ final class ScanCommands {
             }
         }
 
-        private void take(byte[] word, byte[] value, boolean ofKeys) {
+        private void parseOption(byte[] word, byte[] value, boolean ofKeys) {
             if (Arguments.is(word, "count")) {
                 long wanted = Arguments.integer(value);
                 if (wanted < 1) {
@@ -158,12 +158,12 @@ final class ScanCommands {
             }
         }
 
-        boolean wants(byte[] name) {
+        boolean matches(byte[] name) {
             return pattern == null || pattern.matchesAll() || pattern.matches(name);
         }
 
-        boolean wants(Entry entry) {
-            return wants(entry.key())
+        boolean matches(Entry entry) {
+            return matches(entry.key())
                     && (type == null || type.equals(entry.value().type().wireName()));
         }
     }

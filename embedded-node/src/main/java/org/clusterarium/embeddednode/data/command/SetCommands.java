@@ -174,9 +174,9 @@ final class SetCommands {
     }
 
     /** Parses {@code LIMIT n} from the given index on; 0 if there is no limit. */
-    static long limit(byte[][] args, int place) {
+    static long limit(byte[][] args, int index) {
         long limit = 0;
-        for (int at = place; at < args.length; at += 2) {
+        for (int at = index; at < args.length; at += 2) {
             if (!Arguments.is(args[at], "limit") || at + 1 == args.length) {
                 throw CommandError.syntax();
             }

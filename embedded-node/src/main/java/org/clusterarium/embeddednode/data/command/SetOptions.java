@@ -64,6 +64,6 @@ final class SetOptions {
 
     /** Absolute Unix milliseconds, or -1 when no expiry was given. */
     long expireAt(long nowMillis, String command) {
-        return unit == null || expiry == null ? -1 : unit.positive(expiry, nowMillis, command);
+        return unit == null || expiry == null ? -1 : unit.parsePositive(expiry, nowMillis, command);
     }
 }

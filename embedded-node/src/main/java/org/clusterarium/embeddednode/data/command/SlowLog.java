@@ -17,7 +17,7 @@ import org.clusterarium.embeddednode.core.ServerEnvironment;
 public final class SlowLog {
     private static final int MAX_ARGUMENTS = 32;
     private static final int MAX_BYTES = 128;
-    private static final int SHOWN = 10;
+    private static final int DEFAULT_COUNT = 10;
 
     private record Entry(long id, long unixSeconds, long micros, byte[][] args, String address, String name) {}
 
@@ -66,7 +66,7 @@ public final class SlowLog {
     }
 
     public List<CommandSpec> specs() {
-        return HelpCommand.family(
+        return HelpCommand.withHelp(
                 "slowlog",
                 command("slowlog|get", this::get),
                 command("slowlog|len", call -> call.reply().integer(entries.size())),
@@ -78,7 +78,7 @@ public final class SlowLog {
 
     private void get(CommandCall call) {
         byte[][] args = call.args();
-        long wanted = SHOWN;
+        long wanted = DEFAULT_COUNT;
         if (args.length > 3) {
             throw CommandError.unknownSubcommand("slowlog", args[1]);
         }

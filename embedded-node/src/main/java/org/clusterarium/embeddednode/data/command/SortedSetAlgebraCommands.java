@@ -58,19 +58,19 @@ final class SortedSetAlgebraCommands {
     }
 
     /** The input sets named by {@code numkeys key [key …]} at the given index. */
-    private static List<ScoreSource> sources(CommandCall call, int place, String command) {
+    private static List<ScoreSource> sources(CommandCall call, int index, String command) {
         byte[][] args = call.args();
-        long keys = Arguments.integer(args[place]);
+        long keys = Arguments.integer(args[index]);
         if (keys < 1) {
             throw new CommandError("ERR at least 1 input key is needed for '" + command + "' command");
         }
-        if (keys > args.length - place - 1) {
+        if (keys > args.length - index - 1) {
             throw CommandError.syntax();
         }
         Database db = call.db();
         List<ScoreSource> sources = new ArrayList<>();
-        for (int at = place + 1; at <= place + keys; at++) {
-            sources.add(ScoreSource.of(place == 1 ? db.read(args[at]) : db.find(args[at])));
+        for (int at = index + 1; at <= index + keys; at++) {
+            sources.add(ScoreSource.of(index == 1 ? db.read(args[at]) : db.find(args[at])));
         }
         return sources;
     }
@@ -113,16 +113,16 @@ final class SortedSetAlgebraCommands {
     private static void intersection(List<ScoreSource> sources, AlgebraOptions options, ScoreSource.Visitor visitor) {
         ScoreSource smallest = sources.get(0);
         smallest.forEach((member, score) -> {
-            double together = smallest.weighted(score);
+            double aggregation = smallest.weighted(score);
             for (int at = 1; at < sources.size(); at++) {
                 ScoreSource other = sources.get(at);
                 double found = other.score(member);
                 if (Double.isNaN(found)) {
                     return true;
                 }
-                together = options.applyAsDouble(together, other.weight() * found);
+                aggregation = options.applyAsDouble(aggregation, other.weight() * found);
             }
-            return visitor.visit(member, together);
+            return visitor.visit(member, aggregation);
         });
     }
 
@@ -145,33 +145,33 @@ final class SortedSetAlgebraCommands {
         private static final DoubleBinaryOperator MAX = (first, second) -> second > first ? second : first;
 
         private final boolean aggregates;
-        private final boolean shows;
-        private DoubleBinaryOperator together = SUM;
+        private final boolean allowsWithScores;
+        private DoubleBinaryOperator aggregation = SUM;
         private boolean withScores;
 
         /**
          * Options of a command.
          *
          * @param aggregates whether it has WEIGHTS and AGGREGATE
-         * @param shows whether it has WITHSCORES
+         * @param allowsWithScores whether it has WITHSCORES
          */
-        AlgebraOptions(boolean aggregates, boolean shows) {
+        AlgebraOptions(boolean aggregates, boolean allowsWithScores) {
             this.aggregates = aggregates;
-            this.shows = shows;
+            this.allowsWithScores = allowsWithScores;
         }
 
         /** Reads options from that place on and gives the sources their weights; an error reply when they are bad. */
-        void read(byte[][] args, int place, List<ScoreSource> sources) {
-            int at = place;
+        void read(byte[][] args, int index, List<ScoreSource> sources) {
+            int at = index;
             while (at < args.length) {
                 int left = args.length - at;
                 if (aggregates && left > sources.size() && Arguments.is(args[at], "weights")) {
                     for (ScoreSource source : sources) {
-                        source.weight(Arguments.floating(args[++at], "ERR weight value is not a float"));
+                        source.weight(Arguments.parseDouble(args[++at], "ERR weight value is not a float"));
                     }
                 } else if (aggregates && left > 1 && Arguments.is(args[at], "aggregate")) {
-                    together = aggregate(args[++at]);
-                } else if (shows && Arguments.is(args[at], "withscores")) {
+                    aggregation = aggregate(args[++at]);
+                } else if (allowsWithScores && Arguments.is(args[at], "withscores")) {
                     withScores = true;
                 } else {
                     throw CommandError.syntax();
@@ -199,7 +199,7 @@ final class SortedSetAlgebraCommands {
 
         @Override
         public double applyAsDouble(double first, double second) {
-            return together.applyAsDouble(first, second);
+            return aggregation.applyAsDouble(first, second);
         }
     }
 }

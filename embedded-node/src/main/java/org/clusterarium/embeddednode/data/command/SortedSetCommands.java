@@ -153,7 +153,7 @@ final class SortedSetCommands {
     private static double[] scores(byte[][] args, int from) {
         double[] scores = new double[(args.length - from) / 2];
         for (int pair = 0; pair < scores.length; pair++) {
-            scores[pair] = Arguments.floating(args[from + 2 * pair], "ERR value is not a valid float");
+            scores[pair] = Arguments.parseDouble(args[from + 2 * pair], "ERR value is not a valid float");
         }
         return scores;
     }
@@ -180,23 +180,23 @@ final class SortedSetCommands {
 
         private void update(SortedSetValue set, ScoredMember found, double wanted, int options) {
             double old = found.score();
-            double made = (options & INCR) == 0 ? wanted : old + wanted;
-            if (Double.isNaN(made)) {
+            double newScore = (options & INCR) == 0 ? wanted : old + wanted;
+            if (Double.isNaN(newScore)) {
                 throw new CommandError("ERR resulting score is not a number (NaN)");
             }
-            if (((options & GT) != 0 && made <= old) || ((options & LT) != 0 && made >= old)) {
+            if (((options & GT) != 0 && newScore <= old) || ((options & LT) != 0 && newScore >= old)) {
                 return;
             }
-            if (made != old) {
-                set.move(found, made);
+            if (newScore != old) {
+                set.updateScore(found, newScore);
                 updated++;
             }
-            done(made);
+            done(newScore);
         }
 
-        private void done(double made) {
+        private void done(double newScore) {
             done = true;
-            score = made;
+            score = newScore;
         }
     }
 }

@@ -17,11 +17,11 @@ interface SortedSetRange {
         },
         SCORE {
             @Override
-            SortedSetRange of(byte[] least, byte[] most) {
-                double min = score(least);
-                double max = score(most);
-                boolean above = isExclusive(least);
-                boolean below = isExclusive(most);
+            SortedSetRange of(byte[] minArg, byte[] maxArg) {
+                double min = score(minArg);
+                double max = score(maxArg);
+                boolean above = isExclusive(minArg);
+                boolean below = isExclusive(maxArg);
                 return between(
                         (score, member) -> above ? score <= min : score < min,
                         (score, member) -> below ? score < max : score <= max);
@@ -29,15 +29,15 @@ interface SortedSetRange {
         },
         LEX {
             @Override
-            SortedSetRange of(byte[] least, byte[] most) {
-                checkName(least);
-                checkName(most);
-                return between(limit(least, isExclusive(least)), limit(most, !isExclusive(most)));
+            SortedSetRange of(byte[] minArg, byte[] maxArg) {
+                checkName(minArg);
+                checkName(maxArg);
+                return between(limit(minArg, isExclusive(minArg)), limit(maxArg, !isExclusive(maxArg)));
             }
         };
 
         /** The range; an error reply for bad arguments. */
-        abstract SortedSetRange of(byte[] least, byte[] most);
+        abstract SortedSetRange of(byte[] minArg, byte[] maxArg);
     }
 
     /** Ranks {@code from <= rank < to}. */
@@ -85,12 +85,12 @@ interface SortedSetRange {
     }
 
     /** A lexicographical bound just before or just after the given member name. */
-    private static ScoreBound limit(byte[] argument, boolean behind) {
+    private static ScoreBound limit(byte[] argument, boolean after) {
         if (argument[0] == '-' || argument[0] == '+') {
             boolean all = argument[0] == '+';
             return (score, member) -> all;
         }
         byte[] name = Arrays.copyOfRange(argument, 1, argument.length);
-        return (score, member) -> Arrays.compareUnsigned(member, name) < (behind ? 1 : 0);
+        return (score, member) -> Arrays.compareUnsigned(member, name) < (after ? 1 : 0);
     }
 }

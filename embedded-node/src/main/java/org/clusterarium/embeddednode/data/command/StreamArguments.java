@@ -17,7 +17,7 @@ final class StreamArguments {
     private StreamArguments() {}
 
     /** The id argument of XADD; it is incomplete if its sequence number is {@code *}. */
-    record GivenId(StreamId id, boolean whole) {}
+    record GivenId(StreamId id, boolean complete) {}
 
     private static CommandError invalid() {
         return new CommandError("ERR Invalid stream ID specified as stream command argument");
@@ -71,7 +71,7 @@ final class StreamArguments {
 
     /** Parses the start of an interval; the prefix {@code (} makes it exclusive. */
     static StreamId from(byte[] argument) {
-        StreamId id = isOpen(argument) ? id(shortened(argument)).next() : idOrEdge(argument, 0);
+        StreamId id = isExclusive(argument) ? id(withoutParenthesis(argument)).next() : idOrEdge(argument, 0);
         if (id == null) {
             throw new CommandError("ERR invalid start ID for the interval");
         }
@@ -80,10 +80,10 @@ final class StreamArguments {
 
     /** Parses the end of an interval; the prefix {@code (} makes it exclusive. A missing sequence number is the maximum. */
     static StreamId to(byte[] argument) {
-        if (!isOpen(argument)) {
+        if (!isExclusive(argument)) {
             return idOrEdge(argument, -1);
         }
-        String text = text(shortened(argument));
+        String text = text(withoutParenthesis(argument));
         StreamId open = text.equals("-") || text.equals("+") ? null : parse(text, -1);
         if (open == null) {
             throw invalid();
@@ -95,11 +95,11 @@ final class StreamArguments {
         return id;
     }
 
-    private static boolean isOpen(byte[] argument) {
+    private static boolean isExclusive(byte[] argument) {
         return argument.length > 1 && argument[0] == '(';
     }
 
-    private static byte[] shortened(byte[] argument) {
+    private static byte[] withoutParenthesis(byte[] argument) {
         return Arrays.copyOfRange(argument, 1, argument.length);
     }
 

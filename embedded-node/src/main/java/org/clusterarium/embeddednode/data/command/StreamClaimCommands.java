@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class StreamClaimCommands {
     private static final int ATTEMPTS_PER_ENTRY = 10;
     private static final long MAX_ENTRIES = Long.MAX_VALUE / 16;
-    private static final long MAX_REMEMBERED = 1L << 40;
+    private static final long MAX_ALLOCATABLE_COUNT = 1L << 40;
 
     private StreamClaimCommands() {}
 
@@ -141,15 +141,15 @@ final class StreamClaimCommands {
                 }
                 return;
             }
-            if (pending == null && !options.force || pending != null && isTooFresh(pending)) {
+            if (pending == null && !options.force || pending != null && isBelowMinIdle(pending)) {
                 return;
             }
             long before = pending == null ? 1 : pending.deliveries();
             long deliveries = options.retryCount >= 0 ? options.retryCount : before + (justId ? 0 : 1);
-            give(id, options.deliveredMillis, deliveries);
+            assign(id, options.deliveredMillis, deliveries);
         }
 
-        boolean isTooFresh(StreamPending pending) {
+        boolean isBelowMinIdle(StreamPending pending) {
             return minIdle > 0 && call.keyspace().nowMillis() - pending.deliveredMillis() < minIdle;
         }
 
@@ -159,7 +159,7 @@ final class StreamClaimCommands {
             group.acknowledge(pending.id());
         }
 
-        void give(StreamId id, long deliveredMillis, long deliveries) {
+        void assign(StreamId id, long deliveredMillis, long deliveries) {
             StreamPending given = group.assign(id, consumer(), deliveredMillis, deliveries);
             if (justId) {
                 StreamReplies.id(call.reply(), id);
@@ -210,7 +210,7 @@ final class StreamClaimCommands {
         if (stream == null || group == null) {
             throw StreamReplies.noGroup(args[1], args[2]);
         }
-        if (count > MAX_REMEMBERED) {
+        if (count > MAX_ALLOCATABLE_COUNT) {
             throw new CommandError("ERR Insufficient memory, failed allocating transient memory, COUNT too high.");
         }
         claimFrom(new Claiming(call, stream, group, minIdle, justId), from, count);
@@ -236,9 +236,9 @@ final class StreamClaimCommands {
                 claiming.forget(at);
                 deleted.add(at.id());
                 left--;
-            } else if (!claiming.isTooFresh(at)) {
+            } else if (!claiming.isBelowMinIdle(at)) {
                 long deliveries = at.deliveries() + (claiming.justId ? 0 : 1);
-                claiming.give(at.id(), claiming.call.keyspace().nowMillis(), deliveries);
+                claiming.assign(at.id(), claiming.call.keyspace().nowMillis(), deliveries);
                 left--;
             }
             at = next;

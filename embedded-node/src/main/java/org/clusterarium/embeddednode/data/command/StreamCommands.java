@@ -36,7 +36,7 @@ final class StreamCommands {
             throw CommandError.arity("xadd");
         }
         StreamArguments.GivenId given = options.id;
-        if (given != null && given.whole() && given.id().equals(StreamId.ZERO)) {
+        if (given != null && given.complete() && given.id().equals(StreamId.ZERO)) {
             throw new CommandError("ERR The ID specified in XADD must be greater than 0-0");
         }
         StreamValue stream = TypedValues.find(call, StreamValue.class);
@@ -60,7 +60,7 @@ final class StreamCommands {
         if (options.isTrimming() && stream.trim(options.trim()) > 0) {
             call.db().event(EventClass.STREAM, "xtrim", args[1]);
         }
-        boolean exact = given != null && given.whole();
+        boolean exact = given != null && given.complete();
         if (!exact || options.isApproximate()) {
             byte[][] command = options.isApproximate() ? options.exact(args, stream) : args.clone();
             command[options.end] = exact ? args[options.end] : text;
@@ -74,7 +74,7 @@ final class StreamCommands {
             throw new CommandError("ERR The stream has exhausted the last possible ID, unable to add more items");
         }
         StreamId id = given == null ? automatic(last, now) : given.id();
-        if (given != null && !given.whole() && id.millis() == last.millis()) {
+        if (given != null && !given.complete() && id.millis() == last.millis()) {
             id = new StreamId(id.millis(), last.sequence() + 1);
         }
         if (id.compareTo(last) <= 0) {

@@ -23,7 +23,7 @@ final class StreamGroupCommands {
     private StreamGroupCommands() {}
 
     static List<CommandSpec> specs() {
-        List<CommandSpec> rows = new ArrayList<>(HelpCommand.family(
+        List<CommandSpec> rows = new ArrayList<>(HelpCommand.withHelp(
                 "xgroup",
                 command("xgroup|create", StreamGroupCommands::create),
                 command("xgroup|setid", StreamGroupCommands::setId),

@@ -17,19 +17,19 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 
 /** XINFO ({@code xinfoCommand}, t_stream.c). */
 final class StreamInfoCommands {
-    private static final long COUNT = 10;
+    private static final long DEFAULT_COUNT = 10;
 
     private StreamInfoCommands() {}
 
     static List<CommandSpec> specs() {
-        return HelpCommand.family(
+        return HelpCommand.withHelp(
                 "xinfo",
                 command("xinfo|consumers", StreamInfoCommands::consumers),
                 command("xinfo|groups", StreamInfoCommands::groups),
                 command("xinfo|stream", StreamInfoCommands::stream));
     }
 
-    private static StreamValue found(CommandCall call) {
+    private static StreamValue requireStream(CommandCall call) {
         StreamValue stream = TypedValues.read(call, call.args()[2], StreamValue.class);
         if (stream == null) {
             throw new CommandError("ERR no such key");
@@ -39,7 +39,7 @@ final class StreamInfoCommands {
 
     private static void consumers(CommandCall call) {
         byte[][] args = call.args();
-        StreamGroup group = found(call).group(args[3]);
+        StreamGroup group = requireStream(call).group(args[3]);
         if (group == null) {
             throw StreamGroupCommands.noGroup(args[2], args[3]);
         }
@@ -54,7 +54,7 @@ final class StreamInfoCommands {
     }
 
     private static void groups(CommandCall call) {
-        StreamValue stream = found(call);
+        StreamValue stream = requireStream(call);
         ReplyWriter reply = call.reply();
         reply.array(stream.groups().size());
         for (StreamGroup group : stream.groups()) {
@@ -75,12 +75,12 @@ final class StreamInfoCommands {
     private static void progress(ReplyWriter reply, StreamValue stream, StreamGroup group) {
         reply.bulk("entries-read");
         long read = group.entriesRead();
-        known(reply, read == StreamGroup.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(read));
+        integerOrNull(reply, read == StreamGroup.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(read));
         reply.bulk("lag");
-        known(reply, stream.lag(group));
+        integerOrNull(reply, stream.lag(group));
     }
 
-    private static void known(ReplyWriter reply, OptionalLong value) {
+    private static void integerOrNull(ReplyWriter reply, OptionalLong value) {
         if (value.isEmpty()) {
             reply.nullBulk();
         } else {
@@ -90,7 +90,7 @@ final class StreamInfoCommands {
 
     private static void stream(CommandCall call) {
         byte[][] args = call.args();
-        StreamValue stream = found(call);
+        StreamValue stream = requireStream(call);
         boolean full = args.length > 3;
         long count = full ? count(args) : 0;
         ReplyWriter reply = call.reply();
@@ -109,7 +109,7 @@ final class StreamInfoCommands {
             reply.array(stream.groups(), group -> full(reply, stream, group, count));
         } else {
             reply.field("groups", stream.groups().size());
-            edges(reply, stream);
+            firstAndLastEntry(reply, stream);
         }
     }
 
@@ -120,24 +120,24 @@ final class StreamInfoCommands {
         if (!wellFormed) {
             throw CommandError.subcommandSyntax("xinfo", args[1]);
         }
-        long count = args.length == 4 ? COUNT : Arguments.integer(args[5]);
-        return count < 0 ? COUNT : count;
+        long count = args.length == 4 ? DEFAULT_COUNT : Arguments.integer(args[5]);
+        return count < 0 ? DEFAULT_COUNT : count;
     }
 
-    private static void edges(ReplyWriter reply, StreamValue stream) {
+    private static void firstAndLastEntry(ReplyWriter reply, StreamValue stream) {
         reply.bulk("first-entry");
         if (stream.length() == 0) {
             reply.nullBulk();
         }
-        stream.forward(StreamId.ZERO, StreamId.MAX, entry -> only(reply, entry));
+        stream.forward(StreamId.ZERO, StreamId.MAX, entry -> writeAndStop(reply, entry));
         reply.bulk("last-entry");
         if (stream.length() == 0) {
             reply.nullBulk();
         }
-        stream.backward(StreamId.ZERO, StreamId.MAX, entry -> only(reply, entry));
+        stream.backward(StreamId.ZERO, StreamId.MAX, entry -> writeAndStop(reply, entry));
     }
 
-    private static boolean only(ReplyWriter reply, StreamEntry entry) {
+    private static boolean writeAndStop(ReplyWriter reply, StreamEntry entry) {
         StreamReplies.entry(reply, entry);
         return false;
     }

@@ -165,7 +165,7 @@ final class StreamReadCommands {
             if (isHistory) {
                 history(consumer, after);
             } else {
-                news(consumer);
+                deliverNewEntries(consumer);
             }
             call.changed(1);
             return true;
@@ -186,7 +186,7 @@ final class StreamReadCommands {
             return consumer;
         }
 
-        private void news(StreamConsumer consumer) {
+        private void deliverNewEntries(StreamConsumer consumer) {
             StreamId from = group.lastDelivered().next();
             int mark = call.reply().length();
             int[] shown = {0};

@@ -75,7 +75,7 @@ final class StringCommands {
 
     private static void mget(CommandCall call) {
         byte[][] args = call.args();
-        call.db().expect(args, 1, 1);
+        call.db().prefetch(args, 1, 1);
         call.reply().array(args.length - 1);
         for (int at = 1; at < args.length; at++) {
             Entry entry = call.db().read(args[at]);
@@ -155,7 +155,7 @@ final class StringCommands {
             call.reply().integer(old.length());
             return;
         }
-        if (offset > Strings.LONGEST) {
+        if (offset > Strings.MAX_LENGTH) {
             Strings.checkLength(offset);
         }
         Strings.checkLength(offset + args[3].length);
@@ -307,7 +307,7 @@ final class StringCommands {
 
     private static void setWithExpiry(CommandCall call, ExpiryTime unit, String name) {
         byte[][] args = call.args();
-        long expireAt = unit.positive(args[2], call.keyspace().nowMillis(), name);
+        long expireAt = unit.parsePositive(args[2], call.keyspace().nowMillis(), name);
         Database db = call.db();
         db.expireAt(db.set(args[1], new StringValue(args[3])), expireAt);
         call.changed(1);
@@ -352,7 +352,7 @@ final class StringCommands {
 
     private static void storePairs(CommandCall call) {
         byte[][] args = call.args();
-        call.db().expect(args, 1, 2);
+        call.db().prefetch(args, 1, 2);
         for (int at = 1; at < args.length; at += 2) {
             call.db().set(args[at], new StringValue(args[at + 1]));
         }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Helpers that get the string value of an entry and check its type and length. */
 final class Strings {
     /** {@code proto-max-bulk-len}'s default: no string may grow beyond it (checkStringLength, t_string.c). */
-    static final long LONGEST = 512L << 20;
+    static final long MAX_LENGTH = 512L << 20;
 
     private Strings() {}
 
@@ -25,7 +25,7 @@ final class Strings {
     }
 
     static void checkLength(long length) {
-        if (length > LONGEST) {
+        if (length > MAX_LENGTH) {
             throw new CommandError("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
         }
     }

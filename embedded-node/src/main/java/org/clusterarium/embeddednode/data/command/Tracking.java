@@ -77,7 +77,7 @@ public final class Tracking {
             TrackingMode mode = client.tracking;
             if (mode != null && wants(client, mode, byServer)) {
                 mode.prefixes.forEach((prefix, keys) -> {
-                    if (begins(key, prefix)) {
+                    if (startsWith(key, prefix)) {
                         keys.add(key);
                     }
                 });
@@ -85,7 +85,7 @@ public final class Tracking {
         }
     }
 
-    static boolean begins(byte[] key, byte[] prefix) {
+    static boolean startsWith(byte[] key, byte[] prefix) {
         return key.length >= prefix.length && Arrays.equals(Arrays.copyOf(key, prefix.length), prefix);
     }
 
@@ -121,8 +121,8 @@ public final class Tracking {
     /** Called at the end of a step: sends the BCAST invalidations, and evicts the oldest keys beyond {@code tracking-table-max-keys}. */
     public void sendPending() {
         sendFlush();
-        long most = node.config().get(Directives.TRACKING_TABLE_MAX_KEYS);
-        while (most > 0 && readers.size() > most) {
+        long maxKeys = node.config().get(Directives.TRACKING_TABLE_MAX_KEYS);
+        while (maxKeys > 0 && readers.size() > maxKeys) {
             invalidate(readers.keySet().iterator().next().getBytes(StandardCharsets.ISO_8859_1), true);
         }
         forEach((client, mode) -> mode.prefixes.values().forEach(keys -> {

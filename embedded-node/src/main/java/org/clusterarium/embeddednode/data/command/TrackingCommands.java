@@ -110,7 +110,7 @@ final class TrackingCommands {
     private static void refuseOverlap(byte[] prefix, Collection<byte[]> others, String which) {
         for (byte[] other : others) {
             refuseIf(
-                    Tracking.begins(prefix, other) || Tracking.begins(other, prefix),
+                    Tracking.startsWith(prefix, other) || Tracking.startsWith(other, prefix),
                     "ERR Prefix '" + Arguments.text(prefix) + "' overlaps with " + which + " prefix '"
                             + Arguments.text(other) + "'. Prefixes for a single client must not overlap.");
         }

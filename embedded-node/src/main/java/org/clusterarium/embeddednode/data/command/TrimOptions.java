@@ -27,8 +27,8 @@ final class TrimOptions {
 
     private boolean byLength;
     private boolean wholeNodes;
-    private long most;
-    private @Nullable StreamId least;
+    private long maxLen;
+    private @Nullable StreamId minId;
     private int threshold;
     private long limit = -1;
 
@@ -49,7 +49,7 @@ final class TrimOptions {
     }
 
     boolean isTrimming() {
-        return byLength || least != null;
+        return byLength || minId != null;
     }
 
     boolean isApproximate() {
@@ -62,12 +62,12 @@ final class TrimOptions {
             boolean more = at + 1 < args.length;
             if (Arguments.is(args[at], "maxlen") && more) {
                 at = strategy(args, at);
-                most = Arguments.integer(args[at]);
-                refuseIf(most < 0, "ERR The MAXLEN argument must be >= 0.");
+                maxLen = Arguments.integer(args[at]);
+                refuseIf(maxLen < 0, "ERR The MAXLEN argument must be >= 0.");
                 byLength = true;
             } else if (Arguments.is(args[at], "minid") && more) {
                 at = strategy(args, at);
-                least = StreamArguments.id(args[at]);
+                minId = StreamArguments.id(args[at]);
             } else if (Arguments.is(args[at], "limit") && more) {
                 limit = Arguments.integer(args[++at]);
                 refuseIf(limit < 0, "ERR The LIMIT argument must be >= 0.");
@@ -115,7 +115,7 @@ final class TrimOptions {
     }
 
     StreamTrim trim() {
-        return new StreamTrim(most, least, wholeNodes, limit);
+        return new StreamTrim(maxLen, minId, wholeNodes, limit);
     }
 
     /** The command with approximate trimming replaced by its exact outcome, so that replicas and the AOF get the same result. */

@@ -52,7 +52,7 @@ final class TypedValues {
     private static <T extends Value> @Nullable T shown(
             Database db, @Nullable Entry entry, Class<T> type, boolean reads) {
         T value = of(entry, type);
-        return entry != null && value instanceof HashValue hash ? type.cast(db.shown(entry, hash, reads)) : value;
+        return entry != null && value instanceof HashValue hash ? type.cast(db.visibleHash(entry, hash, reads)) : value;
     }
 
     /** Stores a new, empty value under a key. */

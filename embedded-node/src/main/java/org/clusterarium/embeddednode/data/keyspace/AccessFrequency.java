@@ -8,18 +8,18 @@ import org.clusterarium.embeddednode.config.NodeConfig;
  * 8 bits hold the counter, the bits above hold the minute.
  */
 public final class AccessFrequency {
-    private static final int FIRST = 5;
+    private static final int INITIAL_COUNTER = 5;
     private static final int MAX = 255;
     private static final int MINUTES = 0xffff;
 
     private final NodeConfig config;
-    private long chance;
+    private long randomState;
     private int minute;
     private boolean counted;
 
     AccessFrequency(NodeConfig config, long seed) {
         this.config = config;
-        this.chance = seed;
+        this.randomState = seed;
     }
 
     void now(long millis) {
@@ -28,7 +28,7 @@ public final class AccessFrequency {
     }
 
     /** Whether an LFU policy is active, so that keys have a counter instead of a last access time. */
-    public boolean isCounted() {
+    public boolean isLfuActive() {
         return counted;
     }
 
@@ -53,18 +53,18 @@ public final class AccessFrequency {
     }
 
     void created(Entry entry) {
-        set(entry, FIRST);
+        set(entry, INITIAL_COUNTER);
     }
 
     /** A separate random generator (Knuth's MMIX), so that LFU counting does not affect the node's other random numbers. */
-    private long draw() {
-        chance = chance * 6364136223846793005L + 1442695040888963407L;
-        return chance >>> 32;
+    private long nextRandom() {
+        randomState = randomState * 6364136223846793005L + 1442695040888963407L;
+        return randomState >>> 32;
     }
 
     void accessed(Entry entry) {
         int counter = of(entry);
-        long odds = Math.max(0, counter - FIRST) * config.get(Directives.LFU_LOG_FACTOR) + 1;
-        set(entry, counter < MAX && draw() % odds == 0 ? counter + 1 : counter);
+        long odds = Math.max(0, counter - INITIAL_COUNTER) * config.get(Directives.LFU_LOG_FACTOR) + 1;
+        set(entry, counter < MAX && nextRandom() % odds == 0 ? counter + 1 : counter);
     }
 }

@@ -14,8 +14,8 @@ public final class BitmapValue extends StringValue {
     }
 
     /** The string as a bitmap, padded with zeros to the minimum length. Returns the same object if it already is a long enough bitmap. */
-    public static BitmapValue of(StringValue old, int leastLength) {
-        int length = Math.max(old.length(), leastLength);
+    public static BitmapValue of(StringValue old, int minLength) {
+        int length = Math.max(old.length(), minLength);
         if (old instanceof BitmapValue bitmap && bitmap.length == length) {
             return bitmap;
         }

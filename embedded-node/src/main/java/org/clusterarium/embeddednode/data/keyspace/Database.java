@@ -30,12 +30,12 @@ public final class Database {
     }
 
     /** Prefetches the entries that these commands will look up, taking each first argument as the key. */
-    public void expect(List<byte[][]> commands) {
+    public void prefetch(List<byte[][]> commands) {
         lookahead.commands(table, commands);
     }
 
     /** Prefetches the entries of the keys among these arguments. */
-    public void expect(byte[][] args, int first, int step) {
+    public void prefetch(byte[][] args, int first, int step) {
         lookahead.keys(table, args, first, step);
     }
 
@@ -71,7 +71,7 @@ public final class Database {
     }
 
     private void touch(Entry entry) {
-        if (all.frequency().isCounted()) {
+        if (all.frequency().isLfuActive()) {
             all.frequency().accessed(entry);
         } else {
             entry.accessSeconds = (int) (all.nowMillis() / MILLIS_PER_SECOND);
@@ -95,7 +95,7 @@ public final class Database {
     }
 
     /** Whether the key exists and has not expired. Has no side effects in any {@link ExpiryMode}. */
-    public boolean holds(byte[] key) {
+    public boolean containsLive(byte[] key) {
         Entry entry = table.find(key);
         return entry != null && !isExpired(entry);
     }
@@ -121,40 +121,40 @@ public final class Database {
     }
 
     /** To be called when fields of the hash of an entry got or lost an expiry. */
-    public void fieldsExpire(Entry entry, HashValue hash) {
-        expiringHashes.note(entry, hash);
+    public void fieldExpiriesChanged(Entry entry, HashValue hash) {
+        expiringHashes.schedule(entry, hash);
     }
 
     private void noteHash(Entry entry, Value value) {
         if (value.getClass() == HashValue.class) {
-            expiringHashes.note(entry, (HashValue) value);
+            expiringHashes.schedule(entry, (HashValue) value);
         } else {
             expiringHashes.forget(entry);
         }
     }
 
     /** The hash without its expired fields; null if no field is left. Mode DELETE deletes them; mode HIDE hides them from reading commands; mode IGNORE keeps them. */
-    public @Nullable HashValue shown(Entry entry, HashValue hash, boolean reads) {
+    public @Nullable HashValue visibleHash(Entry entry, HashValue hash, boolean reads) {
         if (hash.nextExpiry() >= all.nowMillis() || all.mode() == ExpiryMode.IGNORE) {
             return hash;
         }
-        HashValue shown = hash;
+        HashValue visibleHash = hash;
         if (all.mode() == ExpiryMode.DELETE) {
             expireFields(entry, hash, Integer.MAX_VALUE);
         } else if (reads) {
-            shown = hash.copy();
-            shown.removeExpired(all.nowMillis(), Integer.MAX_VALUE);
+            visibleHash = hash.copy();
+            visibleHash.removeExpired(all.nowMillis(), Integer.MAX_VALUE);
         }
-        return shown.size() == 0 ? null : shown;
+        return visibleHash.size() == 0 ? null : visibleHash;
     }
 
-    private int expireFields(Entry entry, HashValue hash, int most) {
+    private int expireFields(Entry entry, HashValue hash, int max) {
         beforeChange(entry);
-        List<byte[]> fields = hash.removeExpired(all.nowMillis(), most);
+        List<byte[]> fields = hash.removeExpired(all.nowMillis(), max);
         if (hash.size() == 0) {
             drop(entry);
         } else {
-            expiringHashes.note(entry, hash);
+            expiringHashes.schedule(entry, hash);
         }
         if (!fields.isEmpty()) {
             all.expired(number, entry.key, fields);
@@ -178,7 +178,7 @@ public final class Database {
     private void beforeChange(Entry entry) {
         KeyspaceSnapshot snapshot = all.snapshot();
         if (snapshot != null) {
-            snapshot.keep(this, entry);
+            snapshot.visitOnce(this, entry);
         }
     }
 
@@ -228,13 +228,13 @@ public final class Database {
         int hash = table.hashOf(key);
         Entry entry = slots == null ? new Entry(key, hash, value) : new Entry.Slotted(key, hash, value);
         entry.accessSeconds = (int) (all.nowMillis() / MILLIS_PER_SECOND);
-        if (all.frequency().isCounted()) {
+        if (all.frequency().isLfuActive()) {
             all.frequency().created(entry);
         }
         entry.snapshot = all.newestSnapshot();
         table.add(entry);
         if (value.getClass() == HashValue.class) {
-            expiringHashes.note(entry, (HashValue) value);
+            expiringHashes.schedule(entry, (HashValue) value);
         }
         if (slots != null) {
             slots.add((Entry.Slotted) entry);
@@ -294,13 +294,13 @@ public final class Database {
     }
 
     /** Deletes up to {@code max} expired keys and hash fields and notifies the listeners. Returns how many it deleted. */
-    int expireCycle(int most) {
+    int expireCycle(int max) {
         int done = 0;
-        for (Entry due; done < most && (due = expiries.dueAt(all.nowMillis())) != null; done++) {
+        for (Entry due; done < max && (due = expiries.dueAt(all.nowMillis())) != null; done++) {
             expire(due);
         }
-        for (Entry due; done < most && (due = expiringHashes.dueBefore(all.nowMillis())) != null; ) {
-            done += Math.max(1, expireFields(due, (HashValue) due.value(), most - done));
+        for (Entry due; done < max && (due = expiringHashes.dueBefore(all.nowMillis())) != null; ) {
+            done += Math.max(1, expireFields(due, (HashValue) due.value(), max - done));
         }
         return done;
     }

@@ -40,7 +40,7 @@ public final class Databases implements Keyspace {
     private KeyListener listener = (db, key) -> {};
     private FieldsListener fieldsListener = (db, key, fields) -> {};
     private IntConsumer cleared = db -> {};
-    private KeyListener storedElsewhere = (db, key) -> {};
+    private KeyListener storedListener = (db, key) -> {};
     private ExpiryMode mode = ExpiryMode.DELETE;
     private @Nullable KeyspaceSnapshot snapshot;
     private int newestSnapshot;
@@ -69,8 +69,8 @@ public final class Databases implements Keyspace {
         this.slots = slotted ? new SlotIndex() : null;
     }
 
-    public void onEvent(EventListener told) {
-        events = told;
+    public void onEvent(EventListener callback) {
+        events = callback;
     }
 
     /** Passes a keyspace event to the event listener. */
@@ -83,17 +83,17 @@ public final class Databases implements Keyspace {
     }
 
     /** Sets the listener for expired keys; it also receives evicted keys. */
-    public void onExpired(KeyListener told) {
-        listener = told;
+    public void onExpired(KeyListener callback) {
+        listener = callback;
     }
 
-    public void onExpiredFields(FieldsListener told) {
-        fieldsListener = told;
+    public void onExpiredFields(FieldsListener callback) {
+        fieldsListener = callback;
     }
 
     /** Sets the listener that gets a database's number before it is emptied, and before and after it is swapped. */
-    public void onCleared(IntConsumer told) {
-        cleared = told;
+    public void onCleared(IntConsumer callback) {
+        cleared = callback;
     }
 
     /** Exchanges the contents of two databases. */
@@ -171,12 +171,12 @@ public final class Databases implements Keyspace {
 
     /** Reports a key that a command has stored, possibly in a database other than its client's. */
     public void stored(int db, byte[] key) {
-        storedElsewhere.accept(db, key);
+        storedListener.accept(db, key);
     }
 
     /** Sets the listener for keys reported by {@link #stored}. */
-    public void onStored(KeyListener told) {
-        storedElsewhere = told;
+    public void onStored(KeyListener callback) {
+        storedListener = callback;
     }
 
     void clearing(int db) {

@@ -22,10 +22,10 @@ public class Entry extends Member {
 
     Entry(byte[] key, int hash, Value value) {
         super(key, hash);
-        this.value = kept(null, value);
+        this.value = storedForm(null, value);
     }
 
-    private static Object kept(byte @Nullable [] before, Value value) {
+    private static Object storedForm(byte @Nullable [] before, Value value) {
         boolean plain = value.getClass() == StringValue.class;
         return plain && OwnBytes.isShort(((StringValue) value).array())
                 ? OwnBytes.keep(before, ((StringValue) value).array())
@@ -41,9 +41,9 @@ public class Entry extends Member {
     }
 
     void value(Value changed) {
-        Object kept = kept(shortString(), changed);
-        if (kept != value) {
-            value = kept;
+        Object storedForm = storedForm(shortString(), changed);
+        if (storedForm != value) {
+            value = storedForm;
         }
     }
 

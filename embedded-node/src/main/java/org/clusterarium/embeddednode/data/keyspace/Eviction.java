@@ -21,7 +21,7 @@ public final class Eviction {
         this.random = random;
     }
 
-    private record Candidate(Database database, Entry entry, long worth) {}
+    private record Candidate(Database database, Entry entry, long retentionScore) {}
 
     /**
      * Evicts one key.
@@ -30,20 +30,22 @@ public final class Eviction {
      * @return the bytes freed; 0 if the policy finds no key to evict
      */
     public long evictOne(String policy) {
-        Candidate least = null;
+        Candidate victim = null;
         for (int number = 0; number < keyspace.databases(); number++) {
             Database database = keyspace.existing(number);
             for (int sample = 0; database != null && sample < SAMPLES; sample++) {
                 Candidate next = draw(database, policy);
-                least = next != null && (least == null || next.worth() < least.worth()) ? next : least;
+                victim = next != null && (victim == null || next.retentionScore() < victim.retentionScore())
+                        ? next
+                        : victim;
             }
         }
-        if (least == null) {
+        if (victim == null) {
             return 0;
         }
-        long bytes = least.entry().memoryBytes();
-        least.database().drop(least.entry());
-        keyspace.evicted(least.database().number(), least.entry().key());
+        long bytes = victim.entry().memoryBytes();
+        victim.database().drop(victim.entry());
+        keyspace.evicted(victim.database().number(), victim.entry().key());
         return bytes;
     }
 
@@ -52,12 +54,12 @@ public final class Eviction {
         if (entry == null) {
             return null;
         }
-        long worth = switch (policy.substring(policy.indexOf('-') + 1)) {
+        long retentionScore = switch (policy.substring(policy.indexOf('-') + 1)) {
             case "lru" -> entry.accessSeconds();
             case "lfu" -> keyspace.frequency().of(entry);
             case "ttl" -> database.expireAt(entry);
             default -> random.applyAsInt(Integer.MAX_VALUE);
         };
-        return new Candidate(database, entry, worth);
+        return new Candidate(database, entry, retentionScore);
     }
 }

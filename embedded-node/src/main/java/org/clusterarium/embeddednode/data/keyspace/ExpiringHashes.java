@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 /** The keys of one database whose hashes have fields that expire, in the order of their next expiry. */
 final class ExpiringHashes {
     /** A hash's next field expiry. It may be stale if that field was removed; the hash is then rescheduled when this time comes. */
-    private record Noted(long millis, long number, Entry entry) {}
+    private record Scheduled(long millis, long number, Entry entry) {}
 
-    private final Map<Entry, Noted> byEntry = new HashMap<>();
-    private final TreeSet<Noted> byTime =
-            new TreeSet<>(Comparator.comparingLong(Noted::millis).thenComparingLong(Noted::number));
+    private final Map<Entry, Scheduled> byEntry = new HashMap<>();
+    private final TreeSet<Scheduled> byTime =
+            new TreeSet<>(Comparator.comparingLong(Scheduled::millis).thenComparingLong(Scheduled::number));
     private long numbers;
 
     int size() {
@@ -21,19 +21,19 @@ final class ExpiringHashes {
     }
 
     /** Notes the next expiry of the hash that an entry has now. */
-    void note(Entry entry, HashValue hash) {
+    void schedule(Entry entry, HashValue hash) {
         forget(entry);
         if (hash.expiringFields() > 0) {
-            Noted noted = new Noted(hash.nextExpiry(), ++numbers, entry);
-            byEntry.put(entry, noted);
-            byTime.add(noted);
+            Scheduled scheduled = new Scheduled(hash.nextExpiry(), ++numbers, entry);
+            byEntry.put(entry, scheduled);
+            byTime.add(scheduled);
         }
     }
 
     void forget(Entry entry) {
-        Noted noted = byEntry.isEmpty() ? null : byEntry.remove(entry);
-        if (noted != null) {
-            byTime.remove(noted);
+        Scheduled scheduled = byEntry.isEmpty() ? null : byEntry.remove(entry);
+        if (scheduled != null) {
+            byTime.remove(scheduled);
         }
     }
 

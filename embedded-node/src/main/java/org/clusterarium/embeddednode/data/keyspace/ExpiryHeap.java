@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A binary min-heap of entries by expiry time. Each entry stores its own heap index. */
 final class ExpiryHeap {
-    private static final int SMALLEST = 8;
+    private static final int MIN_CAPACITY = 8;
     private static final int SAMPLES = 100;
 
-    private long[] times = new long[SMALLEST];
-    private @Nullable Entry[] entries = new @Nullable Entry[SMALLEST];
+    private long[] times = new long[MIN_CAPACITY];
+    private @Nullable Entry[] entries = new @Nullable Entry[MIN_CAPACITY];
     private int size;
 
     int size() {
@@ -68,15 +68,15 @@ final class ExpiryHeap {
             place(at, last, times[size]);
             down(up(at));
         }
-        if (size < times.length / 4 && times.length > SMALLEST) {
+        if (size < times.length / 4 && times.length > MIN_CAPACITY) {
             times = Arrays.copyOf(times, times.length / 2);
             entries = Arrays.copyOf(entries, entries.length / 2);
         }
     }
 
     void clear() {
-        times = new long[SMALLEST];
-        entries = new @Nullable Entry[SMALLEST];
+        times = new long[MIN_CAPACITY];
+        entries = new @Nullable Entry[MIN_CAPACITY];
         size = 0;
     }
 

@@ -57,7 +57,7 @@ public final class HashValue implements CollectionValue {
     /** The value of a field, null when there is none; not to be modified. */
     public byte @Nullable [] get(byte[] field) {
         byte[] kept = kept(field);
-        return kept == null ? null : OwnBytes.given(kept);
+        return kept == null ? null : OwnBytes.safeToShare(kept);
     }
 
     private byte @Nullable [] kept(byte[] field) {
@@ -161,13 +161,13 @@ public final class HashValue implements CollectionValue {
         return expiries == null ? KeyspaceVisitor.NO_EXPIRY : expiries.of(field);
     }
 
-    /** Sets the expiry of an existing field, in Unix milliseconds. Call {@link Database#fieldsExpire} afterwards. */
+    /** Sets the expiry of an existing field, in Unix milliseconds. Call {@link Database#fieldExpiriesChanged} afterwards. */
     public void expireAt(byte[] field, long millis) {
         expiries().put(field, millis);
     }
 
     /** Converts to the encoding that supports field expiry, as redis-server does for HEXPIRE even if no field gets an expiry. */
-    public void mayExpire() {
+    public void enableFieldExpiry() {
         expiries();
     }
 
@@ -199,14 +199,14 @@ public final class HashValue implements CollectionValue {
     }
 
     /** Removes and returns up to {@code max} fields that expired before the given Unix time in milliseconds. */
-    List<byte[]> removeExpired(long millis, int most) {
-        List<byte[]> due = expiries == null ? List.of() : expiries.before(millis, most);
+    List<byte[]> removeExpired(long millis, int max) {
+        List<byte[]> due = expiries == null ? List.of() : expiries.before(millis, max);
         due.forEach(this::remove);
         return due;
     }
 
     /** Whether fields with an expiry are stored and serialized in Valkey's format. */
-    public boolean isAsValkey() {
+    public boolean usesValkeyFormat() {
         return factory.limits.get(Directives.ANSWER_AS).isValkey();
     }
 
@@ -269,7 +269,7 @@ public final class HashValue implements CollectionValue {
         }
         forEachField(copy::put);
         if (expiries != null) {
-            copy.mayExpire();
+            copy.enableFieldExpiry();
             expiries.forEach(copy::expireAt);
         }
         return copy;
@@ -315,10 +315,10 @@ public final class HashValue implements CollectionValue {
         }
 
         /** Up to {@code max} fields that expire before the given time, earliest first. */
-        List<byte[]> before(long millis, int most) {
+        List<byte[]> before(long millis, int max) {
             List<byte[]> due = new ArrayList<>();
             for (Expiry expiry : byTime) {
-                if (expiry.millis >= millis || due.size() == most) {
+                if (expiry.millis >= millis || due.size() == max) {
                     return due;
                 }
                 due.add(expiry.field);

@@ -24,11 +24,11 @@ public final class HyperLogLog {
     private static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
 
     private byte[] bytes;
-    private boolean own;
+    private boolean ownsBytes;
 
-    private HyperLogLog(byte[] bytes, boolean own) {
+    private HyperLogLog(byte[] bytes, boolean ownsBytes) {
         this.bytes = bytes;
-        this.own = own;
+        this.ownsBytes = ownsBytes;
     }
 
     /** An empty HyperLogLog in the sparse encoding. */
@@ -48,13 +48,13 @@ public final class HyperLogLog {
     }
 
     /** Whether the registers can be read: the runs of the sparse encoding must cover exactly all registers. */
-    public boolean isSound() {
-        return isDense() || SparseRegisters.isSound(bytes);
+    public boolean isValid() {
+        return isDense() || SparseRegisters.isValid(bytes);
     }
 
     /** The string; not to be modified. */
     public byte[] bytes() {
-        own = false;
+        ownsBytes = false;
         return bytes;
     }
 
@@ -63,14 +63,14 @@ public final class HyperLogLog {
     }
 
     private void copyOnWrite() {
-        if (!own) {
+        if (!ownsBytes) {
             bytes = bytes.clone();
-            own = true;
+            ownsBytes = true;
         }
     }
 
     /**
-     * Adds an element. Requires {@link #isSound}.
+     * Adds an element. Requires {@link #isValid}.
      *
      * @param sparseBytes the maximum size of the sparse encoding
      * @return whether a register changed
@@ -91,7 +91,7 @@ public final class HyperLogLog {
             }
             if (changed != null) {
                 bytes = changed;
-                own = true;
+                ownsBytes = true;
                 return true;
             }
             toDense();
@@ -124,22 +124,22 @@ public final class HyperLogLog {
 
     private void toDense() {
         byte[] registers = new byte[REGISTERS];
-        raiseAll(registers);
+        mergeInto(registers);
         bytes = Arrays.copyOf(Arrays.copyOf(bytes, HEADER), DENSE_BYTES);
         bytes[ENCODING] = DENSE;
-        own = true;
+        ownsBytes = true;
         for (int index = 0; index < REGISTERS; index++) {
             setDense(index, registers[index]);
         }
     }
 
     /** A new array of zeroed registers, for merging several HyperLogLogs. */
-    public static byte[] noRegisters() {
+    public static byte[] emptyRegisters() {
         return new byte[REGISTERS];
     }
 
-    /** Merges this HyperLogLog into the given registers, keeping the maximum of each. Requires {@link #isSound}. */
-    public void raiseAll(byte[] registers) {
+    /** Merges this HyperLogLog into the given registers, keeping the maximum of each. Requires {@link #isValid}. */
+    public void mergeInto(byte[] registers) {
         if (!isDense()) {
             SparseRegisters.forEachRun(bytes, (from, count, value) -> {
                 for (int index = from; index < from + count; index++) {
@@ -158,7 +158,7 @@ public final class HyperLogLog {
      *
      * @param dense whether to convert to the dense encoding first
      */
-    public void take(byte[] registers, boolean dense, long sparseBytes) {
+    public void mergeFrom(byte[] registers, boolean dense, long sparseBytes) {
         if (dense && !isDense()) {
             toDense();
         }
@@ -170,7 +170,7 @@ public final class HyperLogLog {
     }
 
     /** The estimate cached in the header; -1 if it is stale. */
-    public long knownCardinality() {
+    public long cachedCardinality() {
         if ((bytes[CARDINALITY + Long.BYTES - 1] & STALE) != 0) {
             return -1;
         }
@@ -181,10 +181,10 @@ public final class HyperLogLog {
         return cardinality;
     }
 
-    /** Estimates how many distinct elements were added. Requires {@link #isSound}. */
+    /** Estimates how many distinct elements were added. Requires {@link #isValid}. */
     public long cardinality() {
-        byte[] registers = noRegisters();
-        raiseAll(registers);
+        byte[] registers = emptyRegisters();
+        mergeInto(registers);
         return cardinality(registers);
     }
 
@@ -198,7 +198,7 @@ public final class HyperLogLog {
     }
 
     /** Puts an estimate into the header. */
-    public void know(long cardinality) {
+    public void cacheCardinality(long cardinality) {
         copyOnWrite();
         for (int at = 0; at < Long.BYTES; at++) {
             bytes[CARDINALITY + at] = (byte) (cardinality >>> (Byte.SIZE * at));
@@ -206,7 +206,7 @@ public final class HyperLogLog {
     }
 
     /** Marks the estimate of the header as out of date. */
-    public void forgetCardinality() {
+    public void invalidateCardinality() {
         copyOnWrite();
         bytes[CARDINALITY + Long.BYTES - 1] |= (byte) STALE;
     }

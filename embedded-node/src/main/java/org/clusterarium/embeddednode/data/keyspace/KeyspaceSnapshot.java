@@ -25,7 +25,7 @@ public final class KeyspaceSnapshot {
             return false;
         }
         Database current = all.existing(database);
-        cursor = current == null ? 0 : current.scan(cursor, entry -> keep(current, entry));
+        cursor = current == null ? 0 : current.scan(cursor, entry -> visitOnce(current, entry));
         if (cursor == 0) {
             database++;
         }
@@ -54,7 +54,7 @@ public final class KeyspaceSnapshot {
     }
 
     /** Passes the entry to the visitor, unless it was visited already or was added after the snapshot began. */
-    void keep(Database of, Entry entry) {
+    void visitOnce(Database of, Entry entry) {
         if (entry.snapshot != number) {
             entry.snapshot = number;
             visited++;

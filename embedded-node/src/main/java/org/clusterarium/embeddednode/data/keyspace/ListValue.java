@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /** A list in a ring buffer, with constant-time access at both ends and by index. Elements are never changed in place. */
 public final class ListValue implements CollectionValue {
-    private static final int SMALLEST = 4;
+    private static final int MIN_CAPACITY = 4;
     private static final int REFERENCE_BYTES = 4;
     private static final int ELEMENT_BYTES = 20;
 
-    private byte[] @Nullable [] ring = new byte[SMALLEST] @Nullable [];
+    private byte[] @Nullable [] ring = new byte[MIN_CAPACITY] @Nullable [];
     private int head;
     private int size;
 
@@ -98,12 +98,12 @@ public final class ListValue implements CollectionValue {
     }
 
     /** Removes elements equal to the given one: at most that many, from the end when asked to. Returns how many. */
-    public int removeEqual(byte[] element, int most, boolean fromEnd) {
+    public int removeEqual(byte[] element, int max, boolean fromEnd) {
         int removed = 0;
         int written = 0;
         for (int read = 0; read < size; read++) {
             byte[] at = get(fromEnd ? size - 1 - read : read);
-            if (removed < most && Arrays.equals(at, element)) {
+            if (removed < max && Arrays.equals(at, element)) {
                 removed++;
             } else {
                 set(fromEnd ? size - 1 - written : written, at);
@@ -115,16 +115,16 @@ public final class ListValue implements CollectionValue {
     }
 
     private void resize(int wanted) {
-        int room = ring.length;
-        if (wanted > room) {
-            moveTo(room * 2);
-        } else if (wanted < room / 8 && room > SMALLEST) {
-            moveTo(Math.max(SMALLEST, Integer.highestOneBit(Math.max(1, wanted)) * 2));
+        int capacity = ring.length;
+        if (wanted > capacity) {
+            moveTo(capacity * 2);
+        } else if (wanted < capacity / 8 && capacity > MIN_CAPACITY) {
+            moveTo(Math.max(MIN_CAPACITY, Integer.highestOneBit(Math.max(1, wanted)) * 2));
         }
     }
 
-    private void moveTo(int room) {
-        byte[] @Nullable [] moved = new byte[room] @Nullable [];
+    private void moveTo(int capacity) {
+        byte[] @Nullable [] moved = new byte[capacity] @Nullable [];
         int first = Math.min(size, ring.length - head);
         System.arraycopy(ring, head, moved, 0, first);
         System.arraycopy(ring, 0, moved, first, size - first);

@@ -29,7 +29,7 @@ final class OwnBytes {
     }
 
     /** A stored array in a form that is safe to hand out: a copy if it is short and may be overwritten. */
-    static byte[] given(byte[] kept) {
+    static byte[] safeToShare(byte[] kept) {
         return isShort(kept) ? kept.clone() : kept;
     }
 }

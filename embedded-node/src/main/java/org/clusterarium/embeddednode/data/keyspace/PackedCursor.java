@@ -30,7 +30,7 @@ public final class PackedCursor {
     public static PackedCursor of(byte[] listpack) {
         int last = listpack.length - 1;
         if (last < PackedElements.HEADER
-                || little(listpack, 0, 4) != listpack.length
+                || littleEndian(listpack, 0, 4) != listpack.length
                 || (listpack[last] & 0xff) != PackedElements.END) {
             throw new MalformedListpackException("Listpack with a wrong length or end");
         }
@@ -43,7 +43,7 @@ public final class PackedCursor {
      * @throws MalformedListpackException if they differ
      */
     public static void checkCount(byte[] listpack, int elements) {
-        int announced = (int) little(listpack, 4, 2);
+        int announced = (int) littleEndian(listpack, 4, 2);
         if (announced != UNKNOWN_COUNT && announced != elements) {
             throw new MalformedListpackException("Listpack with a wrong number of elements");
         }
@@ -124,7 +124,7 @@ public final class PackedCursor {
 
     private long read(int width) {
         need(width);
-        long value = little(bytes, at, width);
+        long value = littleEndian(bytes, at, width);
         at += width;
         return value;
     }
@@ -135,7 +135,7 @@ public final class PackedCursor {
         }
     }
 
-    private static long little(byte[] bytes, int at, int width) {
+    private static long littleEndian(byte[] bytes, int at, int width) {
         long value = 0;
         for (int i = width - 1; i >= 0; i--) {
             value = value << 8 | bytes[at + i] & 0xff;

@@ -51,7 +51,7 @@ final class PackedElements {
             put(value.length);
         } else {
             put(0xf0);
-            little(value.length, 4);
+            putLittleEndian(value.length, 4);
         }
         System.arraycopy(value, 0, bytes, length, value.length);
         length += value.length;
@@ -116,10 +116,10 @@ final class PackedElements {
 
     private void integer(int code, long value, int width) {
         put(code);
-        little(value, width);
+        putLittleEndian(value, width);
     }
 
-    private void little(long value, int width) {
+    private void putLittleEndian(long value, int width) {
         for (int i = 0; i < width; i++) {
             put((int) (value >>> (8 * i)));
         }
@@ -158,8 +158,8 @@ final class PackedElements {
     /** The elements as a whole listpack. */
     byte[] listpack() {
         PackedElements all = new PackedElements(HEADER + length + 1);
-        all.little(HEADER + length + 1, 4);
-        all.little(Math.min(count, MAX_COUNTED), 2);
+        all.putLittleEndian(HEADER + length + 1, 4);
+        all.putLittleEndian(Math.min(count, MAX_COUNTED), 2);
         all.addAll(this);
         all.put(END);
         return all.bytes;

@@ -4,17 +4,17 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An inner node of {@link ScoreOrder} with up to {@value #ROOM} children. Each child has a lower limit (score and name) that separates it from the earlier children.
+ * An inner node of {@link ScoreOrder} with up to {@value #CAPACITY} children. Each child has a lower limit (score and name) that separates it from the earlier children.
  * A limit stays after its member is removed; the first child's limit is not kept up to date.
  */
 final class ScoreBranch extends ScoreNode {
-    private static final int FIRST_ROOM = 4;
+    private static final int INITIAL_CAPACITY = 4;
     private static final byte[] NO_KEY = {};
 
-    private @Nullable ScoreNode[] children = new @Nullable ScoreNode[FIRST_ROOM];
-    private int[] counts = new int[FIRST_ROOM];
-    private double[] limitScores = new double[FIRST_ROOM];
-    private byte[][] limitKeys = new byte[FIRST_ROOM][];
+    private @Nullable ScoreNode[] children = new @Nullable ScoreNode[INITIAL_CAPACITY];
+    private int[] counts = new int[INITIAL_CAPACITY];
+    private double[] limitScores = new double[INITIAL_CAPACITY];
+    private byte[][] limitKeys = new byte[INITIAL_CAPACITY][];
 
     private ScoreBranch() {}
 
@@ -96,7 +96,7 @@ final class ScoreBranch extends ScoreNode {
         }
         counts[at] = child(at).members();
         insert(at + 1, split);
-        return used <= ROOM ? null : split(at + 2 == used ? ROOM - SMALL / 2 : ROOM / 2);
+        return used <= CAPACITY ? null : split(at + 2 == used ? CAPACITY - SMALL / 2 : CAPACITY / 2);
     }
 
     private void insert(int at, ScoreNode child) {
@@ -120,9 +120,9 @@ final class ScoreBranch extends ScoreNode {
         used += count;
     }
 
-    private void ensure(int room) {
-        if (room > counts.length) {
-            int length = Math.min(ROOM + 1, Math.max(room, 2 * counts.length));
+    private void ensure(int capacity) {
+        if (capacity > counts.length) {
+            int length = Math.min(CAPACITY + 1, Math.max(capacity, 2 * counts.length));
             children = Arrays.copyOf(children, length);
             counts = Arrays.copyOf(counts, length);
             limitScores = Arrays.copyOf(limitScores, length);

@@ -15,10 +15,10 @@ public final class ScoreCollector {
     }
 
     /** Adds a member; if it exists, combines its score with the new one. */
-    public void merge(byte[] member, double score, DoubleBinaryOperator together) {
+    public void merge(byte[] member, double score, DoubleBinaryOperator aggregate) {
         ScoredMember found = table.find(member);
         if (found != null) {
-            found.score = together.applyAsDouble(found.score, score);
+            found.score = aggregate.applyAsDouble(found.score, score);
             return;
         }
         table.add(new ScoredMember(member, table.hashOf(member), score));

@@ -3,9 +3,9 @@ package org.clusterarium.embeddednode.data.keyspace;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A leaf of {@link ScoreOrder}: up to {@value #ROOM} members with a parallel array of scores, linked to its neighbouring leaves. */
+/** A leaf of {@link ScoreOrder}: up to {@value #CAPACITY} members with a parallel array of scores, linked to its neighbouring leaves. */
 final class ScoreLeaf extends ScoreNode {
-    private static final int FIRST_ROOM = 4;
+    private static final int INITIAL_CAPACITY = 4;
 
     private double[] scores;
     private @Nullable ScoredMember[] members;
@@ -17,12 +17,12 @@ final class ScoreLeaf extends ScoreNode {
     ScoreLeaf previous;
 
     ScoreLeaf() {
-        this(FIRST_ROOM);
+        this(INITIAL_CAPACITY);
     }
 
-    private ScoreLeaf(int room) {
-        scores = new double[room];
-        members = new @Nullable ScoredMember[room];
+    private ScoreLeaf(int capacity) {
+        scores = new double[capacity];
+        members = new @Nullable ScoredMember[capacity];
     }
 
     ScoredMember at(int index) {
@@ -85,11 +85,11 @@ final class ScoreLeaf extends ScoreNode {
     @Nullable
     ScoreNode add(ScoredMember member) {
         int at = rank(member.score, member.key);
-        if (used < ROOM) {
+        if (used < CAPACITY) {
             insert(at, member);
             return null;
         }
-        ScoreLeaf upper = split(at == ROOM && next == null ? ROOM : ROOM / 2);
+        ScoreLeaf upper = split(at == CAPACITY && next == null ? CAPACITY : CAPACITY / 2);
         if (at >= used) {
             upper.insert(at - used, member);
         } else {
@@ -100,9 +100,9 @@ final class ScoreLeaf extends ScoreNode {
 
     private void insert(int at, ScoredMember member) {
         if (used == scores.length) {
-            int room = Math.min(ROOM, 2 * used);
-            scores = Arrays.copyOf(scores, room);
-            members = Arrays.copyOf(members, room);
+            int capacity = Math.min(CAPACITY, 2 * used);
+            scores = Arrays.copyOf(scores, capacity);
+            members = Arrays.copyOf(members, capacity);
         }
         System.arraycopy(scores, at, scores, at + 1, used - at);
         System.arraycopy(members, at, members, at + 1, used - at);
@@ -112,7 +112,7 @@ final class ScoreLeaf extends ScoreNode {
     }
 
     private ScoreLeaf split(int kept) {
-        ScoreLeaf upper = new ScoreLeaf(ROOM);
+        ScoreLeaf upper = new ScoreLeaf(CAPACITY);
         upper.take(this, kept);
         Arrays.fill(members, kept, used, null);
         used = kept;
@@ -129,8 +129,8 @@ final class ScoreLeaf extends ScoreNode {
     private void take(ScoreLeaf other, int from) {
         int count = other.used - from;
         if (used + count > scores.length) {
-            scores = Arrays.copyOf(scores, ROOM);
-            members = Arrays.copyOf(members, ROOM);
+            scores = Arrays.copyOf(scores, CAPACITY);
+            members = Arrays.copyOf(members, CAPACITY);
         }
         System.arraycopy(other.scores, from, scores, used, count);
         System.arraycopy(other.members, from, members, used, count);

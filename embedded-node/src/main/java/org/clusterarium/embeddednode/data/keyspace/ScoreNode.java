@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 /** A node of a {@link ScoreOrder}. */
 abstract class ScoreNode {
     /** The maximum number of members in a leaf, and of children in a branch. */
-    static final int ROOM = 128;
+    static final int CAPACITY = 128;
 
     /** Below that a node is joined with a neighbour if both fit into three quarters of one. */
-    static final int SMALL = ROOM / 4;
+    static final int SMALL = CAPACITY / 4;
 
     /** The number of members (leaf) or children (branch) in use. */
     int used;
@@ -38,6 +38,6 @@ abstract class ScoreNode {
     abstract void join(ScoreNode following);
 
     final boolean fitsWith(ScoreNode other) {
-        return (used < SMALL || other.used < SMALL) && used + other.used <= ROOM - ROOM / 4;
+        return (used < SMALL || other.used < SMALL) && used + other.used <= CAPACITY - CAPACITY / 4;
     }
 }

@@ -40,7 +40,7 @@ public final class SortedSetValue implements CollectionValue {
         if (found == null) {
             add(member, score);
         } else if (found.score != score) {
-            move(found, score);
+            updateScore(found, score);
         }
         return found == null;
     }
@@ -53,7 +53,7 @@ public final class SortedSetValue implements CollectionValue {
                         || member.length > limits.get(Directives.ZSET_MAX_LISTPACK_VALUE))) {
             toTable();
         }
-        ScoredMember made = new ScoredMember(member, table == null ? 0 : table.hashOf(member), kept(score));
+        ScoredMember made = new ScoredMember(member, table == null ? 0 : table.hashOf(member), storedScore(score));
         order.add(made);
         memberBytes += member.length;
         if (table != null) {
@@ -62,14 +62,14 @@ public final class SortedSetValue implements CollectionValue {
     }
 
     /** The score as stored. A listpack stores whole numbers as integers, so -0 becomes 0 (zzlInsertAt, t_zset.c). */
-    private double kept(double score) {
+    private double storedScore(double score) {
         return table == null && score == 0 ? 0 : score;
     }
 
     /** Gives a member of this set another score. */
-    public void move(ScoredMember member, double score) {
+    public void updateScore(ScoredMember member, double score) {
         order.remove(member);
-        member.score = kept(score);
+        member.score = storedScore(score);
         order.add(member);
     }
 

@@ -43,7 +43,7 @@ final class SparseRegisters {
         return isValues(bytes, at) ? (bytes[at] >> 2 & 0x1f) + 1 : 0;
     }
 
-    static boolean isSound(byte[] bytes) {
+    static boolean isValid(byte[] bytes) {
         int registers = 0;
         int at = HyperLogLog.HEADER;
         while (at < bytes.length && registers <= HyperLogLog.REGISTERS) {
@@ -94,7 +94,7 @@ final class SparseRegisters {
      *
      * @return the same array when the register is as high already, a changed copy, or null when only the dense form can have the value
      */
-    static byte @Nullable [] raise(byte[] bytes, int index, int value, long mostBytes) {
+    static byte @Nullable [] raise(byte[] bytes, int index, int value, long maxBytes) {
         if (value > HyperLogLog.LARGEST_SPARSE) {
             return null;
         }
@@ -116,7 +116,7 @@ final class SparseRegisters {
         end = writeRun(sequence, end, 1, value);
         end = writeRun(sequence, end, last - index, old);
         int width = width(bytes, at);
-        if (end > width && bytes.length + end - width > mostBytes) {
+        if (end > width && bytes.length + end - width > maxBytes) {
             return null;
         }
         byte[] changed = new byte[bytes.length + end - width];

@@ -22,9 +22,9 @@ public final class StreamEntry {
     }
 
     /** Begins with the entry at that place of the node. */
-    StreamEntry(StreamNode node, int place) {
+    StreamEntry(StreamNode node, int offsetInNode) {
         this.node = node;
-        this.cursor = node.cursor(place);
+        this.cursor = node.cursor(offsetInNode);
     }
 
     /** Goes to the next entry, deleted ones included; false at the end. */
@@ -36,7 +36,7 @@ public final class StreamEntry {
         flags = (int) number();
         millis = node.first().millis() + number();
         sequence = node.first().sequence() + number();
-        fields = isSame() ? node.fields() : (int) number();
+        fields = hasCommonFields() ? node.fields() : (int) number();
         wordsAt = cursor.position();
         for (int words = storedWords(); words >= 0; words--) {
             cursor.next();
@@ -49,16 +49,16 @@ public final class StreamEntry {
         return cursor.number();
     }
 
-    private boolean isSame() {
+    private boolean hasCommonFields() {
         return (flags & StreamNode.SAME_FIELDS) != 0;
     }
 
     private int storedWords() {
-        return isSame() ? fields : 2 * fields;
+        return hasCommonFields() ? fields : 2 * fields;
     }
 
     /** The entry's byte offset in its node. */
-    int place() {
+    int offsetInNode() {
         return flagsAt;
     }
 
@@ -85,7 +85,7 @@ public final class StreamEntry {
     public void forEachWord(WordVisitor visitor) {
         PackedCursor words = node.cursor(wordsAt);
         for (int field = 0; field < fields; field++) {
-            if (isSame()) {
+            if (hasCommonFields()) {
                 byte[] name = node.field(field);
                 visitor.accept(name, 0, name.length);
             } else {

@@ -126,16 +126,16 @@ public final class StreamNode {
 
     /** The whole listpack. */
     public byte[] listpack() {
-        PackedElements all = new PackedElements(bytes());
-        all.add(present);
-        all.add(deleted);
-        all.add(fields.length);
+        PackedElements totalEntries = new PackedElements(bytes());
+        totalEntries.add(present);
+        totalEntries.add(deleted);
+        totalEntries.add(fields.length);
         for (byte[] field : fields) {
-            all.add(field);
+            totalEntries.add(field);
         }
-        all.add(0);
-        all.addAll(entries);
-        return all.listpack();
+        totalEntries.add(0);
+        totalEntries.addAll(entries);
+        return totalEntries.listpack();
     }
 
     /** Bytes of the whole listpack. */
@@ -181,7 +181,7 @@ public final class StreamNode {
     }
 
     /** The number of entries, including deleted ones. */
-    int all() {
+    int totalEntries() {
         return present + deleted;
     }
 
@@ -224,7 +224,7 @@ public final class StreamNode {
 
     /** Marks an entry as deleted; it must not be deleted already. */
     void delete(StreamEntry entry) {
-        entries.array()[entry.place()] |= DELETED;
+        entries.array()[entry.offsetInNode()] |= DELETED;
         present--;
         deleted++;
     }

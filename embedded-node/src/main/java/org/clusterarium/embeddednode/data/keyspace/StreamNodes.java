@@ -67,7 +67,7 @@ final class StreamNodes {
             StreamEntry entry = new StreamEntry(node);
             while (entry.next() && entry.compareId(to) <= 0) {
                 if (!entry.isDeleted() && entry.compareId(from) >= 0) {
-                    places.add(entry.place());
+                    places.add(entry.offsetInNode());
                 }
             }
             for (int i = places.size() - 1; i >= 0; i--) {
@@ -106,16 +106,17 @@ final class StreamNodes {
     long trim(StreamTrim how, long length) {
         int whole = 0;
         long removed = 0;
-        StreamId least = how.least();
-        while (whole < nodes.size() && (least != null || length - removed > how.most())) {
+        StreamId minId = how.minId();
+        while (whole < nodes.size() && (minId != null || length - removed > how.maxLen())) {
             StreamNode node = nodes.get(whole);
             int present = node.present();
             if (how.limit() > 0 && removed + present > how.limit()) {
                 break;
             }
-            boolean goes = least != null ? node.last().compareTo(least) < 0 : length - removed - present >= how.most();
-            if (!goes) {
-                removed += how.wholeNodes() ? 0 : trim(node, least, length - removed - how.most());
+            boolean removable =
+                    minId != null ? node.last().compareTo(minId) < 0 : length - removed - present >= how.maxLen();
+            if (!removable) {
+                removed += how.wholeNodes() ? 0 : trim(node, minId, length - removed - how.maxLen());
                 break;
             }
             removed += present;
@@ -125,10 +126,10 @@ final class StreamNodes {
         return removed;
     }
 
-    private static long trim(StreamNode node, @Nullable StreamId least, long count) {
+    private static long trim(StreamNode node, @Nullable StreamId minId, long count) {
         long removed = 0;
         StreamEntry entry = new StreamEntry(node);
-        while (entry.next() && (least != null ? entry.compareId(least) < 0 : removed < count)) {
+        while (entry.next() && (minId != null ? entry.compareId(minId) < 0 : removed < count)) {
             if (!entry.isDeleted()) {
                 node.delete(entry);
                 removed++;

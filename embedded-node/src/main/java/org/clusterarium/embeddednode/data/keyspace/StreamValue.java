@@ -73,7 +73,7 @@ public final class StreamValue implements Value {
     /** The id of the last entry that is there, {@link StreamId#ZERO} without one. */
     public StreamId lastEntryId() {
         StreamNode last = nodes.last();
-        if (last != null && last.present() == last.all()) {
+        if (last != null && last.present() == last.totalEntries()) {
             return last.last();
         }
         StreamId[] found = {StreamId.ZERO};
@@ -113,10 +113,10 @@ public final class StreamValue implements Value {
         for (int i = from; i < words.length; i++) {
             bytes += words[i].length;
         }
-        long most = limits.get(Directives.STREAM_NODE_MAX_BYTES);
-        long mostEntries = limits.get(Directives.STREAM_NODE_MAX_ENTRIES);
-        return bytes >= (most == 0 || most > MAX_ENTRY_BYTES ? MAX_ENTRY_BYTES : most)
-                || (mostEntries > 0 && node.all() >= mostEntries);
+        long maxBytes = limits.get(Directives.STREAM_NODE_MAX_BYTES);
+        long maxEntries = limits.get(Directives.STREAM_NODE_MAX_ENTRIES);
+        return bytes >= (maxBytes == 0 || maxBytes > MAX_ENTRY_BYTES ? MAX_ENTRY_BYTES : maxBytes)
+                || (maxEntries > 0 && node.totalEntries() >= maxEntries);
     }
 
     /** Deletes entries; returns how many existed. */

@@ -19,7 +19,7 @@ final class AppendOnlyFile {
     private static final long LONGEST_DELAY_MILLIS = 3_600_000;
 
     private final NodeEnvironment node;
-    private final Images images;
+    private final ImageProducer images;
     private State state = State.OFF;
     private int database = -1;
     private long size;
@@ -32,7 +32,7 @@ final class AppendOnlyFile {
     private long mayRewriteAtMillis;
     private @Nullable String writeFailure;
 
-    AppendOnlyFile(NodeEnvironment node, Images images) {
+    AppendOnlyFile(NodeEnvironment node, ImageProducer images) {
         this.node = node;
         this.images = images;
     }
@@ -45,7 +45,7 @@ final class AppendOnlyFile {
     }
 
     void append(int db, byte[][] command) {
-        if (state == State.ON || state == State.OPENING && images.isBusyWith(Images.Purpose.AOF)) {
+        if (state == State.ON || state == State.OPENING && images.isBusyWith(ImageProducer.Purpose.AOF)) {
             if (db != database) {
                 database = db;
                 append(CommandEncoder.encode("SELECT", Integer.toString(db)));
@@ -85,7 +85,7 @@ final class AppendOnlyFile {
     }
 
     void turnOff() {
-        if (images.isBusyWith(Images.Purpose.AOF)) {
+        if (images.isBusyWith(ImageProducer.Purpose.AOF)) {
             images.abandon();
         }
         scheduled = false;
@@ -150,7 +150,7 @@ final class AppendOnlyFile {
         return size * 100 / Math.max(1, baseSize) - 100;
     }
 
-    private void rewrite(boolean atOnce) {
+    private void rewrite(boolean synchronous) {
         scheduled = false;
         database = -1;
         boolean image = node.config().get(Directives.AOF_USE_RDB_PREAMBLE);
@@ -163,15 +163,19 @@ final class AppendOnlyFile {
         long before = increment == AofIncrement.AFTERWARDS ? 0 : size;
         size = before;
         images.start(
-                Images.Purpose.AOF, number -> new Effect.BeginAof(number, image, increment), parts, atOnce, failure -> {
-                    if (!atOnce) {
+                ImageProducer.Purpose.AOF,
+                number -> new Effect.BeginAof(number, image, increment),
+                parts,
+                synchronous,
+                failure -> {
+                    if (!synchronous) {
                         lastRewriteSeconds = (node.nowMillis() - began) / 1000;
                         rewrites += failure == null ? 1 : 0;
                     }
                     if (failure == null) {
                         succeeded(before);
                     } else {
-                        failed(failure, atOnce);
+                        failed(failure, synchronous);
                     }
                 });
     }
@@ -187,11 +191,11 @@ final class AppendOnlyFile {
         }
     }
 
-    private void failed(String reason, boolean atOnce) {
+    private void failed(String reason, boolean synchronous) {
         node.log(LogLevel.WARNING, "Error trying to rewrite the append only file: " + reason);
         lastRewriteSucceeded = false;
         failures++;
-        if (atOnce) {
+        if (synchronous) {
             node.log(LogLevel.WARNING, "The AOF of the dataset can't be written. Exiting...");
             node.emit(new Effect.Exit(1));
         } else if (failures >= FAILURES_WITHOUT_DELAY) {
@@ -201,12 +205,12 @@ final class AppendOnlyFile {
     }
 
     void info(StringBuilder text) {
-        boolean rewriting = images.isBusyWith(Images.Purpose.AOF);
+        boolean rewriting = images.isBusyWith(ImageProducer.Purpose.AOF);
         field(text, "aof_enabled", state == State.OFF ? 0 : 1);
         field(text, "aof_rewrite_in_progress", rewriting ? 1 : 0);
         field(text, "aof_rewrite_scheduled", scheduled ? 1 : 0);
         field(text, "aof_last_rewrite_time_sec", lastRewriteSeconds);
-        field(text, "aof_current_rewrite_time_sec", images.seconds(Images.Purpose.AOF));
+        field(text, "aof_current_rewrite_time_sec", images.seconds(ImageProducer.Purpose.AOF));
         field(text, "aof_last_bgrewrite_status", lastRewriteSucceeded ? "ok" : "err");
         field(text, "aof_rewrites", rewrites);
         field(text, "aof_rewrites_consecutive_failures", failures);

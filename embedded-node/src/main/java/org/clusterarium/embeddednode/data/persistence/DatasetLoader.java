@@ -47,10 +47,10 @@ final class DatasetLoader {
     /**
      * Loads the AOF or the RDB file.
      *
-     * @param again whether the node is already running; it then keeps its replication history
+     * @param isReload whether the node is already running; it then keeps its replication history
      */
-    Outcome load(StoredDataset dataset, boolean again) {
-        boolean appendOnly = again || node.config().get(Directives.APPENDONLY);
+    Outcome load(StoredDataset dataset, boolean isReload) {
+        boolean appendOnly = isReload || node.config().get(Directives.APPENDONLY);
         if (appendOnly && !dataset.aof().isEmpty()) {
             return loadAof(dataset.aof());
         }
@@ -61,7 +61,7 @@ final class DatasetLoader {
         try {
             RdbReader.Summary summary = RdbReader.read(rdb, node.keyspace().values(), skippingExpired());
             summary.loadLibraries(node.functions());
-            if (!again) {
+            if (!isReload) {
                 resumeHistory(summary);
             }
             node.log(

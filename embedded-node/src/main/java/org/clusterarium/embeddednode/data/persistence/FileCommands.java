@@ -12,12 +12,12 @@ import org.clusterarium.embeddednode.core.NodeEnvironment;
 /** SAVE, BGSAVE, LASTSAVE, BGREWRITEAOF and SHUTDOWN ({@code rdb.c}, {@code aof.c}). */
 final class FileCommands {
     private final NodeEnvironment node;
-    private final Images images;
+    private final ImageProducer images;
     private final RdbSaver saver;
     private final AppendOnlyFile aof;
     private final Shutdown shutdown;
 
-    FileCommands(NodeEnvironment node, Images images, RdbSaver saver, AppendOnlyFile aof, Shutdown shutdown) {
+    FileCommands(NodeEnvironment node, ImageProducer images, RdbSaver saver, AppendOnlyFile aof, Shutdown shutdown) {
         this.node = node;
         this.images = images;
         this.saver = saver;
@@ -35,7 +35,7 @@ final class FileCommands {
     }
 
     private void save(CommandCall call) {
-        if (images.isBusyWith(Images.Purpose.RDB)) {
+        if (images.isBusyWith(ImageProducer.Purpose.RDB)) {
             call.reply().error("ERR Background save already in progress");
             return;
         }
@@ -44,7 +44,7 @@ final class FileCommands {
         }
         Client client = call.client();
         node.clients().block(client);
-        saver.saveAtOnce(failure -> {
+        saver.saveSynchronously(failure -> {
             client.reply().okOrError(failure);
             node.clients().unblock(client);
         });
@@ -55,7 +55,7 @@ final class FileCommands {
                 && new String(call.args()[1], StandardCharsets.UTF_8).equalsIgnoreCase("schedule");
         if (call.args().length > 1 && !schedule) {
             call.reply().error("ERR syntax error");
-        } else if (images.isBusyWith(Images.Purpose.RDB)) {
+        } else if (images.isBusyWith(ImageProducer.Purpose.RDB)) {
             call.reply().error("ERR Background save already in progress");
         } else if (call.inTransaction() || images.isBusy() && schedule) {
             saver.schedule();
@@ -71,7 +71,7 @@ final class FileCommands {
     }
 
     private void rewriteAof(CommandCall call) {
-        if (images.isBusyWith(Images.Purpose.AOF)) {
+        if (images.isBusyWith(ImageProducer.Purpose.AOF)) {
             call.reply().error("ERR Background append only file rewriting already in progress");
         } else if (call.inTransaction()) {
             aof.schedule();

@@ -26,7 +26,7 @@ public final class PersistenceCore implements PersistenceService {
                     + " Redis logs for details about the RDB error.";
 
     private final NodeEnvironment node;
-    private final Images images;
+    private final ImageProducer images;
     private final AppendOnlyFile aof;
     private final RdbSaver saver;
     private final Shutdown shutdown;
@@ -39,7 +39,7 @@ public final class PersistenceCore implements PersistenceService {
     /** Only stores the environment; its services are not used until after construction. */
     public PersistenceCore(NodeEnvironment node) {
         this.node = node;
-        this.images = new Images(node);
+        this.images = new ImageProducer(node);
         this.aof = new AppendOnlyFile(node, images);
         this.saver = new RdbSaver(node, images);
         this.shutdown = new Shutdown(node, saver);
@@ -67,7 +67,7 @@ public final class PersistenceCore implements PersistenceService {
 
     @Override
     public @Nullable String refusalOfWrites() {
-        return saver.keepsFailing() ? UNSAVED : aof.refusalOfWrites();
+        return saver.blocksWrites() ? UNSAVED : aof.refusalOfWrites();
     }
 
     @Override
@@ -206,11 +206,11 @@ public final class PersistenceCore implements PersistenceService {
     /** DEBUG RELOAD and DEBUG LOADAOF. All clients wait meanwhile, because the files would not have their writes. */
     static final class Reload {
         private final NodeEnvironment node;
-        private final Images images;
+        private final ImageProducer images;
         private final RdbSaver saver;
         private @Nullable Client caller;
 
-        Reload(NodeEnvironment node, Images images, RdbSaver saver) {
+        Reload(NodeEnvironment node, ImageProducer images, RdbSaver saver) {
             this.node = node;
             this.images = images;
             this.saver = saver;
@@ -228,7 +228,7 @@ public final class PersistenceCore implements PersistenceService {
                 node.emit(new Effect.ReadDataset(true));
                 return;
             }
-            saver.saveAtOnce(failure -> {
+            saver.saveSynchronously(failure -> {
                 if (failure == null) {
                     node.emit(new Effect.ReadDataset(false));
                 } else {

@@ -15,7 +15,7 @@ final class RdbSaver {
     private static final long RETRY_SECONDS = 5;
 
     private final NodeEnvironment node;
-    private final Images images;
+    private final ImageProducer images;
     private String savePointsText = "";
     private SavePoints savePoints = SavePoints.parse("");
     private long changes;
@@ -26,7 +26,7 @@ final class RdbSaver {
     private boolean lastSucceeded = true;
     private long saves;
 
-    RdbSaver(NodeEnvironment node, Images images) {
+    RdbSaver(NodeEnvironment node, ImageProducer images) {
         this.node = node;
         this.images = images;
     }
@@ -40,18 +40,18 @@ final class RdbSaver {
     }
 
     /** Whether the last save failed, so that writes would not be saved either ({@code writeCommandsDeniedByDiskError}). */
-    boolean keepsFailing() {
+    boolean blocksWrites() {
         return !lastSucceeded && hasSavePoints() && node.config().get(Directives.STOP_WRITES_ON_BGSAVE_ERROR);
     }
 
     /** Saves synchronously, cancelling any image in progress. The callback gets null, or the reason for a failure. */
-    void saveAtOnce(Consumer<@Nullable String> whenAnswered) {
+    void saveSynchronously(Consumer<@Nullable String> onDone) {
         images.abandon();
         start(true, failure -> {
             if (failure == null) {
                 lastSucceeded = true;
             }
-            whenAnswered.accept(failure);
+            onDone.accept(failure);
         });
     }
 
@@ -73,13 +73,13 @@ final class RdbSaver {
         scheduled = true;
     }
 
-    private void start(boolean atOnce, Consumer<@Nullable String> whenAnswered) {
+    private void start(boolean synchronous, Consumer<@Nullable String> onDone) {
         lastTryMillis = node.nowMillis();
         long saved = changes;
         DatasetParts image = DatasetImage.file(node);
-        images.start(Images.Purpose.RDB, Effect.BeginRdb::new, image, atOnce, failure -> {
+        images.start(ImageProducer.Purpose.RDB, Effect.BeginRdb::new, image, synchronous, failure -> {
             answered(saved, failure);
-            whenAnswered.accept(failure);
+            onDone.accept(failure);
         });
     }
 
@@ -131,11 +131,11 @@ final class RdbSaver {
         field(text, "current_save_keys_processed", progress[0]);
         field(text, "current_save_keys_total", progress[1]);
         field(text, "rdb_changes_since_last_save", changes);
-        field(text, "rdb_bgsave_in_progress", images.isBusyWith(Images.Purpose.RDB) ? 1 : 0);
+        field(text, "rdb_bgsave_in_progress", images.isBusyWith(ImageProducer.Purpose.RDB) ? 1 : 0);
         field(text, "rdb_last_save_time", lastSaveSeconds());
         field(text, "rdb_last_bgsave_status", lastSucceeded ? "ok" : "err");
         field(text, "rdb_last_bgsave_time_sec", lastBackgroundSeconds);
-        field(text, "rdb_current_bgsave_time_sec", images.seconds(Images.Purpose.RDB));
+        field(text, "rdb_current_bgsave_time_sec", images.seconds(ImageProducer.Purpose.RDB));
         field(text, "rdb_saves", saves);
         field(text, "rdb_last_cow_size", 0);
     }

@@ -128,7 +128,7 @@ final class Shutdown {
         } else if (!saving) {
             saving = true;
             node.log(LogLevel.NOTICE, "Saving the final RDB snapshot before exiting.");
-            saver.saveAtOnce(this::saved);
+            saver.saveSynchronously(this::saved);
         }
     }
 

@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 /** CRC-64 "Jones" of RDB files and DUMP payloads: polynomial ad93d23594c935a9, reflected, no initial value, no final xor ({@code crc64.c}). */
 public final class Crc64 {
     private static final long REFLECTED_POLYNOMIAL = 0x95ac9329ac4bc9b5L;
-    private static final int AT_ONCE = 8;
+    private static final int SLICE_BYTES = 8;
     /** Slice-by-8 tables, indexed by the number of bytes that follow ({@code crcspeed.c}). They make the eight look-ups independent. */
     private static final long[][] TABLES = tables();
 
@@ -24,7 +24,7 @@ public final class Crc64 {
     static long of(long before, byte[] bytes, int offset, int length) {
         long crc = before;
         int i = offset;
-        for (; i <= offset + length - AT_ONCE; i += AT_ONCE) {
+        for (; i <= offset + length - SLICE_BYTES; i += SLICE_BYTES) {
             crc ^= (long) LONG.get(bytes, i);
             crc = TABLES[7][(int) crc & 0xff]
                     ^ TABLES[6][(int) (crc >>> 8) & 0xff]
@@ -42,9 +42,9 @@ public final class Crc64 {
     }
 
     private static long[][] tables() {
-        long[][] tables = new long[AT_ONCE][];
+        long[][] tables = new long[SLICE_BYTES][];
         tables[0] = table();
-        for (int k = 1; k < AT_ONCE; k++) {
+        for (int k = 1; k < SLICE_BYTES; k++) {
             tables[k] = new long[256];
             for (int n = 0; n < 256; n++) {
                 long crc = tables[k - 1][n];

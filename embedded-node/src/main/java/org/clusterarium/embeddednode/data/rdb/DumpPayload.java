@@ -21,7 +21,7 @@ public final class DumpPayload {
         RdbOutput out = new RdbOutput(compress);
         out.writeByte(ValueWriter.type(value));
         new ValueWriter(out).write(value);
-        return footed(out, ValueWriter.version(value));
+        return withFooter(out, ValueWriter.version(value));
     }
 
     /** The payload of a value's bytes from an RDB file, marked with the oldest RDB version that has its type. */
@@ -46,14 +46,14 @@ public final class DumpPayload {
         RdbOutput out = new RdbOutput();
         out.writeByte(RdbFormat.TYPE_STRING);
         out.writeBlob(text);
-        return footed(out, version);
+        return withFooter(out, version);
     }
 
     /** The payload of FUNCTION DUMP for the given library code. */
     public static byte[] ofFunctions(List<byte[]> libraries, boolean compress) {
         RdbOutput out = new RdbOutput(compress);
         libraries.forEach(code -> RdbWriter.writeLibrary(out, code));
-        return footed(out, libraries.isEmpty() ? RdbFormat.VERSION_WRITTEN : RdbFormat.VERSION_WITH_STREAMS);
+        return withFooter(out, libraries.isEmpty() ? RdbFormat.VERSION_WRITTEN : RdbFormat.VERSION_WITH_STREAMS);
     }
 
     /**
@@ -73,7 +73,7 @@ public final class DumpPayload {
         return libraries;
     }
 
-    private static byte[] footed(RdbOutput out, int version) {
+    private static byte[] withFooter(RdbOutput out, int version) {
         out.writeLittleEndian(version, VERSION_BYTES);
         out.writeLittleEndian(out.checksum(), CHECKSUM_BYTES);
         return out.toArray();
@@ -86,7 +86,7 @@ public final class DumpPayload {
         }
         RdbInput footer = new RdbInput(payload, payload.length - FOOTER);
         long version = footer.readLittleEndian(VERSION_BYTES);
-        return RdbFormat.isRead(version, reader)
+        return RdbFormat.isReadable(version, reader)
                 && footer.readLittleEndian(CHECKSUM_BYTES) == Crc64.of(payload, 0, payload.length - CHECKSUM_BYTES);
     }
 

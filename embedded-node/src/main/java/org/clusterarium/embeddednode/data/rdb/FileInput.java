@@ -12,7 +12,7 @@ final class FileInput extends RdbInput {
     private static final int NOTHING = -1;
 
     private final RdbSource file;
-    private final boolean sums;
+    private final boolean computesChecksum;
     /** The file offset of the buffer's first byte. */
     private long base;
     /** The buffer index of the first byte to retain, or {@link #NOTHING}. */
@@ -25,12 +25,12 @@ final class FileInput extends RdbInput {
     /**
      * Creates the input.
      *
-     * @param sums whether to compute the {@link #checksum}
+     * @param computesChecksum whether to compute the {@link #checksum}
      */
-    FileInput(RdbSource file, boolean sums) {
+    FileInput(RdbSource file, boolean computesChecksum) {
         super(new byte[DEFAULT_BYTES], 0, 0);
         this.file = file;
-        this.sums = sums;
+        this.computesChecksum = computesChecksum;
     }
 
     @Override
@@ -106,7 +106,7 @@ final class FileInput extends RdbInput {
 
     @Override
     void fetch(long count) {
-        if (sums) {
+        if (computesChecksum) {
             checksum();
         }
         if (kept != NOTHING && position - kept > MAX_KEPT) {

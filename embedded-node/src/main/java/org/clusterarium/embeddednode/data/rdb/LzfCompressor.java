@@ -11,12 +11,12 @@ final class LzfCompressor {
     private static final int LONGEST_RUN = 32;
     private static final int FARTHEST_COPY = 1 << 13;
     private static final int SHORTEST_COPY = 3;
-    private static final int MAX_PLACES = 1 << 14;
-    private static final int FEWEST_PLACES = 1 << 8;
+    private static final int MAX_BUCKETS = 1 << 14;
+    private static final int MIN_BUCKETS = 1 << 8;
     private static final int LONG_COPY = 7;
 
     /** Hash table of the last position of each 3-byte sequence. Positions count on across strings; those before the current string are invalid. */
-    private int[] places = {};
+    private int[] positions = {};
 
     private int base = 1;
     private byte[] out = {};
@@ -34,7 +34,7 @@ final class LzfCompressor {
         int at = 0;
         while (at < in.length && written <= limit) {
             int length = at + SHORTEST_COPY <= in.length ? copyLength(in, at) : 0;
-            at += length > 0 ? length : plain(in[at]);
+            at += length > 0 ? length : writeLiteral(in[at]);
         }
         base += in.length;
         endRun();
@@ -42,9 +42,9 @@ final class LzfCompressor {
     }
 
     private void prepare(int length, int limit) {
-        int wanted = Math.max(FEWEST_PLACES, Math.min(MAX_PLACES, Integer.highestOneBit(Math.max(1, length))));
-        if (places.length < wanted || base > Integer.MAX_VALUE - length - 1) {
-            places = new int[wanted];
+        int wanted = Math.max(MIN_BUCKETS, Math.min(MAX_BUCKETS, Integer.highestOneBit(Math.max(1, length))));
+        if (positions.length < wanted || base > Integer.MAX_VALUE - length - 1) {
+            positions = new int[wanted];
             base = 1;
         }
         if (out.length < limit + LONGEST_RUN) {
@@ -56,27 +56,27 @@ final class LzfCompressor {
 
     /** Writes a back-reference if the bytes at this position occurred before. Returns its length, or 0 if there is no match. */
     private int copyLength(byte[] in, int at) {
-        int place = place(in, at);
-        int from = places[place] - base;
-        places[place] = base + at;
+        int bucket = bucket(in, at);
+        int from = positions[bucket] - base;
+        positions[bucket] = base + at;
         if (from < 0 || at - from > FARTHEST_COPY || !sameThree(in, from, at)) {
             return 0;
         }
-        int most = Math.min(in.length - at, Lzf.LONGEST_COPY);
+        int maxLength = Math.min(in.length - at, Lzf.LONGEST_COPY);
         int length = SHORTEST_COPY;
-        while (length < most && in[from + length] == in[at + length]) {
+        while (length < maxLength && in[from + length] == in[at + length]) {
             length++;
         }
         writeCopy(at - from - 1, length);
         for (int i = at + Math.max(1, length - 2); i < at + length && i + SHORTEST_COPY <= in.length; i++) {
-            places[place(in, i)] = base + i;
+            positions[bucket(in, i)] = base + i;
         }
         return length;
     }
 
-    private int place(byte[] in, int at) {
+    private int bucket(byte[] in, int at) {
         int three = (in[at] & 0xff) << 16 | (in[at + 1] & 0xff) << 8 | in[at + 2] & 0xff;
-        return three * 0x9E3779B1 >>> 15 & (places.length - 1);
+        return three * 0x9E3779B1 >>> 15 & (positions.length - 1);
     }
 
     private static boolean sameThree(byte[] in, int one, int other) {
@@ -95,7 +95,7 @@ final class LzfCompressor {
         written++;
     }
 
-    private int plain(byte value) {
+    private int writeLiteral(byte value) {
         out[written++] = value;
         if (++run == LONGEST_RUN) {
             out[written - run - 1] = LONGEST_RUN - 1;

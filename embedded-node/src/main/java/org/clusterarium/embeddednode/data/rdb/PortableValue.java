@@ -56,7 +56,7 @@ public record PortableValue(byte[] payload, List<FieldExpiry> expiries) {
     }
 
     /** Whether the value has a module type, which only a server with the same module can restore. */
-    public static boolean isOfModule(byte[] dumped) {
+    public static boolean isModuleValue(byte[] dumped) {
         return RdbFormat.keyType(dumped[0] & 0xff) == KeyType.MODULE;
     }
 

@@ -36,7 +36,7 @@ public final class RdbFile {
 
     private static final int GZIP = 0x1f;
 
-    private final boolean checks;
+    private final boolean verifiesChecksum;
     private final FileInput in;
     private final ValueSkipper skipper;
     private final int version;
@@ -57,9 +57,9 @@ public final class RdbFile {
 
     private final byte[] footer = new byte[FOOTER];
 
-    private RdbFile(RdbSource source, boolean checks) {
-        this.checks = checks;
-        this.in = new FileInput(source, checks);
+    private RdbFile(RdbSource source, boolean verifiesChecksum) {
+        this.verifiesChecksum = verifiesChecksum;
+        this.in = new FileInput(source, verifiesChecksum);
         this.skipper = new ValueSkipper(in, size);
         if (in.peek() == GZIP) {
             throw new RdbFormatException(Kind.COMPRESSED, "The file is compressed");
@@ -71,12 +71,12 @@ public final class RdbFile {
     /**
      * Opens a file.
      *
-     * @param checks whether to verify the checksum, which takes time
+     * @param verifiesChecksum whether to verify the checksum, which takes time
      * @throws RdbFormatException if it is no RDB file
      */
-    public static RdbFile open(RdbSource source, boolean checks) throws IOException {
+    public static RdbFile open(RdbSource source, boolean verifiesChecksum) throws IOException {
         try {
-            return new RdbFile(source, checks);
+            return new RdbFile(source, verifiesChecksum);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -94,8 +94,8 @@ public final class RdbFile {
                 return advance();
             } catch (RdbFormatException unread) {
                 failedAt = in.offset();
-                boolean isSound = checks && in.reachesChecksum(!RdbFormat.isKnown(version));
-                throw isSound ? new RdbFormatException(Kind.NEWER, String.valueOf(unread.getMessage())) : unread;
+                boolean isIntact = verifiesChecksum && in.reachesChecksum(!RdbFormat.isKnown(version));
+                throw isIntact ? new RdbFormatException(Kind.NEWER, String.valueOf(unread.getMessage())) : unread;
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -146,7 +146,7 @@ public final class RdbFile {
                     skipper.module();
                 }
                 case RdbFormat.END -> {
-                    checkSum();
+                    verifyChecksum();
                     return false;
                 }
                 default -> {
@@ -196,11 +196,11 @@ public final class RdbFile {
         in.position += nameLength;
     }
 
-    private void checkSum() {
-        long expected = checks ? in.checksum() : 0;
+    private void verifyChecksum() {
+        long expected = verifiesChecksum ? in.checksum() : 0;
         // files before version 5 have no checksum, and 0 means that the server did not compute one
         long stored = version < 5 ? 0 : in.readLittleEndian(8);
-        if (checks && stored != 0 && stored != expected) {
+        if (verifiesChecksum && stored != 0 && stored != expected) {
             throw in.damaged("Wrong RDB checksum");
         }
     }
@@ -283,8 +283,8 @@ public final class RdbFile {
     }
 
     /** The value if it is a string of at most {@code maxBytes} bytes in the file; otherwise null. */
-    public byte @Nullable [] text(int mostBytes) {
-        if (type != RdbFormat.TYPE_STRING || end - start > mostBytes || !in.isKept()) {
+    public byte @Nullable [] text(int maxBytes) {
+        if (type != RdbFormat.TYPE_STRING || end - start > maxBytes || !in.isKept()) {
             return null;
         }
         int from = in.indexOf(start);
@@ -304,17 +304,17 @@ public final class RdbFile {
 
     /** Sends a filled buffer and returns an empty one. */
     @FunctionalInterface
-    public interface Outlet {
+    public interface BufferSink {
         CommandBuffer send(CommandBuffer full) throws IOException;
     }
 
     /**
      * Writes the value as the payload argument of RESTORE.
      *
-     * @param outlet receives the filled buffers of a value that is too large to keep in memory
+     * @param sink receives the filled buffers of a value that is too large to keep in memory
      * @return the buffer in which the argument ends
      */
-    public CommandBuffer payload(CommandBuffer first, Outlet outlet) throws IOException {
+    public CommandBuffer payload(CommandBuffer first, BufferSink sink) throws IOException {
         CommandBuffer to = first;
         to.beginWord(1 + valueBytes() + FOOTER);
         footer[0] = (byte) type;
@@ -332,7 +332,7 @@ public final class RdbFile {
                 in.read(at, piece, length);
                 checksum = Crc64.of(checksum, piece, 0, length);
                 to.part(piece, 0, length);
-                to = outlet.send(to);
+                to = sink.send(to);
             }
         }
         footer[0] = (byte) valueVersion();

@@ -86,7 +86,7 @@ final class RdbFormat {
     private RdbFormat() {}
 
     /** Whether a node that emulates the given server reads that RDB version. As redis-server 7.0 it also reads newer versions, if it supports their content. */
-    static boolean isRead(long version, ServerVersion reader) {
+    static boolean isReadable(long version, ServerVersion reader) {
         return reader.isValkey()
                 ? version <= VERSION_SHARED || version == VERSION_OF_VALKEY
                 : version <= VERSION_OF_REDIS_8_8;

@@ -31,7 +31,7 @@ final class RdbOutput {
     }
 
     /** A new empty buffer with the same compression setting. */
-    RdbOutput another() {
+    RdbOutput emptyCopy() {
         return new RdbOutput(compressor != null);
     }
 

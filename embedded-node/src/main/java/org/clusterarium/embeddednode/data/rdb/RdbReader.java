@@ -80,14 +80,14 @@ public final class RdbReader {
         RdbReader reader = new RdbReader(bytes, values);
         reader.readItems(visitor);
         if (version >= 5) {
-            reader.checkSum();
+            reader.verifyChecksum();
         }
         return new Summary(reader.aux, reader.libraries, reader.input.position());
     }
 
     private static int version(byte[] bytes, ServerVersion reader) {
         int version = version(bytes);
-        if (!RdbFormat.isRead(version, reader)) {
+        if (!RdbFormat.isReadable(version, reader)) {
             throw new RdbFormatException(
                     "Can't handle RDB format version " + String.format(Locale.ROOT, "%04d", version), 5);
         }
@@ -162,7 +162,7 @@ public final class RdbReader {
         expireAtMillis = KeyspaceVisitor.NO_EXPIRY;
     }
 
-    private void checkSum() {
+    private void verifyChecksum() {
         int length = input.position();
         long stored = input.readLittleEndian(8);
         if (stored != 0 && stored != Crc64.of(bytes, 0, length)) {

@@ -13,5 +13,5 @@ public interface RdbSource {
      * @param offset in the image
      * @return number of bytes read; negative at the end
      */
-    int read(long offset, byte[] into, int from, int most) throws IOException;
+    int read(long offset, byte[] into, int from, int maxLength) throws IOException;
 }

@@ -90,7 +90,7 @@ public final class RdbWriter implements KeyspaceVisitor {
         image.writeLength(keys);
         image.writeLength(keysWithExpiry);
         image.append(database);
-        database = database.another();
+        database = database.emptyCopy();
         keys = 0;
         keysWithExpiry = 0;
     }

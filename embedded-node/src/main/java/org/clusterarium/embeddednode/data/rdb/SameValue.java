@@ -59,7 +59,7 @@ public final class SameValue {
     }
 
     private static boolean isReadable(byte[] payload) {
-        return DumpPayload.isKnown(payload) && !PortableValue.isOfModule(payload);
+        return DumpPayload.isKnown(payload) && !PortableValue.isModuleValue(payload);
     }
 
     private static List<ByteBuffer> array(byte[] payload) {

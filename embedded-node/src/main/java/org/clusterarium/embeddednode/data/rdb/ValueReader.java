@@ -223,7 +223,7 @@ final class ValueReader {
         for (int i = 0; i < expiries.size(); i++) {
             long expireAt = expiries.get(i);
             if (expireAt != KeyspaceVisitor.NO_EXPIRY && value instanceof HashValue hash) {
-                mustKnowExpiry(expireAt);
+                checkFieldExpiry(expireAt);
                 hash.expireAt(pairs.get(2 * i), expireAt);
             }
         }
@@ -231,7 +231,7 @@ final class ValueReader {
     }
 
     /** Rejects a negative expiry, and any field expiry if the emulated version lacks the feature: such fields would never expire. */
-    private void mustKnowExpiry(long expireAt) {
+    private void checkFieldExpiry(long expireAt) {
         if (!values.limits().get(Directives.ANSWER_AS).isNewerThanRedis7()) {
             throw in.damaged("Hashes whose fields expire are not supported");
         }

@@ -150,8 +150,8 @@ final class ValueSkipper {
     }
 
     private void field(boolean expires) {
-        size.half(in.skipString());
-        size.half(in.skipString());
+        size.fieldOrValue(in.skipString());
+        size.fieldOrValue(in.skipString());
         if (expires) {
             size.expires();
         }

@@ -46,7 +46,7 @@ final class ValueWriter {
         if (hash.expiringFields() == 0) {
             return RdbFormat.TYPE_HASH;
         }
-        return hash.isAsValkey() ? RdbFormat.TYPE_HASH_2 : RdbFormat.TYPE_HASH_FIELD_TTL;
+        return hash.usesValkeyFormat() ? RdbFormat.TYPE_HASH_2 : RdbFormat.TYPE_HASH_FIELD_TTL;
     }
 
     /** Writes the body, without type. */
@@ -79,7 +79,7 @@ final class ValueWriter {
     private void writeHash(HashValue hash) {
         boolean expires = hash.expiringFields() > 0;
         long first = hash.nextExpiry();
-        boolean asRedis = expires && !hash.isAsValkey();
+        boolean asRedis = expires && !hash.usesValkeyFormat();
         if (asRedis) {
             out.writeLittleEndian(first, 8);
         }

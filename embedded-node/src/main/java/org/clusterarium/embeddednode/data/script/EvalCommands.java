@@ -30,7 +30,7 @@ public final class EvalCommands {
     }
 
     public List<CommandSpec> specs() {
-        List<CommandSpec> rows = new ArrayList<>(HelpCommand.family(
+        List<CommandSpec> rows = new ArrayList<>(HelpCommand.withHelp(
                 "script",
                 command("script|exists", this::exists),
                 command("script|flush", this::flush),
@@ -70,7 +70,7 @@ public final class EvalCommands {
         }
         try {
             return Shebang.begins(script) ? shebang(script).flags() : null;
-        } catch (CommandError toldWhenItRuns) {
+        } catch (CommandError reportedWhenItRuns) {
             return null;
         }
     }

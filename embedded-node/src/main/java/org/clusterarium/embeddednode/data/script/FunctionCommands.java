@@ -36,7 +36,7 @@ public final class FunctionCommands {
     }
 
     public List<CommandSpec> specs() {
-        List<CommandSpec> rows = new ArrayList<>(HelpCommand.family(
+        List<CommandSpec> rows = new ArrayList<>(HelpCommand.withHelp(
                 "function",
                 command("function|load", this::load),
                 command("function|delete", call -> {

@@ -84,12 +84,12 @@ public final class FunctionLibraries implements FunctionStore {
     }
 
     /** Runs a library's code to collect its functions, without installing the library. */
-    Library compile(byte[] code, boolean ofClient) {
+    Library compile(byte[] code, boolean fromClient) {
         Shebang shebang = shebang(code);
         String name = shebang.libraryName();
         try {
             List<ScriptEngine.Registered> registered =
-                    scripting.engine().load(shebang.code(), scripting.loading(ofClient));
+                    scripting.engine().load(shebang.code(), scripting.loading(fromClient));
             if (registered.isEmpty()) {
                 throw new CommandError("ERR No functions registered");
             }
@@ -106,7 +106,7 @@ public final class FunctionLibraries implements FunctionStore {
                 throw new CommandError("ERR Library " + library.name() + " already exists");
             }
         }
-        become(all);
+        install(all);
     }
 
     void remove(String library) {
@@ -114,10 +114,10 @@ public final class FunctionLibraries implements FunctionStore {
         if (rest.remove(library) == null) {
             throw new CommandError("ERR Library not found");
         }
-        become(rest);
+        install(rest);
     }
 
-    private void become(Map<String, Library> all) {
+    private void install(Map<String, Library> all) {
         Map<String, Script> byName = new HashMap<>();
         for (Library library : all.values()) {
             for (ScriptEngine.Registered function : library.functions()) {

@@ -25,7 +25,7 @@ public interface Scripting {
     void run(CommandCall call, Script script, int keys, boolean readOnly);
 
     /** The supervisor for loading a library. Code from a client times out after 500 ms; code from a master or a file has no limit. */
-    ScriptServer.Supervisor loading(boolean ofClient);
+    ScriptServer.Supervisor loading(boolean fromClient);
 
     /** The running script; null unless it is slow enough that other clients' commands are being processed. */
     @Nullable

@@ -62,12 +62,12 @@ public final class GossipSubject {
         return number;
     }
 
-    public boolean isNumberedBy(Object who) {
-        return numbering == who;
+    public boolean isNumberedBy(Object assigner) {
+        return numbering == assigner;
     }
 
     /** Whether this subject has exactly this id, address and flags. */
-    public boolean says(NodeId node, BusAddress where, int opinion) {
-        return flags == opinion && id.equals(node) && address.equals(where);
+    public boolean matches(NodeId node, BusAddress where, int nodeFlags) {
+        return flags == nodeFlags && id.equals(node) && address.equals(where);
     }
 }

@@ -35,7 +35,7 @@ final class BusLinks {
     void open(KnownNode node) {
         ClusterLink link = ClusterLink.outbound(++lastNumber, state.now(), node);
         links.put(link.number, link);
-        node.wake();
+        node.evictFromQuietCache();
         node.link = link;
         String sourceIp = state.config(Directives.BIND_SOURCE_ADDR);
         outbox.add(new Effect.OpenBusLink(link.number, node.address.ip(), node.address.busPort(), sourceIp));
@@ -48,7 +48,7 @@ final class BusLinks {
             if (link.connected()) {
                 outbox.add(new Effect.SendBus(link.number, message));
             } else {
-                link.await(message);
+                link.enqueue(message);
             }
         }
     }
@@ -71,7 +71,7 @@ final class BusLinks {
         KnownNode node = link.node;
         if (node != null) {
             if (link.equals(node.link)) {
-                node.wake();
+                node.evictFromQuietCache();
                 node.link = null;
             }
             if (link.equals(node.inboundLink)) {

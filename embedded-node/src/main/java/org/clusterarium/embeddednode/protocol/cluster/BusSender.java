@@ -139,7 +139,7 @@ final class BusSender {
     private void heartbeat(ClusterLink link, Kind kind) {
         Gossip entries = gossip.select();
         List<PingExtension> extensions = extensions(link.node);
-        BusHeader header = header(extensions.isEmpty() && !isNewer() ? 0 : BusFlags.MESSAGE_EXT_DATA);
+        BusHeader header = header(extensions.isEmpty() && !emulatesNewerServer() ? 0 : BusFlags.MESSAGE_EXT_DATA);
         if (kind == Kind.PING) {
             links.send(link, new BusMessage.Ping(header, entries, extensions));
         } else if (kind == Kind.PONG) {
@@ -155,7 +155,7 @@ final class BusSender {
      */
     private List<PingExtension> extensions(@Nullable KnownNode receiver) {
         KnownNode myself = state.myself;
-        if (myself.hostname.isEmpty() && myself.nodename.isEmpty() && !isNewer()) {
+        if (myself.hostname.isEmpty() && myself.nodename.isEmpty() && !emulatesNewerServer()) {
             return List.of();
         }
         List<PingExtension> extensions = new ArrayList<>(2);
@@ -165,14 +165,14 @@ final class BusSender {
         if (receiver != null && receiver.sentExtensions && !myself.nodename.isEmpty()) {
             extensions.add(new PingExtension.HumanNodename(myself.nodename));
         }
-        if (receiver != null && receiver.sentExtensions && isNewer()) {
+        if (receiver != null && receiver.sentExtensions && emulatesNewerServer()) {
             extensions.add(new PingExtension.ShardId(state.myself.shardId));
         }
         return extensions;
     }
 
     /** Whether we emulate a server newer than 7.0. Those announce support for extensions in every heartbeat. */
-    private boolean isNewer() {
+    private boolean emulatesNewerServer() {
         return state.config(Directives.ANSWER_AS).isNewerThanRedis7();
     }
 

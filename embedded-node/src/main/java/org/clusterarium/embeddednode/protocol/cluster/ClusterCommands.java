@@ -59,34 +59,34 @@ public final class ClusterCommands {
 
     private void addSlotCommands() {
         SlotCommands slots = new SlotCommands(core.state());
-        change("addslots", slots::addSlots);
-        change("delslots", slots::delSlots);
-        change("addslotsrange", slots::addRanges);
-        change("delslotsrange", slots::delRanges);
-        change("flushslots", slots::flush);
-        change("setslot", new SetSlotCommand(core)::execute);
+        addMutating("addslots", slots::addSlots);
+        addMutating("delslots", slots::delSlots);
+        addMutating("addslotsrange", slots::addRanges);
+        addMutating("delslotsrange", slots::delRanges);
+        addMutating("flushslots", slots::flush);
+        addMutating("setslot", new SetSlotCommand(core)::execute);
     }
 
     /** Registers the atomic slot migration commands of Valkey 9. */
     private void addMigrations() {
         MigrationCommands migrations = new MigrationCommands(core.state(), core.migrations());
-        change("migrateslots", migrations::migrate);
-        change("getslotmigrations", migrations::get);
-        change("cancelslotmigrations", migrations::cancel);
-        change("syncslots", migrations::sync);
+        addMutating("migrateslots", migrations::migrate);
+        addMutating("getslotmigrations", migrations::get);
+        addMutating("cancelslotmigrations", migrations::cancel);
+        addMutating("syncslots", migrations::sync);
     }
 
     private void addMembership() {
         MembershipCommands members = new MembershipCommands(core);
-        change("meet", members::meet);
-        change("forget", members::forget);
-        change("reset", members::reset);
-        change("saveconfig", members::saveConfig);
-        change("replicate", members::replicate);
+        addMutating("meet", members::meet);
+        addMutating("forget", members::forget);
+        addMutating("reset", members::reset);
+        addMutating("saveconfig", members::saveConfig);
+        addMutating("replicate", members::replicate);
         FailoverCommands failover = new FailoverCommands(core);
-        change("failover", failover::failover);
-        change("bumpepoch", failover::bumpEpoch);
-        change("set-config-epoch", failover::setConfigEpoch);
+        addMutating("failover", failover::failover);
+        addMutating("bumpepoch", failover::bumpEpoch);
+        addMutating("set-config-epoch", failover::setConfigEpoch);
     }
 
     private void addClientModes() {
@@ -103,7 +103,7 @@ public final class ClusterCommands {
     }
 
     /** Registers a sub-command that changes state. Its follow-up work runs before the reply is sent. */
-    private void change(String name, CommandHandler handler) {
+    private void addMutating(String name, CommandHandler handler) {
         row(name, call -> {
             handler.execute(call);
             core.settle();

@@ -44,7 +44,7 @@ public final class ClusterCore implements ClusterService {
      * @throws CorruptNodesConfException if the content cannot be understood
      */
     public ClusterCore(NodeEnvironment env, @Nullable String nodesConf) {
-        state = ClusterStartup.tables(env, nodesConf);
+        state = ClusterStartup.loadState(env, nodesConf);
         links = new BusLinks(state);
         sender = new BusSender(state, links);
         membership = new MemberChanges(state, links, new NodeBlacklist());

@@ -45,7 +45,7 @@ final class ClusterLink {
     }
 
     /** Queues a message until the link is connected. */
-    void await(BusMessage message) {
+    void enqueue(BusMessage message) {
         if (waiting.isEmpty()) {
             waiting = new ArrayList<>(1);
         }

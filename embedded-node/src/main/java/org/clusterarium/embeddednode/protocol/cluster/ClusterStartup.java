@@ -19,7 +19,7 @@ final class ClusterStartup {
      * @param nodesConf text of the file, null or blank if there is none
      * @throws CorruptNodesConfException if the text is not a nodes.conf
      */
-    static ClusterState tables(NodeEnvironment env, @Nullable String nodesConf) {
+    static ClusterState loadState(NodeEnvironment env, @Nullable String nodesConf) {
         if (nodesConf == null || nodesConf.isBlank()) {
             NodeId id = new NodeId(env.random().nextHex(NodeId.LENGTH).intern());
             KnownNode myself = new KnownNode(id, BusFlags.MYSELF | BusFlags.MASTER, env.nowMillis());
@@ -45,10 +45,10 @@ final class ClusterStartup {
                 .filter(line -> (line.flags() & BusFlags.MYSELF) != 0)
                 .findFirst()
                 .orElseThrow();
-        ClusterState state = new ClusterState(env, row(mine, env.nowMillis()));
+        ClusterState state = new ClusterState(env, toNode(mine, env.nowMillis()));
         for (NodesConf.Line line : conf.nodes()) {
             if (state.node(line.id()) == null) {
-                state.add(row(line, env.nowMillis()));
+                state.add(toNode(line, env.nowMillis()));
             }
         }
         for (NodesConf.Line line : conf.nodes()) {
@@ -67,7 +67,7 @@ final class ClusterStartup {
         return state;
     }
 
-    private static KnownNode row(NodesConf.Line line, long nowMillis) {
+    private static KnownNode toNode(NodesConf.Line line, long nowMillis) {
         KnownNode node = new KnownNode(line.id(), line.flags(), nowMillis);
         node.address = line.names().address();
         node.hostname = line.names().hostname();
@@ -81,19 +81,19 @@ final class ClusterStartup {
     }
 
     private static void link(ClusterState state, NodesConf.Line line) {
-        KnownNode node = existing(state, line.id());
+        KnownNode node = findOrCreate(state, line.id());
         if (line.master() != null) {
-            state.attachReplica(existing(state, line.master()), node);
+            state.attachReplica(findOrCreate(state, line.master()), node);
         }
         state.assign(line.holdings().slots().toBits(), node);
         for (NodesConf.Open open : line.holdings().open()) {
-            KnownNode peer = existing(state, open.peer());
+            KnownNode peer = findOrCreate(state, open.peer());
             (open.importing() ? state.importing : state.migrating).put(open.slot(), peer);
         }
     }
 
     /** A node mentioned before its own line, or without one, gets a row ({@code clusterLoadConfig}). */
-    private static KnownNode existing(ClusterState state, NodeId id) {
+    private static KnownNode findOrCreate(ClusterState state, NodeId id) {
         KnownNode known = state.node(id);
         if (known != null) {
             return known;

@@ -49,7 +49,7 @@ final class ClusterState {
     private final NodeIndex index;
     private final QuietNodes quiet;
     private final List<KnownNode> nodes = new ArrayList<>();
-    private final List<KnownNode> shownNodes = Collections.unmodifiableList(nodes);
+    private final List<KnownNode> readOnlyNodes = Collections.unmodifiableList(nodes);
     /** Cache for {@link #suspected()}; null after a change. */
     private @Nullable List<KnownNode> suspected;
 
@@ -58,7 +58,7 @@ final class ClusterState {
     private final BitSet unclaimed = new BitSet();
 
     /** Number of nodes that have replicas. */
-    private int replicated;
+    private int mastersWithReplicas;
 
     /** Slots we give away, with their destination. */
     final Map<Integer, KnownNode> migrating = new TreeMap<>();
@@ -116,7 +116,7 @@ final class ClusterState {
 
     /** All nodes, ourselves and those in handshake included, in the order in which we met them. */
     List<KnownNode> nodes() {
-        return shownNodes;
+        return readOnlyNodes;
     }
 
     /** The nodes that we flag PFAIL, in the order of {@link #nodes()}. */
@@ -128,7 +128,7 @@ final class ClusterState {
     }
 
     /** A copy of the node list, for loops that add or remove nodes. */
-    List<KnownNode> nodesNow() {
+    List<KnownNode> copyOfNodes() {
         return List.copyOf(nodes);
     }
 
@@ -136,7 +136,7 @@ final class ClusterState {
         return nodes.get(env.random().nextInt(nodes.size()));
     }
 
-    /** The number of a random node; {@link KnownNode#STRANGER} if it is in handshake. */
+    /** The number of a random node; {@link KnownNode#NO_NUMBER} if it is in handshake. */
     int randomNumber() {
         int number = env.random().nextInt(index.size());
         return quiet.isQuiet(number) || index.member(number) != null ? number : randomNode().number;
@@ -154,8 +154,8 @@ final class ClusterState {
     }
 
     /** Nodes in handshake; a copy. */
-    List<KnownNode> strangers() {
-        return index.strangers();
+    List<KnownNode> nodesInHandshake() {
+        return index.nodesInHandshake();
     }
 
     @Nullable
@@ -164,8 +164,8 @@ final class ClusterState {
     }
 
     /** The number of the node in all tables by number, -1 if it has none. */
-    int number(GossipSubject said) {
-        return numbers.find(said);
+    int number(GossipSubject gossiped) {
+        return numbers.find(gossiped);
     }
 
     /** See {@link NodeNumbers#reporter}. */
@@ -188,7 +188,7 @@ final class ClusterState {
     }
 
     void add(KnownNode node) {
-        node.keptBy(quiet);
+        node.setQuietCache(quiet);
         index.put(node);
         nodes.add(node);
         suspected = null;
@@ -235,7 +235,7 @@ final class ClusterState {
         tally.forget(node);
         int reporter = reporter(node);
         nodes.forEach(other -> other.removeFailReport(reporter));
-        node.wake();
+        node.evictFromQuietCache();
         index.remove(node);
         if (node.master != null) {
             detachReplica(node);
@@ -248,7 +248,7 @@ final class ClusterState {
         if (!master.replicas.contains(replica)) {
             if (master.replicas.isEmpty()) {
                 master.replicas = new ArrayList<>(1);
-                replicated++;
+                mastersWithReplicas++;
             }
             master.replicas.add(replica);
             master.set(BusFlags.MIGRATE_TO, true);
@@ -259,7 +259,7 @@ final class ClusterState {
     void detachReplica(KnownNode replica) {
         KnownNode master = replica.master;
         if (master != null && master.replicas.remove(replica) && master.replicas.isEmpty()) {
-            replicated--;
+            mastersWithReplicas--;
             master.set(BusFlags.MIGRATE_TO, false);
         }
         replica.master = null;
@@ -308,12 +308,12 @@ final class ClusterState {
         }
         clear(slots);
         boolean isFirst = owner.slotCount() == 0;
-        owner.own(slots, true);
+        owner.setOwned(slots, true);
         tally.count(owner);
         for (int slot = slots.nextSetBit(0); slot >= 0; slot = slots.nextSetBit(slot + 1)) {
             owners[slot] = owner;
         }
-        if (isFirst && replicated > 0) {
+        if (isFirst && mastersWithReplicas > 0) {
             owner.set(BusFlags.MIGRATE_TO, true);
         }
     }
@@ -323,7 +323,7 @@ final class ClusterState {
         for (int slot = slots.nextSetBit(0); slot >= 0; slot = slots.nextSetBit(slot + 1)) {
             KnownNode owner = owners[slot];
             if (owner != null && owner.ownsSlot(slot)) {
-                owner.own(slots, false);
+                owner.setOwned(slots, false);
                 tally.count(owner);
             }
             owners[slot] = null;

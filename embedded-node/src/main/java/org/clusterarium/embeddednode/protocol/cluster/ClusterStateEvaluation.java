@@ -62,7 +62,7 @@ final class ClusterStateEvaluation {
     }
 
     private boolean isMajorityReachable() {
-        assert state.tally().isOf(state.nodes());
+        assert state.tally().matchesRecount(state.nodes());
         state.size = state.tally().voters();
         return state.tally().workingVoters() >= state.neededQuorum();
     }

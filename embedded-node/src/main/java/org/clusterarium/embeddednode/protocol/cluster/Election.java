@@ -30,7 +30,7 @@ final class Election {
             return;
         }
         if (!preconditions.isDataFreshEnough()) {
-            cannot(
+            logCannotFailover(
                     "Disconnected from master for longer than allowed. Please check the 'cluster-replica-validity-factor'"
                             + " configuration option.");
             return;
@@ -44,15 +44,15 @@ final class Election {
         }
         schedule.adjust();
         if (state.now() < election.startMillis) {
-            cannot("Waiting the delay before I can start a new failover.");
+            logCannotFailover("Waiting the delay before I can start a new failover.");
         } else if (age > timeout) {
-            cannot("Failover attempt expired.");
+            logCannotFailover("Failover attempt expired.");
         } else if (!election.requested) {
             voting.request();
         } else if (voting.isWon()) {
             promotion.afterElection();
         } else {
-            cannot("Waiting for votes, but majority still not reached.");
+            logCannotFailover("Waiting for votes, but majority still not reached.");
         }
     }
 
@@ -65,7 +65,7 @@ final class Election {
                 && state.now() >= election.startMillis;
     }
 
-    private void cannot(String reason) {
+    private void logCannotFailover(String reason) {
         ElectionState election = state.election;
         boolean repeated = Objects.equals(election.logged, reason);
         if (!repeated || state.now() - election.loggedMillis > RELOG_MILLIS) {

@@ -36,18 +36,18 @@ final class ElectionOrder {
         return new Place(
                 rank,
                 shardRank,
-                state.isValkey() && rank == 0 && shardRank == 0 && offset() > 0 && doAllSiblingsKnow());
+                state.isValkey() && rank == 0 && shardRank == 0 && offset() > 0 && allSiblingsKnowOfFailure());
     }
 
     /** The delay in milliseconds before a replica in this position requests votes, including random jitter. */
     long delay(Place place) {
         return place.isImmediate()
                 ? 0
-                : distance(place) + base() + state.env.random().nextInt((int) base());
+                : rankDelay(place) + base() + state.env.random().nextInt((int) base());
     }
 
     /** The extra delay of this position compared with the first, in milliseconds. */
-    long distance(Place place) {
+    long rankDelay(Place place) {
         long newcomer = state.isValkey() && offset() == 0 ? WITHOUT_DATA_MILLIS : 0;
         long perRank = state.isValkey() ? 2 * base() : PER_RANK_MILLIS;
         return place.rank() * perRank + place.shardRank() * base() + newcomer;
@@ -95,7 +95,7 @@ final class ElectionOrder {
     }
 
     /** Whether all sibling replicas know that the master has failed. Until then, one may not have reported its final offset. */
-    private boolean doAllSiblingsKnow() {
+    private boolean allSiblingsKnowOfFailure() {
         KnownNode master = state.myself.master;
         return master != null
                 && master.replicas.stream()

@@ -48,7 +48,7 @@ final class ElectionSchedule {
             return;
         }
         Place now = order.place();
-        long added = order.distance(now) - order.distance(election.place);
+        long added = order.rankDelay(now) - order.rankDelay(election.place);
         if (now.isImmediate() && !election.place.isImmediate()) {
             state.log(LogLevel.NOTICE, "Myself become the best ranked replica, initiate the election immediately.");
             election.startMillis = Math.min(election.startMillis, state.now());

@@ -11,8 +11,8 @@ final class FailReports {
     private static final char NONE = 0;
     /** Extra array capacity. Little is needed: reporters arrive in random order, so a high number appears early. */
     private static final int SPARE = 16;
-    /** Half the range of a two-byte timestamp. Valid reports are at most this many {@linkplain #grainMillis time units} old. */
-    private static final int REACH = 1 << 15;
+    /** Half the range of a two-byte timestamp. Valid reports are at most this many {@linkplain #unitMillis time units} old. */
+    private static final int MAX_AGE_UNITS = 1 << 15;
 
     /** Report times by reporter number: 1 plus the time units since {@link #base}, or {@link #NONE}. */
     private char[] times = new char[0];
@@ -20,7 +20,7 @@ final class FailReports {
     /** The origin of the timestamps in Unix milliseconds, a multiple of the time unit. */
     private long base;
     /** The time unit of the timestamps; 1 unless the node timeout is above 16 seconds. */
-    private long grainMillis;
+    private long unitMillis;
 
     private int count;
     /** A lower bound of all report times. While it has not expired, no report has. */
@@ -38,13 +38,13 @@ final class FailReports {
         if (reporter >= times.length) {
             times = Arrays.copyOf(times, reporter + SPARE);
         }
-        long grain = 1 + validMillis / REACH;
+        long unit = 1 + validMillis / MAX_AGE_UNITS;
         if (count == 0) {
             oldest = nowMillis;
-            base = nowMillis - nowMillis % grain;
-            grainMillis = grain;
-        } else if (grain != grainMillis || nowMillis - base >= 2 * REACH * grain - grain) {
-            moveBase(nowMillis - nowMillis % grain - REACH * grain, grain);
+            base = nowMillis - nowMillis % unit;
+            unitMillis = unit;
+        } else if (unit != unitMillis || nowMillis - base >= 2 * MAX_AGE_UNITS * unit - unit) {
+            moveBase(nowMillis - nowMillis % unit - MAX_AGE_UNITS * unit, unit);
         }
         boolean isNew = times[reporter] == NONE;
         times[reporter] = time(nowMillis);
@@ -53,20 +53,20 @@ final class FailReports {
     }
 
     private char time(long millis) {
-        return (char) (1 + Math.max(0, millis - base) / grainMillis);
+        return (char) (1 + Math.max(0, millis - base) / unitMillis);
     }
 
     private long millis(int reporter) {
-        return base + (times[reporter] - 1) * grainMillis;
+        return base + (times[reporter] - 1) * unitMillis;
     }
 
     /** Re-encodes the timestamps for a new base and time unit. Drops the expired reports before that base. */
-    private void moveBase(long newBase, long newGrain) {
+    private void moveBase(long newBase, long newUnit) {
         count(newBase);
         long[] kept = new long[times.length];
         Arrays.setAll(kept, this::millis);
         base = newBase;
-        grainMillis = newGrain;
+        unitMillis = newUnit;
         for (int reporter = 0; reporter < times.length; reporter++) {
             times[reporter] = times[reporter] == NONE ? NONE : time(kept[reporter]);
         }

@@ -70,9 +70,9 @@ final class FailureDetection {
     }
 
     /** Marks a node as failed because of a FAIL message. */
-    void failByMessage(KnownNode node, KnownNode teller) {
+    void failByMessage(KnownNode node, KnownNode failSender) {
         if (!node.has(BusFlags.FAIL | BusFlags.MYSELF)) {
-            state.log(LogLevel.NOTICE, "FAIL message received from " + teller.id + " about " + node.id);
+            state.log(LogLevel.NOTICE, "FAIL message received from " + failSender.id + " about " + node.id);
             markFailed(node, 0, state.neededQuorum());
             if (state.isValkey() && node.equals(state.myself.master)) {
                 // repeat the FAIL: we may request votes before the original message has reached every node
@@ -103,8 +103,8 @@ final class FailureDetection {
 
     private void undoFailure(KnownNode node) {
         boolean harmless = node.isReplica() || node.slotCount() == 0;
-        boolean nobodyTookOver = state.now() - node.failMillis > UNDO_TIMEOUTS * state.nodeTimeoutMillis();
-        if (harmless || nobodyTookOver) {
+        boolean notReplaced = state.now() - node.failMillis > UNDO_TIMEOUTS * state.nodeTimeoutMillis();
+        if (harmless || notReplaced) {
             String why = node.isReplica()
                     ? "replica is reachable again."
                     : harmless

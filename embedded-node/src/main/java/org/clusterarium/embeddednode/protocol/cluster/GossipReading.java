@@ -29,21 +29,21 @@ final class GossipReading {
         Gossip gossip = message.gossip();
         long latest = state.quiet().latestSecond();
         for (int i = 0; i < gossip.size(); i++) {
-            GossipSubject said = gossip.subject(i);
-            if (state.quiet().hear(state.number(said), said, gossip.pongReceivedSeconds(i), latest)) {
+            GossipSubject gossiped = gossip.subject(i);
+            if (state.quiet().applyGossip(state.number(gossiped), gossiped, gossip.pongReceivedSeconds(i), latest)) {
                 continue;
             }
-            KnownNode subject = state.node(said.id());
+            KnownNode subject = state.node(gossiped.id());
             if (subject == null) {
-                membership.heardOf(said.id(), said.flags(), said.address());
+                membership.addFromGossip(gossiped.id(), gossiped.flags(), gossiped.address());
             } else {
-                about(subject, gossip.get(i), sender);
+                processEntry(subject, gossip.get(i), sender);
             }
         }
         readExtensions(message, sender);
     }
 
-    private void about(KnownNode subject, GossipEntry entry, KnownNode sender) {
+    private void processEntry(KnownNode subject, GossipEntry entry, KnownNode sender) {
         boolean failing = entry.has(FAILING);
         if (sender.isMaster() && !subject.equals(state.myself)) {
             if (failing) {

@@ -7,7 +7,7 @@ import org.clusterarium.embeddednode.protocol.bus.GossipSubject;
 
 /** Chooses the nodes in the gossip of a heartbeat ({@code clusterSendPing}). */
 final class GossipSelection {
-    private static final int AT_LEAST = 3;
+    private static final int MIN_ENTRIES = 3;
     private static final int SHARE_OF_NODES = 10;
     private static final int DRAWS_PER_ENTRY = 3;
 
@@ -21,7 +21,7 @@ final class GossipSelection {
     Gossip select() {
         int known = state.nodes().size();
         int fresh = known - 2;
-        int wanted = Math.min(Math.max(AT_LEAST, known / SHARE_OF_NODES), fresh);
+        int wanted = Math.min(Math.max(MIN_ENTRIES, known / SHARE_OF_NODES), fresh);
         BitSet chosen = state.scratch();
         QuietNodes quiet = state.quiet();
         long latest = quiet.latestSecond();
@@ -34,7 +34,7 @@ final class GossipSelection {
             if (node != null && (node.has(BusFlags.MYSELF) || node.isSuspected())) {
                 continue;
             }
-            if (subject == null && (node == null || !isWorthTelling(node))) {
+            if (subject == null && (node == null || !isWorthGossiping(node))) {
                 fresh--;
             } else if (!chosen.get(number)) {
                 fresh--;
@@ -42,7 +42,7 @@ final class GossipSelection {
                 if (subject != null) {
                     gossip.add(subject, quiet.pingSeconds(number), quiet.pongSeconds(number, latest));
                 } else if (node != null) {
-                    tell(node, gossip);
+                    addEntry(node, gossip);
                 }
             }
         }
@@ -52,7 +52,7 @@ final class GossipSelection {
         return gossip.build();
     }
 
-    private static boolean isWorthTelling(KnownNode node) {
+    private static boolean isWorthGossiping(KnownNode node) {
         return !node.has(BusFlags.NOADDR) && (node.link != null || node.slotCount() > 0);
     }
 
@@ -60,12 +60,12 @@ final class GossipSelection {
     private void addSuspected(Gossip.Builder gossip) {
         for (KnownNode node : state.suspected()) {
             if (!node.has(BusFlags.HANDSHAKE | BusFlags.NOADDR)) {
-                tell(node, gossip);
+                addEntry(node, gossip);
             }
         }
     }
 
-    private void tell(KnownNode node, Gossip.Builder gossip) {
+    private void addEntry(KnownNode node, Gossip.Builder gossip) {
         GossipSubject subject = state.subject(node);
         gossip.add(subject, node.pingSentMillis() / 1000, node.pongReceivedMillis() / 1000);
         state.quiet().keep(node, subject);

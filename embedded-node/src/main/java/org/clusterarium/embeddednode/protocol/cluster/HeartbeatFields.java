@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  * Java lays out superclass fields first, so these fill one CPU cache line. Simulations of large clusters are memory-bound.
  */
 abstract class HeartbeatFields {
-    static final int STRANGER = -1;
+    static final int NO_NUMBER = -1;
 
     /** Random and temporary while in handshake. */
     NodeId id;
 
     private int flags;
-    /** The number from {@link org.clusterarium.embeddednode.core.NodeNumbers}; {@link #STRANGER} while in handshake. */
-    int number = STRANGER;
+    /** The number from {@link org.clusterarium.embeddednode.core.NodeNumbers}; {@link #NO_NUMBER} while in handshake. */
+    int number = NO_NUMBER;
 
     private long pingSentMillis;
     private long pongReceivedMillis;
@@ -39,19 +39,19 @@ abstract class HeartbeatFields {
     }
 
     /** Sets the cache that holds this node's gossip data while the node is healthy. */
-    final void keptBy(QuietNodes keeper) {
-        quiet = keeper;
+    final void setQuietCache(QuietNodes cache) {
+        quiet = cache;
     }
 
     /** To be called before anything changes that {@link QuietNodes} relies on. */
-    final void wake() {
-        long seconds = quiet == null ? QuietNodes.NOT_QUIET : quiet.wake(number);
+    final void evictFromQuietCache() {
+        long seconds = quiet == null ? QuietNodes.NOT_QUIET : quiet.evict(number);
         pongReceivedMillis = Math.max(pongReceivedMillis, seconds * 1000);
     }
 
     /** Changes the address of the node. */
     final void moveTo(BusAddress where) {
-        wake();
+        evictFromQuietCache();
         address = where;
     }
 
@@ -67,7 +67,7 @@ abstract class HeartbeatFields {
     final void set(int flag, boolean on) {
         int changed = on ? flags | flag : flags & ~flag;
         if (changed != flags) {
-            wake();
+            evictFromQuietCache();
             flags = changed;
         }
     }
@@ -107,7 +107,7 @@ abstract class HeartbeatFields {
 
     /** See {@link FailReports#add}. */
     final boolean addFailReport(int reporter, long nowMillis, long validMillis) {
-        wake();
+        evictFromQuietCache();
         FailReports reports = failReports == null ? new FailReports() : failReports;
         failReports = reports;
         return reports.add(reporter, nowMillis, validMillis);

@@ -34,7 +34,7 @@ final class KnownNode extends HeartbeatFields {
     List<KnownNode> replicas = Collections.emptyList();
 
     /** When we last tried to connect to it. */
-    long triedMillis = NEVER;
+    long lastConnectMillis = NEVER;
     /** Last message of any kind from it. */
     long dataReceivedMillis;
 
@@ -115,7 +115,7 @@ final class KnownNode extends HeartbeatFields {
     }
 
     /** Adds slots to this node or removes them. Only {@link ClusterState} calls this, together with updating the owner table. */
-    void own(BitSet slots, boolean owned) {
+    void setOwned(BitSet slots, boolean owned) {
         BitSet all = changedSlots == null ? slotSet.toBits() : changedSlots;
         if (owned) {
             all.or(slots);
@@ -125,7 +125,7 @@ final class KnownNode extends HeartbeatFields {
         changedSlots = all;
         slotCount = all.cardinality();
         if (link == null) {
-            wake();
+            evictFromQuietCache();
         }
     }
 

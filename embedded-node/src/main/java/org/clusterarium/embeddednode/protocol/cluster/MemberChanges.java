@@ -47,10 +47,10 @@ final class MemberChanges {
     }
 
     boolean handshakeExpired(KnownNode node) {
-        return node.inHandshake() && isHandshakeLongerAgo(node.createdMillis);
+        return node.inHandshake() && isHandshakeTimeoutOver(node.createdMillis);
     }
 
-    private boolean isHandshakeLongerAgo(long sinceMillis) {
+    private boolean isHandshakeTimeoutOver(long sinceMillis) {
         return state.now() - sinceMillis > Math.max(state.nodeTimeoutMillis(), MIN_HANDSHAKE_MILLIS);
     }
 
@@ -61,7 +61,7 @@ final class MemberChanges {
      */
     boolean mustMeetAgain(KnownNode node) {
         boolean must =
-                node.unheardSinceMillis != 0 && node.isConnected() && isHandshakeLongerAgo(node.unheardSinceMillis);
+                node.unheardSinceMillis != 0 && node.isConnected() && isHandshakeTimeoutOver(node.unheardSinceMillis);
         if (must) {
             node.unheardSinceMillis = state.now();
         }
@@ -79,7 +79,7 @@ final class MemberChanges {
     }
 
     /** Adds an unknown node from gossip as a member at once, unless it has no address or is on the blacklist. */
-    void heardOf(NodeId id, int flags, BusAddress address) {
+    void addFromGossip(NodeId id, int flags, BusAddress address) {
         if ((flags & BusFlags.NOADDR) == 0 && !blacklist.isBanned(id, state.now())) {
             int kept = flags & ~(BusFlags.MYSELF | BusFlags.HANDSHAKE | BusFlags.MEET);
             KnownNode node = new KnownNode(id, oneRole(kept), state.now());

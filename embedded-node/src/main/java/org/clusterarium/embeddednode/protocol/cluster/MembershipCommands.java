@@ -119,7 +119,7 @@ final class MembershipCommands {
         BitSet all = new BitSet();
         all.set(0, HashSlot.COUNT);
         state.clear(all);
-        for (KnownNode node : state.nodesNow()) {
+        for (KnownNode node : state.copyOfNodes()) {
             if (!node.equals(myself)) {
                 core.membership().remove(node);
             }

@@ -31,7 +31,7 @@ final class MigrationCommands {
         }
     }
 
-    private record Wanted(Ranges slots, KnownNode target) {}
+    private record ExportRequest(Ranges slots, KnownNode target) {}
 
     void get(CommandCall call) {
         migrations.write(call.reply());
@@ -45,18 +45,18 @@ final class MigrationCommands {
     }
 
     void migrate(CommandCall call) {
-        mustBeFree();
-        List<Wanted> all = new ArrayList<>();
+        requireMasterWithoutOpenSlots();
+        List<ExportRequest> all = new ArrayList<>();
         for (int at = FIRST;
                 at < call.args().length;
                 at = all.get(all.size() - 1).slots().end() + 2) {
-            all.add(wanted(call.args(), at, all));
+            all.add(parseRequest(call.args(), at, all));
         }
         all.forEach(one -> migrations.export(one.slots().ranges(), one.target()));
         call.reply().ok();
     }
 
-    private void mustBeFree() {
+    private void requireMasterWithoutOpenSlots() {
         if (state.myself.isReplica()) {
             throw new CommandError("ERR Slot migration can only be used on primary nodes.");
         }
@@ -68,7 +68,7 @@ final class MigrationCommands {
         }
     }
 
-    private Wanted wanted(byte[][] args, int from, List<Wanted> before) {
+    private ExportRequest parseRequest(byte[][] args, int from, List<ExportRequest> before) {
         if (!Arguments.is(args[from], "slotsrange")) {
             throw CommandError.syntax();
         }
@@ -86,7 +86,7 @@ final class MigrationCommands {
         if (slots.end() + 1 >= args.length || !Arguments.is(args[slots.end()], "node")) {
             throw CommandError.syntax();
         }
-        return new Wanted(slots, target(args[slots.end() + 1]));
+        return new ExportRequest(slots, target(args[slots.end() + 1]));
     }
 
     private KnownNode target(byte[] id) {
@@ -129,8 +129,8 @@ final class MigrationCommands {
         return new Ranges(ranges, owner, at);
     }
 
-    private KnownNode owner(SlotRange range, @Nullable KnownNode ofOthers) {
-        KnownNode owner = ofOthers;
+    private KnownNode owner(SlotRange range, @Nullable KnownNode previousOwner) {
+        KnownNode owner = previousOwner;
         for (int slot = range.first(); slot <= range.last(); slot++) {
             KnownNode found = state.owner(slot);
             if (found == null) {
@@ -161,24 +161,24 @@ final class MigrationCommands {
     void sync(CommandCall call) {
         byte[] word = call.args()[2];
         Client client = call.client();
-        boolean follows = isFollowed(client);
+        boolean replayed = isReplayed(client);
         if (Arguments.is(word, "establish")) {
-            establish(call, follows);
+            establish(call, replayed);
         } else if (Arguments.is(word, "finish")) {
             finish(call);
-        } else if (!follows && !Arguments.is(word, "capa")) {
+        } else if (!replayed && !Arguments.is(word, "capa")) {
             step(client, word);
         }
     }
 
     /** Whether a command comes from our master or a file rather than from the source of a migration. */
-    private boolean isFollowed(Client client) {
+    private boolean isReplayed(Client client) {
         return state.env.persistence().isLoading() || (client.isMasterLink && migrations.of(client) == null);
     }
 
-    private void establish(CommandCall call, boolean follows) {
-        if (!follows) {
-            mustBeFree();
+    private void establish(CommandCall call, boolean replayed) {
+        if (!replayed) {
+            requireMasterWithoutOpenSlots();
         }
         byte[][] args = call.args();
         String name = "";
@@ -188,7 +188,7 @@ final class MigrationCommands {
         while (at < args.length) {
             boolean isId = at + 1 < args.length && args[at + 1].length == NodeId.LENGTH;
             if (Arguments.is(args[at], "source") && isId) {
-                source = follows ? null : source(args[at + 1]);
+                source = replayed ? null : source(args[at + 1]);
                 at += 2;
             } else if (Arguments.is(args[at], "name") && isId) {
                 name = Arguments.text(args[at + 1]);
@@ -200,7 +200,7 @@ final class MigrationCommands {
                 throw CommandError.syntax();
             }
         }
-        if (slots == null || name.isEmpty() || (source == null && !follows)) {
+        if (slots == null || name.isEmpty() || (source == null && !replayed)) {
             throw CommandError.syntax();
         }
         if (migrations.isImporting(slots.slots())) {

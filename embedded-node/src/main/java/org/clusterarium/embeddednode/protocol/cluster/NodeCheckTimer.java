@@ -20,9 +20,9 @@ final class NodeCheckTimer {
     void run() {
         long now = state.now();
         long timeout = state.nodeTimeoutMillis();
-        KnownNode asking = asksForManualFailover();
-        if (asking != null) {
-            asking.wake();
+        KnownNode failoverReplica = manualFailoverReplica();
+        if (failoverReplica != null) {
+            failoverReplica.evictFromQuietCache();
         }
         long latest = state.quiet().latestSecond();
         long recent = Math.floorDiv(now - timeout / 2 + 999, 1000);
@@ -33,18 +33,18 @@ final class NodeCheckTimer {
             }
             KnownNode node = state.member(number);
             if (node != null && !node.has(BusFlags.MYSELF | BusFlags.NOADDR)) {
-                check(node, now, timeout, node.equals(asking));
+                check(node, now, timeout, node.equals(failoverReplica));
             }
         }
     }
 
-    private void check(KnownNode node, long now, long timeout, boolean asks) {
+    private void check(KnownNode node, long now, long timeout, boolean isFailoverReplica) {
         boolean answerPending = node.pingSentMillis() != 0;
         if (answerPending && isLinkStale(node, now, timeout)) {
             links.close(node.link);
         }
         boolean silentTooLong = !answerPending && now - node.pongReceivedMillis() > timeout / 2;
-        if (node.link != null && (silentTooLong || asks)) {
+        if (node.link != null && (silentTooLong || isFailoverReplica)) {
             sender.ping(node);
             return;
         }
@@ -66,7 +66,7 @@ final class NodeCheckTimer {
     }
 
     /** The replica that requested a manual failover and waits for our final offset; null if there is none. */
-    private @Nullable KnownNode asksForManualFailover() {
+    private @Nullable KnownNode manualFailoverReplica() {
         return state.myself.isMaster() && state.manualFailover.active() ? state.manualFailover.replica : null;
     }
 }

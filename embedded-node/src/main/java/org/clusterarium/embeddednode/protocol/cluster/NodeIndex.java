@@ -13,7 +13,7 @@ final class NodeIndex {
     private final NodeNumbers numbers;
     private @Nullable KnownNode[] members = new @Nullable KnownNode[16];
     /** Nodes in handshake, whose ids are temporary. */
-    private final Map<NodeId, KnownNode> strangers = new LinkedHashMap<>();
+    private final Map<NodeId, KnownNode> nodesInHandshake = new LinkedHashMap<>();
 
     NodeIndex(NodeNumbers numbers) {
         this.numbers = numbers;
@@ -22,7 +22,7 @@ final class NodeIndex {
     @Nullable
     KnownNode get(NodeId id) {
         KnownNode member = member(numbers.find(id));
-        return member != null || strangers.isEmpty() ? member : strangers.get(id);
+        return member != null || nodesInHandshake.isEmpty() ? member : nodesInHandshake.get(id);
     }
 
     /** The member with that number, null if there is none. */
@@ -36,14 +36,14 @@ final class NodeIndex {
         return Math.min(members.length, numbers.size());
     }
 
-    List<KnownNode> strangers() {
-        return strangers.isEmpty() ? List.of() : List.copyOf(strangers.values());
+    List<KnownNode> nodesInHandshake() {
+        return nodesInHandshake.isEmpty() ? List.of() : List.copyOf(nodesInHandshake.values());
     }
 
     /** Adds a node, and assigns it a number unless it is in handshake. */
     void put(KnownNode node) {
         if (node.inHandshake()) {
-            strangers.put(node.id, node);
+            nodesInHandshake.put(node.id, node);
             return;
         }
         node.number = numbers.of(node.id);
@@ -56,10 +56,10 @@ final class NodeIndex {
 
     void remove(KnownNode node) {
         if (node.number < 0) {
-            strangers.remove(node.id);
+            nodesInHandshake.remove(node.id);
         } else {
             members[node.number] = null;
-            node.number = KnownNode.STRANGER;
+            node.number = KnownNode.NO_NUMBER;
         }
     }
 }

@@ -18,7 +18,7 @@ final class QuietNodes {
     static final long NOT_QUIET = -1;
 
     private static final int FAILING = BusFlags.PFAIL | BusFlags.FAIL;
-    private static final int TO_BE_WATCHED = FAILING | BusFlags.MYSELF | BusFlags.HANDSHAKE | BusFlags.NOADDR;
+    private static final int UNCACHEABLE_FLAGS = FAILING | BusFlags.MYSELF | BusFlags.HANDSHAKE | BusFlags.NOADDR;
     private static final long UNSIGNED = 0xffffffffL;
     /** How far the clocks of two nodes may be apart. */
     private static final long MAX_FUTURE_MILLIS = 500;
@@ -29,15 +29,15 @@ final class QuietNodes {
     private static final long LONGEST_TIMEOUT_MILLIS = 1_800_000;
 
     private static final int TIME = (1 << TIME_BITS) - 1;
-    private static final int WORDING = NodeNumbers.WORDINGS << TIME_BITS;
+    private static final int WORDING = NodeNumbers.MAX_VARIANTS << TIME_BITS;
     private static final int LINKLESS = 1 << 14;
-    private static final int ASKED = 1 << 15;
+    private static final int PING_PENDING = 1 << 15;
 
     private final NodeEnvironment env;
     private final NodeNumbers numbers;
     /**
      * Packed state by node number; 0 if the node is not cached. The lowest bits hold the time of its last pong, direct or from gossip (0 for never).
-     * The next bits select our gossip subject in {@link NodeNumbers#worded}, 0 if we do not gossip about the node.
+     * The next bits select our gossip subject in {@link NodeNumbers#byVariant}, 0 if we do not gossip about the node.
      * The next bit means that we have no link to it; the highest bit, that a ping is pending.
      */
     private short[] states = new short[16];
@@ -67,7 +67,7 @@ final class QuietNodes {
     @Nullable
     GossipSubject subject(int number) {
         int wording = (state(number) & WORDING) >> TIME_BITS;
-        return wording == 0 ? null : numbers.worded(number, wording);
+        return wording == 0 ? null : numbers.byVariant(number, wording);
     }
 
     /** When a quiet node last answered, in seconds of Unix time. */
@@ -111,18 +111,18 @@ final class QuietNodes {
                 states = Arrays.copyOf(states, Math.max(node.number + 1, 2 * states.length));
                 pingSeconds = Arrays.copyOf(pingSeconds, states.length);
             }
-            int wording = numbers.wording(subject) << TIME_BITS;
+            int wording = numbers.variant(subject) << TIME_BITS;
             int kind = node.link != null ? wording : LINKLESS | (node.slotCount() > 0 ? wording : 0);
             set(node.number, wording == 0 ? 0 : kind, node.pingSentMillis(), node.pongReceivedMillis());
         }
     }
 
     static boolean isQuiet(KnownNode node) {
-        return !node.has(TO_BE_WATCHED) && node.unheardSinceMillis == 0 && !node.hasFailReports();
+        return !node.has(UNCACHEABLE_FLAGS) && node.unheardSinceMillis == 0 && !node.hasFailReports();
     }
 
     /** Removes a node from the cache. Returns the time of its last pong in seconds, or {@link #NOT_QUIET} if it was not cached. */
-    long wake(int number) {
+    long evict(int number) {
         if (state(number) == 0) {
             return NOT_QUIET;
         }
@@ -144,7 +144,7 @@ final class QuietNodes {
                 && (pong == 0 || latestSecond() - pong < TIME)
                 && env.config().get(Directives.CLUSTER_NODE_TIMEOUT) <= LONGEST_TIMEOUT_MILLIS;
         pingSeconds[number] = (int) (pingMillis / 1000);
-        states[number] = (short) (isKept ? kind | time(pong) | (pingMillis == 0 ? 0 : ASKED) : 0);
+        states[number] = (short) (isKept ? kind | time(pong) | (pingMillis == 0 ? 0 : PING_PENDING) : 0);
     }
 
     /** The bits of a time; a second that would be written as 0 counts as the one before. */
@@ -160,9 +160,9 @@ final class QuietNodes {
      * @param latest as {@link #latestSecond()}
      * @return false if the caller must process the entry against the node table
      */
-    boolean hear(int number, GossipSubject heard, long pong, long latest) {
+    boolean applyGossip(int number, GossipSubject gossiped, long pong, long latest) {
         int state = state(number);
-        if (state == 0 || heard.has(FAILING)) {
+        if (state == 0 || gossiped.has(FAILING)) {
             return false;
         }
         if (state > 0 && pong > time(state, latest) && pong <= latest) {
@@ -172,14 +172,14 @@ final class QuietNodes {
     }
 
     /** Whether the cached data of a node matches its entry in the node table. */
-    boolean isRight(KnownNode node) {
+    boolean isConsistent(KnownNode node) {
         GossipSubject subject = subject(node.number);
         return !isQuiet(node.number)
                 || isQuiet(node)
                         && isLinked(node.number) == (node.link != null)
                         && (subject == null
                                 ? node.link == null && node.slotCount() == 0
-                                : subject.says(node.id, node.address, node.flags() & BusFlags.ON_THE_WIRE))
+                                : subject.matches(node.id, node.address, node.flags() & BusFlags.ON_THE_WIRE))
                         && pingSeconds(node.number) == node.pingSentMillis() / 1000;
     }
 }

@@ -26,14 +26,14 @@ final class ReconnectTimer {
 
     void run() {
         triedBeforeMillis = state.now() - (state.isValkey() ? state.nodeTimeoutMillis() / VALKEY_ATTEMPTS : 0);
-        for (KnownNode node : state.strangers()) {
+        for (KnownNode node : state.nodesInHandshake()) {
             if (membership.handshakeExpired(node)) {
                 membership.remove(node);
             } else {
                 connect(node);
             }
         }
-        assert state.nodes().stream().allMatch(state.quiet()::isRight);
+        assert state.nodes().stream().allMatch(state.quiet()::isConsistent);
         int numbers = state.numbers();
         for (int number = 0; number < numbers; number++) {
             KnownNode node = state.quiet().isLinked(number) ? null : state.member(number);
@@ -45,8 +45,8 @@ final class ReconnectTimer {
 
     private void connect(KnownNode node) {
         if (node.link == null) {
-            if (hasAddress(node) && node.triedMillis <= triedBeforeMillis) {
-                node.triedMillis = state.now();
+            if (hasAddress(node) && node.lastConnectMillis <= triedBeforeMillis) {
+                node.lastConnectMillis = state.now();
                 links.open(node);
                 state.keepIfQuiet(node);
             }

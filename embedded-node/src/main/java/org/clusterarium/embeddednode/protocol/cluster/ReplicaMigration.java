@@ -33,12 +33,12 @@ final class ReplicaMigration {
             settledAt = state.todo.changes();
             return;
         }
-        int most = mostReplicas();
-        boolean needed = most >= SPARE && !master.isFailed() && master.workingReplicas() == most;
+        int maxReplicas = mostReplicas();
+        boolean needed = maxReplicas >= SPARE && !master.isFailed() && master.workingReplicas() == maxReplicas;
         if (needed && state.ok && reachableReplicas(master) > state.config(Directives.CLUSTER_MIGRATION_BARRIER)) {
             KnownNode target = findTarget();
             if (target != null
-                    && candidate(most).equals(state.myself)
+                    && candidate(maxReplicas).equals(state.myself)
                     && state.now() - target.orphanedMillis > ORPHANED_MILLIS) {
                 state.log(LogLevel.WARNING, "Migrating to orphaned master " + target.id);
                 roles.follow(target);
@@ -48,13 +48,13 @@ final class ReplicaMigration {
     }
 
     private int mostReplicas() {
-        int most = 0;
+        int maxReplicas = 0;
         for (KnownNode node : state.nodes()) {
             if (node.isMaster() && !node.isFailed()) {
-                most = Math.max(most, node.workingReplicas());
+                maxReplicas = Math.max(maxReplicas, node.workingReplicas());
             }
         }
-        return most;
+        return maxReplicas;
     }
 
     private boolean someMasterOrphaned() {
@@ -97,10 +97,10 @@ final class ReplicaMigration {
     }
 
     /** The replica with the smallest id among those of the masters that have the most replicas. */
-    private KnownNode candidate(int most) {
+    private KnownNode candidate(int maxReplicas) {
         KnownNode candidate = state.myself;
         for (KnownNode node : state.nodes()) {
-            if (node.isMaster() && node.workingReplicas() == most) {
+            if (node.isMaster() && node.workingReplicas() == maxReplicas) {
                 for (KnownNode replica : node.replicas) {
                     if (replica.id.compareTo(candidate.id) < 0) {
                         candidate = replica;

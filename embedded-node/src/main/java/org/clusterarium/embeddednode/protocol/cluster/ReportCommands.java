@@ -108,11 +108,11 @@ final class ReportCommands {
 
     void getKeys(CommandCall call) {
         long slot = Arguments.integer(call.args()[2]);
-        long most = Arguments.integer(call.args()[3]);
-        if (slot < 0 || slot >= HashSlot.COUNT || most < 0) {
+        long maxKeys = Arguments.integer(call.args()[3]);
+        if (slot < 0 || slot >= HashSlot.COUNT || maxKeys < 0) {
             throw new CommandError("ERR Invalid slot or number of keys");
         }
-        List<byte[]> keys = state.env.keyspace().keysInSlot((int) slot, (int) Math.min(most, Integer.MAX_VALUE));
+        List<byte[]> keys = state.env.keyspace().keysInSlot((int) slot, (int) Math.min(maxKeys, Integer.MAX_VALUE));
         call.reply().array(keys, call.reply()::bulk);
     }
 

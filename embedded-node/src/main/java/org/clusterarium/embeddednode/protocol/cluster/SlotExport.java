@@ -37,7 +37,7 @@ final class SlotExport extends Migration {
     private final RequestDecoder decoder = new RequestDecoder();
     private final StringBuilder reply = new StringBuilder();
     private final BitSet sent = new BitSet();
-    private final BitSet left;
+    private final BitSet unsent;
     private long pausedUntilMillis;
 
     /** @param link a unique number for the link to the target */
@@ -53,7 +53,7 @@ final class SlotExport extends Migration {
         this.ranges = ranges;
         this.receiver = receiver;
         this.link = link;
-        this.left = slots.toBits();
+        this.unsent = slots.toBits();
         decoder.authenticated(true);
     }
 
@@ -111,21 +111,21 @@ final class SlotExport extends Migration {
     }
 
     void received(byte[] bytes) {
-        boolean shaking =
+        boolean inHandshake =
                 state() == MigrationState.READING_AUTH_RESPONSE || state() == MigrationState.READING_ESTABLISH_RESPONSE;
-        if (shaking) {
+        if (inHandshake) {
             reply.append(new String(bytes, StandardCharsets.ISO_8859_1));
             if (reply.indexOf("\r\n") >= 0) {
                 String line = reply.toString();
                 reply.setLength(0);
-                answered(line);
+                handleHandshakeReply(line);
             }
             return;
         }
         decoder.feed(bytes, 0, bytes.length);
         for (byte[][] command : decoder.drain()) {
             if (!isOver()) {
-                told(command);
+                handleTargetCommand(command);
             }
         }
         if (decoder.error() != null && !isOver()) {
@@ -133,7 +133,7 @@ final class SlotExport extends Migration {
         }
     }
 
-    private void answered(String line) {
+    private void handleHandshakeReply(String line) {
         acknowledged();
         if (state() == MigrationState.READING_AUTH_RESPONSE) {
             if (line.startsWith("-")) {
@@ -149,7 +149,7 @@ final class SlotExport extends Migration {
         }
     }
 
-    private void told(byte[][] command) {
+    private void handleTargetCommand(byte[][] command) {
         acknowledged();
         byte[] word = command.length == 3 ? command[2] : command[0];
         if (Arguments.is(word, "request-pause") && state() == MigrationState.REPLICATING) {
@@ -210,15 +210,17 @@ final class SlotExport extends Migration {
             byte[][] restore = {RESTORE, key, Arguments.bytes(expireAt), payload, REPLACE, ABSTTL};
             out.writeBytes(CommandEncoder.encode(restore));
         };
-        for (int slot = left.nextSetBit(0); slot >= 0 && out.size() < BYTES_PER_ROUND; slot = left.nextSetBit(slot)) {
+        for (int slot = unsent.nextSetBit(0);
+                slot >= 0 && out.size() < BYTES_PER_ROUND;
+                slot = unsent.nextSetBit(slot)) {
             cluster.env.keyspace().forEachInSlot(slot, writer);
-            left.clear(slot);
+            unsent.clear(slot);
             sent.set(slot);
         }
         if (out.size() > 0) {
             send(out.toByteArray());
         }
-        if (left.isEmpty()) {
+        if (unsent.isEmpty()) {
             sendSubcommand("SNAPSHOT-EOF");
             enter(MigrationState.REPLICATING);
         }

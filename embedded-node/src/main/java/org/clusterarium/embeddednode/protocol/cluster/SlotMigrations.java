@@ -47,27 +47,27 @@ final class SlotMigrations {
     private void add(Migration job) {
         jobs.add(0, job);
         running++;
-        long most = state.config(Directives.CLUSTER_SLOT_MIGRATION_LOG_MAX_LEN);
+        long maxJobs = state.config(Directives.CLUSTER_SLOT_MIGRATION_LOG_MAX_LEN);
         ListIterator<Migration> oldest = jobs.listIterator(jobs.size());
-        while (jobs.size() > most && oldest.hasPrevious()) {
+        while (jobs.size() > maxJobs && oldest.hasPrevious()) {
             if (oldest.previous().isOver()) {
                 oldest.remove();
             }
         }
     }
 
-    private List<Migration> atWork() {
+    private List<Migration> runningJobs() {
         return jobs.stream().filter(job -> !job.isOver()).toList();
     }
 
     private void recount() {
-        running = atWork().size();
+        running = runningJobs().size();
     }
 
     // ---- the source
 
     boolean isExporting(int slot) {
-        return isRunning() && atWork().stream().anyMatch(job -> job.isExport() && job.slots.contains(slot));
+        return isRunning() && runningJobs().stream().anyMatch(job -> job.isExport() && job.slots.contains(slot));
     }
 
     void export(List<SlotRange> ranges, KnownNode target) {
@@ -78,7 +78,8 @@ final class SlotMigrations {
 
     /** Cancels all running exports; returns false if there were none. */
     boolean cancelExports() {
-        List<Migration> exports = atWork().stream().filter(Migration::isExport).toList();
+        List<Migration> exports =
+                runningJobs().stream().filter(Migration::isExport).toList();
         exports.forEach(job -> job.end(MigrationState.CANCELLED, ""));
         recount();
         return !exports.isEmpty();
@@ -121,7 +122,7 @@ final class SlotMigrations {
     void written(byte[][] command, List<byte[]> keys) {
         if (keys.isEmpty()) {
             if (Arguments.is(command[0], "flushall") || Arguments.is(command[0], "flushdb")) {
-                atWork().forEach(job -> fail(job, "Data was flushed"));
+                runningJobs().forEach(job -> fail(job, "Data was flushed"));
                 recount();
             }
             return;
@@ -137,7 +138,7 @@ final class SlotMigrations {
     // ---- the target
 
     boolean isImporting(SlotSet slots) {
-        return atWork().stream()
+        return runningJobs().stream()
                 .anyMatch(job -> !job.isExport() && !job.slots.and(slots).isEmpty());
     }
 
@@ -225,7 +226,7 @@ final class SlotMigrations {
             return;
         }
         long timeout = state.config(Directives.REPL_TIMEOUT) * MILLIS_PER_SECOND;
-        for (Migration job : atWork()) {
+        for (Migration job : runningJobs()) {
             boolean waits = job.state() == MigrationState.FAILOVER_GRANTED
                     || job.state() == MigrationState.OCCURRING_ON_PRIMARY;
             if (!waits && state.now() - job.silentSinceMillis() > timeout) {
@@ -244,7 +245,7 @@ final class SlotMigrations {
         if (!isRunning()) {
             return;
         }
-        for (Migration job : atWork()) {
+        for (Migration job : runningJobs()) {
             if (job.isExport()) {
                 settleExport(job);
             } else {

@@ -55,14 +55,14 @@ final class SlotsReply {
         }
         reply.integer(Endpoints.port(node, isPlaintext));
         reply.bulk(node.id.value());
-        boolean tellIp = byName || type.equals(Endpoints.UNKNOWN);
-        boolean tellName = !byName && !node.hostname.isEmpty();
-        reply.map((tellIp ? 1 : 0) + (tellName ? 1 : 0));
-        if (tellIp) {
+        boolean includeIp = byName || type.equals(Endpoints.UNKNOWN);
+        boolean includeHostname = !byName && !node.hostname.isEmpty();
+        reply.map((includeIp ? 1 : 0) + (includeHostname ? 1 : 0));
+        if (includeIp) {
             reply.bulk("ip");
             reply.bulk(node.address.ip());
         }
-        if (tellName) {
+        if (includeHostname) {
             reply.bulk("hostname");
             reply.bulk(node.hostname);
         }

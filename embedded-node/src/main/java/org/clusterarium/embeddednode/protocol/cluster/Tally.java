@@ -74,7 +74,7 @@ final class Tally {
     }
 
     /** Whether a full recount of the nodes gives the same totals. */
-    boolean isOf(Iterable<KnownNode> nodes) {
+    boolean matchesRecount(Iterable<KnownNode> nodes) {
         Tally again = new Tally();
         for (KnownNode node : nodes) {
             again.add(node.slotCount() | (node.flags() & STATES) * (SLOTS + 1), 1);

@@ -68,7 +68,7 @@ final class Backlog {
     }
 
     /** Whether a replica whose next wanted byte is this one can be served. */
-    boolean reaches(long offset) {
+    boolean covers(long offset) {
         return offset >= firstOffset && offset <= firstOffset + length;
     }
 

@@ -148,8 +148,8 @@ final class CoordinatedFailover {
             return;
         }
         for (AttachedReplica replica : replicas.online()) {
-            boolean isMeant = known == null || replica.equals(find(known));
-            if (isMeant && replica.acknowledgedOffset == history.offset()) {
+            boolean isTarget = known == null || replica.equals(find(known));
+            if (isTarget && replica.acknowledgedOffset == history.offset()) {
                 handOver(new Target(replica.ip(), replica.listeningPort));
                 return;
             }

@@ -113,7 +113,7 @@ final class HandshakeState implements MasterLinkState {
     private void capabilitiesReply(String reply) {
         uncritical("capa").accept(reply);
         ReplicationHistory history = follower.history();
-        if (follower.canContinue()) {
+        if (follower.canResyncPartially()) {
             String from = Long.toString(history.offset() + 1);
             follower.log(
                     LogLevel.NOTICE, "Trying a partial resynchronization (request " + history.id() + ":" + from + ").");
@@ -168,14 +168,14 @@ final class HandshakeState implements MasterLinkState {
     }
 
     private void partialResync(String reply) {
-        if (!follower.canContinue()) {
+        if (!follower.canResyncPartially()) {
             follower.fail("Unexpected reply to PSYNC from master: " + reply);
             return;
         }
         follower.log(LogLevel.NOTICE, "Successful partial resynchronization with master.");
         String newId = reply.substring("+CONTINUE".length()).trim();
         if (newId.length() == ReplicationHistory.NO_ID.length()) {
-            follower.masterIdIs(newId);
+            follower.updateReplicationId(newId);
         }
         follower.log(LogLevel.NOTICE, "MASTER <-> REPLICA sync: Master accepted a Partial Resynchronization.");
         follower.synchronised(false, lines.rest());

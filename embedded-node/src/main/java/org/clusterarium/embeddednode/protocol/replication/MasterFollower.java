@@ -29,7 +29,7 @@ final class MasterFollower {
     private @Nullable MasterLinkState state;
     private long link;
     private long linksOpened;
-    private boolean canContinue;
+    private boolean canResyncPartially;
     private long lastAttemptMillis;
     private long attemptMicros;
     private long downSinceMillis;
@@ -88,8 +88,8 @@ final class MasterFollower {
     }
 
     /** Whether the dataset is the result of a known history that another node may continue (a "cached master"). */
-    boolean canContinue() {
-        return canContinue;
+    boolean canResyncPartially() {
+        return canResyncPartially;
     }
 
     /** When a synchronised link last broke, in Unix milliseconds; 0 if none has since this node became a replica. */
@@ -125,7 +125,7 @@ final class MasterFollower {
 
     /** Uses this node's own replication id and offset as the cached master, so that a partial resync is possible. */
     void resumeFromOwnHistory() {
-        canContinue = true;
+        canResyncPartially = true;
         masterClient.db = 0;
         if (history.backlog() == null) {
             history.createBacklog(config().get(Directives.REPL_BACKLOG_SIZE).intValue());
@@ -141,10 +141,10 @@ final class MasterFollower {
     }
 
     void forgetCachedMaster() {
-        if (canContinue) {
+        if (canResyncPartially) {
             log(LogLevel.NOTICE, "Discarding previously cached master state.");
         }
-        canContinue = false;
+        canResyncPartially = false;
     }
 
     void tick() {
@@ -203,7 +203,7 @@ final class MasterFollower {
     private void leave(MasterLinkState phase) {
         if (phase instanceof StreamState) {
             log(LogLevel.NOTICE, "Caching the disconnected master state.");
-            canContinue = true;
+            canResyncPartially = true;
             downSinceMillis = nowMillis();
         }
         state = null;
@@ -228,7 +228,7 @@ final class MasterFollower {
     }
 
     /** Closes the link and forces a full sync, because the dataset has diverged from the master's. */
-    void synchroniseAgain() {
+    void forceFullSync() {
         closeLink();
         forgetCachedMaster();
     }
@@ -251,7 +251,7 @@ final class MasterFollower {
     }
 
     /** Adopts a new replication id from the master. Our own replicas are disconnected, so that they learn it when they reconnect. */
-    void masterIdIs(String id) {
+    void updateReplicationId(String id) {
         if (!id.equals(history.id())) {
             history.continueAs(id);
             log(LogLevel.WARNING, "Master replication ID changed to " + id);
@@ -284,7 +284,7 @@ final class MasterFollower {
 
     /** Enters the streaming phase after a full or partial sync. */
     void synchronised(boolean full, byte[] leftover) {
-        canContinue = false;
+        canResyncPartially = false;
         trace(full);
         StreamState stream = new StreamState(this, masterClient);
         state = stream;

@@ -46,7 +46,7 @@ final class StreamState implements MasterLinkState {
                 command = scanner.next();
             }
             if (follower.isIn(this) && transaction == null) {
-                count(start);
+                markApplied(start);
             }
             transaction = null;
         } catch (MalformedCommandException e) {
@@ -60,24 +60,24 @@ final class StreamState implements MasterLinkState {
         while (at < filled && (pending[at] == '\n' || pending[at] == '\r')) {
             at++;
         }
-        count(at);
+        markApplied(at);
     }
 
     /** Applies a command of the stream. An incomplete transaction does not advance the offset; it is parsed again later and applied as a whole. */
     private void apply(byte[][] command, int start, int end) {
         String name = new String(command[0], StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
         if (name.equals("multi")) {
-            count(start);
+            markApplied(start);
             transaction = new ArrayList<>();
         } else if (name.equals("exec") && transaction != null) {
             List<byte[][]> queued = transaction;
             transaction = null;
             follower.atomically(() -> queued.forEach(this::execute));
-            count(end);
+            markApplied(end);
         } else if (transaction != null) {
             transaction.add(command);
         } else if (name.equals("replconf")) {
-            count(start);
+            markApplied(start);
             acknowledge();
         } else if (!name.equals("ping")) {
             execute(command);
@@ -93,12 +93,12 @@ final class StreamState implements MasterLinkState {
                     "== CRITICAL == This replica is sending an error to its master: '"
                             + new String(reply, StandardCharsets.UTF_8).trim() + "' after processing the command '"
                             + new String(command[0], StandardCharsets.UTF_8) + "'");
-            follower.synchroniseAgain();
+            follower.forceFullSync();
         }
     }
 
     /** Marks the buffer up to {@code end} as applied: advances the offset and forwards the bytes to our own replicas. */
-    private void count(int end) {
+    private void markApplied(int end) {
         if (end > used) {
             follower.applied(Arrays.copyOfRange(pending, used, end));
             used = end;

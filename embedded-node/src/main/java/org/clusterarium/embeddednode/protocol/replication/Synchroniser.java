@@ -45,11 +45,11 @@ final class Synchroniser {
         if (psync && continuePartially(call, replica)) {
             node.stats().add(Count.SYNC_PARTIAL_OK, 1);
         } else {
-            if (psync && !wantsEverything(call.args()[1])) {
+            if (psync && !requestsFullSync(call.args()[1])) {
                 node.stats().add(Count.SYNC_PARTIAL_ERR, 1);
             }
             node.stats().add(Count.SYNC_FULL, 1);
-            sendEverything(call.reply(), replica, psync);
+            sendFullSync(call.reply(), replica, psync);
         }
     }
 
@@ -67,7 +67,7 @@ final class Synchroniser {
         node.log(LogLevel.NOTICE, "MASTER MODE enabled (failover request)");
     }
 
-    private static boolean wantsEverything(byte[] id) {
+    private static boolean requestsFullSync(byte[] id) {
         return id.length > 0 && id[0] == '?';
     }
 
@@ -84,7 +84,7 @@ final class Synchroniser {
             return false;
         }
         Backlog backlog = history.backlog();
-        if (backlog == null || !backlog.reaches(from)) {
+        if (backlog == null || !backlog.covers(from)) {
             node.log(
                     LogLevel.NOTICE,
                     "Unable to partial resync with replica " + replica.name()
@@ -118,7 +118,7 @@ final class Synchroniser {
         }
     }
 
-    private void sendEverything(ReplyWriter reply, AttachedReplica replica, boolean psync) {
+    private void sendFullSync(ReplyWriter reply, AttachedReplica replica, boolean psync) {
         if (history.backlog() == null) {
             history.begin();
             history.createBacklog(

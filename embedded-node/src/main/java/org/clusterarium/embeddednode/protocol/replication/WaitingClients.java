@@ -14,7 +14,7 @@ final class WaitingClients {
     private final NodeEnvironment node;
     private final AttachedReplicas replicas;
     private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
-    private boolean mustAsk;
+    private boolean mustRequestAcks;
 
     WaitingClients(NodeEnvironment node, AttachedReplicas replicas) {
         this.node = node;
@@ -34,25 +34,25 @@ final class WaitingClients {
         waiting.put(client.id(), new Waiting(client, client.lastWriteOffset, wanted, until));
         client.endBlock = error -> end(client, error);
         node.clients().block(client);
-        mustAsk = true;
-        askUnlessPaused();
+        mustRequestAcks = true;
+        requestAcksUnlessPaused();
     }
 
     /**
      * Sends REPLCONF GETACK unless writes are paused ({@code beforeSleep}, get_ack_from_slaves).
      * GETACK makes the stream grow, and a replica in a manual failover waits for exactly the offset that was announced to it.
      */
-    private void askUnlessPaused() {
-        if (mustAsk && !node.clients().writesPaused()) {
-            mustAsk = false;
+    private void requestAcksUnlessPaused() {
+        if (mustRequestAcks && !node.clients().writesPaused()) {
+            mustRequestAcks = false;
             replicas.requestAcknowledgements();
         }
     }
 
     /** Unblocks the clients that have enough acknowledgements or have timed out. Called on every replica ACK and timer tick. */
     void check() {
-        mustAsk = mustAsk && !waiting.isEmpty();
-        askUnlessPaused();
+        mustRequestAcks = mustRequestAcks && !waiting.isEmpty();
+        requestAcksUnlessPaused();
         Iterator<Waiting> all = waiting.values().iterator();
         while (all.hasNext()) {
             Waiting one = all.next();

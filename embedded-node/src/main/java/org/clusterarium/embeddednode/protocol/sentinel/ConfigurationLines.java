@@ -40,7 +40,7 @@ final class ConfigurationLines {
 
     private void addMaster(List<String> lines, MonitoredMaster master) {
         MasterSettings settings = master.settings;
-        String name = word(master.name);
+        String name = quotedIfNeeded(master.name);
         InstanceAddress current = master.currentAddress();
         add(lines, "monitor", name, at(current), Integer.toString(settings.quorum));
         addNumber(lines, "down-after-milliseconds", name, settings.downAfterMillis, Timing.DEFAULT_DOWN_AFTER);
@@ -65,12 +65,16 @@ final class ConfigurationLines {
         for (KnownSentinel sentinel : master.sentinels.values()) {
             add(lines, "known-sentinel", name, at(sentinel.address), sentinel.runId);
         }
-        settings.renamedCommands.forEach((command, renamed) ->
-                add(lines, "rename-command", name, word(command.toUpperCase(Locale.ROOT)), word(renamed)));
+        settings.renamedCommands.forEach((command, renamed) -> add(
+                lines,
+                "rename-command",
+                name,
+                quotedIfNeeded(command.toUpperCase(Locale.ROOT)),
+                quotedIfNeeded(renamed)));
     }
 
     private String at(InstanceAddress address) {
-        return state.settings.shown(address) + " " + address.port();
+        return state.settings.announcedHost(address) + " " + address.port();
     }
 
     private static void addNumber(List<String> lines, String option, String master, long value, Timing usual) {
@@ -83,7 +87,7 @@ final class ConfigurationLines {
     private static void addText(List<String> lines, String option, String... words) {
         int last = words.length - 1;
         if (!words[last].isEmpty()) {
-            words[last] = word(words[last]);
+            words[last] = quotedIfNeeded(words[last]);
             add(lines, option, words);
         }
     }
@@ -93,7 +97,7 @@ final class ConfigurationLines {
     }
 
     /** Quotes a text if it would not be read back as one word. */
-    private static String word(String text) {
+    private static String quotedIfNeeded(String text) {
         boolean plain = text.chars().allMatch(letter -> letter > ' ' && letter < 0x7f && "\"'\\#".indexOf(letter) < 0);
         return plain && !text.isEmpty() ? text : Quoting.quoted(text);
     }

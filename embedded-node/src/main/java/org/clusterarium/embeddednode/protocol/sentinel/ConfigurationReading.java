@@ -72,7 +72,7 @@ final class ConfigurationReading {
         try {
             reader.read(line.words());
         } catch (CommandError e) {
-            throw line.wrong(e.text().replaceFirst("^ERR ", ""));
+            throw line.error(e.text().replaceFirst("^ERR ", ""));
         }
     }
 
@@ -129,7 +129,7 @@ final class ConfigurationReading {
 
     private void detail(List<String> words) {
         String option = words.isEmpty() ? "" : words.get(0).toLowerCase(Locale.ROOT);
-        int values = options.valuesOf(option);
+        int values = options.valueCount(option);
         boolean known = (values > 0 && !option.equals("quorum"))
                 || Set.of("config-epoch", "leader-epoch", "known-replica", "known-slave", "known-sentinel")
                         .contains(option);
@@ -146,12 +146,12 @@ final class ConfigurationReading {
                 throw new CommandError("Invalid value for " + option + ".");
             }
         } else {
-            remembered(master, option, rest);
+            restoreState(master, option, rest);
         }
     }
 
     /** Restores state that this Sentinel saved in an earlier run: epochs, known replicas and known Sentinels. */
-    private void remembered(MonitoredMaster master, String option, List<String> words) {
+    private void restoreState(MonitoredMaster master, String option, List<String> words) {
         switch (option) {
             case "config-epoch" -> {
                 master.configEpoch = epoch(words.get(0));
@@ -187,9 +187,9 @@ final class ConfigurationReading {
         }
     }
 
-    private static int number(String text, int most, String problem) {
+    private static int number(String text, int maxValue, String problem) {
         try {
-            return Arguments.integer(Arguments.bytes(text), 0, most);
+            return Arguments.integer(Arguments.bytes(text), 0, maxValue);
         } catch (CommandError e) {
             throw new CommandError(problem);
         }

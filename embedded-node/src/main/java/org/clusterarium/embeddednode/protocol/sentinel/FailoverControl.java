@@ -6,10 +6,10 @@ import org.clusterarium.embeddednode.core.LogLevel;
 /** Starts failovers and advances them through their phases. */
 final class FailoverControl {
     private final SentinelContext sentinel;
-    private final DownQuestions questions;
+    private final MasterDownQueries questions;
     private final FailoverPhase first;
 
-    FailoverControl(SentinelContext sentinel, DownQuestions questions, FailoverPhase first) {
+    FailoverControl(SentinelContext sentinel, MasterDownQueries questions, FailoverPhase first) {
         this.sentinel = sentinel;
         this.questions = questions;
         this.first = first;
@@ -67,6 +67,6 @@ final class FailoverControl {
 
     private static void end(MonitoredMaster master) {
         master.failover = null;
-        master.replicas.values().forEach(replica -> replica.following = KnownReplica.Following.AS_BEFORE);
+        master.replicas.values().forEach(replica -> replica.reconfState = KnownReplica.ReconfState.AS_BEFORE);
     }
 }

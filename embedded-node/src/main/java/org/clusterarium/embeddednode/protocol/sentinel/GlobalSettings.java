@@ -18,7 +18,7 @@ final class GlobalSettings {
     String sentinelPass = "";
 
     /** The host to announce for an address: its name with {@code announce-hostnames}, otherwise its IP. */
-    String shown(InstanceAddress address) {
+    String announcedHost(InstanceAddress address) {
         return announceHostnames ? address.host() : address.ip();
     }
 }

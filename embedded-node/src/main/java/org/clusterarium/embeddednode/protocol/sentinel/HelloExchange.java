@@ -41,7 +41,7 @@ final class HelloExchange {
                 sentinel.state.myId,
                 sentinel.state.currentEpoch,
                 master.name,
-                settings.shown(current),
+                settings.announcedHost(current),
                 current.port(),
                 master.configEpoch);
         connection.send(reply -> {}, master.settings.command("PUBLISH"), HelloMessage.CHANNEL, message.text());
@@ -82,7 +82,7 @@ final class HelloExchange {
         }
         sender.helloReceivedAt = sentinel.now();
         if (master.configEpoch < hello.configEpoch()) {
-            takeOver(master, sender, hello);
+            adoptNewerConfig(master, sender, hello);
         }
     }
 
@@ -121,16 +121,16 @@ final class HelloExchange {
         }
     }
 
-    private void takeOver(MonitoredMaster master, KnownSentinel sender, HelloMessage hello) {
-        InstanceAddress told = register.resolvedOrName(hello.masterHost(), hello.masterPort());
-        if (told == null) {
+    private void adoptNewerConfig(MonitoredMaster master, KnownSentinel sender, HelloMessage hello) {
+        InstanceAddress announcedAddress = register.resolvedOrName(hello.masterHost(), hello.masterPort());
+        if (announcedAddress == null) {
             return;
         }
         master.configEpoch = hello.configEpoch();
         sentinel.configuration.changed();
-        if (!told.isSameAs(master.address)) {
+        if (!announcedAddress.isSameAs(master.address)) {
             sentinel.events.warning("+config-update-from", sender);
-            masterSwitch.toAddress(master, told, false);
+            masterSwitch.toAddress(master, announcedAddress, false);
         }
     }
 }

@@ -35,11 +35,12 @@ abstract class Instance {
 
     /** The description used in events: type, name and address, followed by {@code @} and the master unless this is a master. */
     final String described(GlobalSettings settings) {
-        String own = type() + " " + name + " " + settings.shown(address) + " " + address.port();
+        String own = type() + " " + name + " " + settings.announcedHost(address) + " " + address.port();
         MonitoredMaster master = master();
         return master == this
                 ? own
-                : own + " @ " + master.name + " " + settings.shown(master.address) + " " + master.address.port();
+                : own + " @ " + master.name + " " + settings.announcedHost(master.address) + " "
+                        + master.address.port();
     }
 
     /** The flags as SENTINEL MASTER and its like show them, separated by commas. */
@@ -56,8 +57,8 @@ abstract class Instance {
 
     void addMoreFlags(List<String> flags) {}
 
-    static void add(List<String> flags, boolean is, String flag) {
-        if (is) {
+    static void add(List<String> flags, boolean isSet, String flag) {
+        if (isSet) {
             flags.add(flag);
         }
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class InstanceLink {
     /** The reference count: for how many masters this link to another Sentinel is used. */
-    int users = 1;
+    int refCount = 1;
 
     @Nullable
     ServerConnection commands;
@@ -27,11 +27,11 @@ final class InstanceLink {
     long answeredAt;
 
     InstanceLink(long now) {
-        startAnew(now);
+        reset(now);
     }
 
     /** Resets the ping times to those of a new link. */
-    void startAnew(long now) {
+    void reset(long now) {
         unansweredSince = now;
         pingSentAt = 0;
         aliveAt = now;

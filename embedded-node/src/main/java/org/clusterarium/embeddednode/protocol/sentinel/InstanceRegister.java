@@ -67,7 +67,7 @@ final class InstanceRegister {
     /** Adds a replica to a master; returns null if it is already known. */
     @Nullable
     KnownReplica addReplica(MonitoredMaster master, InstanceAddress address) {
-        String name = sentinel.state.settings.shown(address) + ":" + address.port();
+        String name = sentinel.state.settings.announcedHost(address) + ":" + address.port();
         if (master.replicas.values().stream().anyMatch(known -> known.address.isSameAs(address))) {
             return null;
         }
@@ -93,7 +93,7 @@ final class InstanceRegister {
         if (link == null) {
             link = new InstanceLink(now);
         } else {
-            link.users++;
+            link.refCount++;
         }
         KnownSentinel added = new KnownSentinel(id, address, link, master, now);
         master.sentinels.put(id, added);
@@ -102,8 +102,8 @@ final class InstanceRegister {
 
     void forgetSentinel(KnownSentinel known) {
         known.master().sentinels.remove(known.runId);
-        known.link.users--;
-        if (known.link.users == 0) {
+        known.link.refCount--;
+        if (known.link.refCount == 0) {
             sentinel.connections.closeBoth(known.link);
         }
     }
@@ -128,11 +128,11 @@ final class InstanceRegister {
     }
 
     /** Resets the state of a master and forgets its replicas, but keeps its configuration and the other Sentinels. */
-    void startAnew(MonitoredMaster master) {
+    void resetMaster(MonitoredMaster master) {
         long now = sentinel.now();
         forgetReplicas(master);
         sentinel.connections.closeBoth(master.link);
-        master.link.startAnew(now);
+        master.link.reset(now);
         master.link.triedAt = 0;
         master.forgetProcess(true, now);
         master.subjectivelyDown = false;

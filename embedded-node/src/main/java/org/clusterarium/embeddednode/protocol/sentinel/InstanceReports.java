@@ -47,12 +47,12 @@ final class InstanceReports {
     private void addCommon(Map<String, String> fields, Instance instance) {
         InstanceLink link = instance.link;
         fields.put("name", instance.name);
-        fields.put("ip", sentinel.state.settings.shown(instance.address));
+        fields.put("ip", sentinel.state.settings.announcedHost(instance.address));
         add(fields, "port", instance.address.port());
         fields.put("runid", instance.runId);
         fields.put("flags", instance.flags());
         add(fields, "link-pending-commands", link.pending());
-        add(fields, "link-refcount", link.users);
+        add(fields, "link-refcount", link.refCount);
         if (instance instanceof MonitoredMaster master && master.failover != null) {
             fields.put("failover-state", master.failover.step().shownName());
         }

@@ -22,11 +22,11 @@ final class KnownReplica extends WatchedServer {
     /** {@code replica-announced}. */
     boolean announced = true;
 
-    Following following = Following.AS_BEFORE;
-    long toldAt;
+    ReconfState reconfState = ReconfState.AS_BEFORE;
+    long reconfSentAt;
 
     /** The progress of reconfiguring a replica to the new master during a failover. */
-    enum Following {
+    enum ReconfState {
         AS_BEFORE(""),
         TOLD("reconf_sent"),
         SYNCHRONISING("reconf_inprog"),
@@ -34,7 +34,7 @@ final class KnownReplica extends WatchedServer {
 
         final String flag;
 
-        Following(String flag) {
+        ReconfState(String flag) {
             this.flag = flag;
         }
 
@@ -74,6 +74,6 @@ final class KnownReplica extends WatchedServer {
     @Override
     void addMoreFlags(List<String> flags) {
         add(flags, isPromoted(), "promoted");
-        add(flags, following != Following.AS_BEFORE, following.flag);
+        add(flags, reconfState != ReconfState.AS_BEFORE, reconfState.flag);
     }
 }

@@ -28,10 +28,10 @@ final class LeaderElection {
             }
         }
         String favourite = sentinel.state.myId;
-        int most = 0;
+        int maxVotes = 0;
         for (Map.Entry<String, Integer> entry : votes.entrySet()) {
-            if (entry.getValue() > most) {
-                most = entry.getValue();
+            if (entry.getValue() > maxVotes) {
+                maxVotes = entry.getValue();
                 favourite = entry.getKey();
             }
         }

@@ -95,7 +95,7 @@ final class LinkKeeper {
         ServerConnection messages = link.messages;
         if (isOld(messages)
                 && messages != null
-                && now - messages.heardAt > 3 * sentinel.millis(Timing.PUBLISH_PERIOD)) {
+                && now - messages.lastReceivedAt > 3 * sentinel.millis(Timing.PUBLISH_PERIOD)) {
             sentinel.connections.close(messages);
         }
     }

@@ -36,7 +36,7 @@ final class MasterOptions {
     }
 
     /** How many values an option has, 0 for one that does not exist. */
-    int valuesOf(String option) {
+    int valueCount(String option) {
         String name = option.toLowerCase(Locale.ROOT);
         return name.equals(RENAME) ? 2 : options.containsKey(name) ? 1 : 0;
     }
@@ -78,9 +78,9 @@ final class MasterOptions {
         return path;
     }
 
-    private static int number(String value, int least) {
+    private static int number(String value, int min) {
         try {
-            return Arguments.integer(Arguments.bytes(value), least, Integer.MAX_VALUE);
+            return Arguments.integer(Arguments.bytes(value), min, Integer.MAX_VALUE);
         } catch (CommandError e) {
             throw new IllegalArgumentException(value, e);
         }

@@ -15,8 +15,8 @@ final class MasterSwitch {
         this.scripts = scripts;
     }
 
-    /** @param scriptsTold true if this Sentinel led the failover, and so already ran the reconfiguration script at the promotion */
-    void toAddress(MonitoredMaster master, InstanceAddress next, boolean scriptsTold) {
+    /** @param scriptsNotified true if this Sentinel led the failover, and so already ran the reconfiguration script at the promotion */
+    void toAddress(MonitoredMaster master, InstanceAddress next, boolean scriptsNotified) {
         InstanceAddress former = master.address;
         GlobalSettings settings = sentinel.state.settings;
         sentinel.events.warningOf(
@@ -25,17 +25,17 @@ final class MasterSwitch {
                 String.join(
                         " ",
                         master.name,
-                        settings.shown(former),
+                        settings.announcedHost(former),
                         Integer.toString(former.port()),
-                        settings.shown(next),
+                        settings.announcedHost(next),
                         Integer.toString(next.port())));
-        if (!scriptsTold) {
+        if (!scriptsNotified) {
             scripts.addressChanged(master, false, former, next);
         }
         List<InstanceAddress> others = new ArrayList<>();
         master.replicas.values().forEach(replica -> others.add(replica.address));
         others.add(former);
-        register.startAnew(master);
+        register.resetMaster(master);
         master.address = next;
         for (InstanceAddress other : others) {
             KnownReplica replica = other.isSameAs(next) ? null : register.addReplica(master, other);

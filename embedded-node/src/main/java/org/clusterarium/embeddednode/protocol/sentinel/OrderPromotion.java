@@ -3,7 +3,7 @@ package org.clusterarium.embeddednode.protocol.sentinel;
 import org.jspecify.annotations.Nullable;
 
 /** Failover phase {@code send_slaveof_noone}: promotes the chosen replica, or asks the master to hand over to it, as soon as that server is reachable. */
-record OrderPromotion(SentinelContext sentinel, ServerOrders orders, FailoverPhase next) implements FailoverPhase {
+record OrderPromotion(SentinelContext sentinel, RoleCommands orders, FailoverPhase next) implements FailoverPhase {
     @Override
     public String shownName() {
         return "send_slaveof_noone";
@@ -12,14 +12,14 @@ record OrderPromotion(SentinelContext sentinel, ServerOrders orders, FailoverPha
     @Override
     public @Nullable FailoverPhase advance(Failover failover) {
         KnownReplica promoted = failover.promoted();
-        boolean isTold = promoted != null
+        boolean isSent = promoted != null
                 && (failover.isCoordinated()
                         ? orders.handOver(failover.master(), promoted.address)
                         : orders.follow(promoted, null));
-        if (promoted != null && isTold) {
+        if (promoted != null && isSent) {
             sentinel.events.notice("+failover-state-wait-promotion", promoted);
             return next;
         }
-        return WaitForPromotion.unlessTooLate(sentinel, failover, this);
+        return WaitForPromotion.unlessTimedOut(sentinel, failover, this);
     }
 }

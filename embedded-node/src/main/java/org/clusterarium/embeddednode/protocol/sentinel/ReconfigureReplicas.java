@@ -1,13 +1,13 @@
 package org.clusterarium.embeddednode.protocol.sentinel;
 
-import org.clusterarium.embeddednode.protocol.sentinel.KnownReplica.Following;
+import org.clusterarium.embeddednode.protocol.sentinel.KnownReplica.ReconfState;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code reconf_slaves}: the other replicas are told to follow the new master, at most {@code parallel-syncs} at a time, because a replica that synchronises may
  * not answer its clients.
  */
-record ReconfigureReplicas(SentinelContext sentinel, ServerOrders orders, FailoverPhase next) implements FailoverPhase {
+record ReconfigureReplicas(SentinelContext sentinel, RoleCommands orders, FailoverPhase next) implements FailoverPhase {
     @Override
     public String shownName() {
         return "reconf_slaves";
@@ -25,7 +25,7 @@ record ReconfigureReplicas(SentinelContext sentinel, ServerOrders orders, Failov
                 giveUpIfSlow(replica);
             }
         }
-        tellNext(failover, promoted);
+        reconfigureNext(failover, promoted);
         if (promoted.subjectivelyDown) {
             return this;
         }
@@ -38,51 +38,51 @@ record ReconfigureReplicas(SentinelContext sentinel, ServerOrders orders, Failov
         }
         sentinel.events.warning("+failover-end", master);
         if (late) {
-            tellAllOthers(failover, promoted);
+            reconfigureRemaining(failover, promoted);
         }
         return next;
     }
 
     private static boolean isAwaited(KnownReplica replica, KnownReplica promoted) {
-        return replica != promoted && replica.following != Following.DONE && !replica.subjectivelyDown;
+        return replica != promoted && replica.reconfState != ReconfState.DONE && !replica.subjectivelyDown;
     }
 
     /** Stops waiting for a replica that has not started to follow the new master in time. It is corrected later. */
     private void giveUpIfSlow(KnownReplica replica) {
-        if (replica.following == Following.TOLD
-                && sentinel.now() - replica.toldAt > sentinel.millis(Timing.SLAVE_RECONF_TIMEOUT)) {
+        if (replica.reconfState == ReconfState.TOLD
+                && sentinel.now() - replica.reconfSentAt > sentinel.millis(Timing.SLAVE_RECONF_TIMEOUT)) {
             sentinel.events.notice("-slave-reconf-sent-timeout", replica);
-            replica.following = Following.DONE;
+            replica.reconfState = ReconfState.DONE;
         }
     }
 
-    private void tellNext(Failover failover, KnownReplica promoted) {
+    private void reconfigureNext(Failover failover, KnownReplica promoted) {
         MonitoredMaster master = failover.master();
         long busy = master.replicas.values().stream()
-                .filter(replica -> replica.following.isUnderWay())
+                .filter(replica -> replica.reconfState.isUnderWay())
                 .count();
         for (KnownReplica replica : master.replicas.values()) {
-            boolean free = replica != promoted && replica.following == Following.AS_BEFORE;
-            if (free && busy < master.settings.parallelSyncs && tell(replica, promoted, "+slave-reconf-sent")) {
+            boolean free = replica != promoted && replica.reconfState == ReconfState.AS_BEFORE;
+            if (free && busy < master.settings.parallelSyncs && reconfigure(replica, promoted, "+slave-reconf-sent")) {
                 busy++;
             }
         }
     }
 
-    private void tellAllOthers(Failover failover, KnownReplica promoted) {
+    private void reconfigureRemaining(Failover failover, KnownReplica promoted) {
         for (KnownReplica replica : failover.master().replicas.values()) {
-            if (replica != promoted && replica.following == Following.AS_BEFORE) {
-                tell(replica, promoted, "+slave-reconf-sent-be");
+            if (replica != promoted && replica.reconfState == ReconfState.AS_BEFORE) {
+                reconfigure(replica, promoted, "+slave-reconf-sent-be");
             }
         }
     }
 
-    private boolean tell(KnownReplica replica, KnownReplica promoted, String event) {
+    private boolean reconfigure(KnownReplica replica, KnownReplica promoted, String event) {
         if (!orders.follow(replica, promoted.address)) {
             return false;
         }
-        replica.following = Following.TOLD;
-        replica.toldAt = sentinel.now();
+        replica.reconfState = ReconfState.TOLD;
+        replica.reconfSentAt = sentinel.now();
         sentinel.events.notice(event, replica);
         return true;
     }

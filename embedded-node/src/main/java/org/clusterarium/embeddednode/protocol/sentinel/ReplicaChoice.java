@@ -51,10 +51,10 @@ final class ReplicaChoice {
     }
 
     /** Whether every reachable replica has a recent INFO reply. Normally INFO is polled only every ten seconds, but the choice needs current offsets. */
-    boolean isInformed(MonitoredMaster master, long now) {
+    boolean hasFreshInfo(MonitoredMaster master, long now) {
         return master.replicas.values().stream()
                 .filter(replica -> !replica.subjectivelyDown && replica.link.isConnected())
-                .allMatch(replica -> now - replica.infoAt <= PeriodicQuestions.HURRIED_INFO_MILLIS);
+                .allMatch(replica -> now - replica.infoAt <= PeriodicCommands.FAST_INFO_PERIOD_MILLIS);
     }
 
     boolean hasAny(MonitoredMaster master) {

@@ -1,6 +1,6 @@
 package org.clusterarium.embeddednode.protocol.sentinel;
 
-import org.clusterarium.embeddednode.protocol.sentinel.KnownReplica.Following;
+import org.clusterarium.embeddednode.protocol.sentinel.KnownReplica.ReconfState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,14 +12,14 @@ final class RoleWatch {
     private static final int HELLO_ROUNDS = 4;
 
     private final SentinelContext sentinel;
-    private @Nullable ServerOrders orders;
+    private @Nullable RoleCommands orders;
 
     RoleWatch(SentinelContext sentinel) {
         this.sentinel = sentinel;
     }
 
-    void wire(ServerOrders giving) {
-        orders = giving;
+    void wire(RoleCommands serverOrders) {
+        orders = serverOrders;
     }
 
     /** Handles the role that a server reported in INFO. */
@@ -90,12 +90,12 @@ final class RoleWatch {
     private void followProgress(KnownReplica replica) {
         Failover failover = replica.master().failover;
         KnownReplica promoted = failover == null ? null : failover.promoted();
-        if (replica.following == Following.TOLD && promoted != null && replica.follows(promoted.address)) {
-            replica.following = Following.SYNCHRONISING;
+        if (replica.reconfState == ReconfState.TOLD && promoted != null && replica.follows(promoted.address)) {
+            replica.reconfState = ReconfState.SYNCHRONISING;
             sentinel.events.notice("+slave-reconf-inprog", replica);
         }
-        if (replica.following == Following.SYNCHRONISING && replica.masterLinkUp) {
-            replica.following = Following.DONE;
+        if (replica.reconfState == ReconfState.SYNCHRONISING && replica.masterLinkUp) {
+            replica.reconfState = ReconfState.DONE;
             sentinel.events.notice("+slave-reconf-done", replica);
         }
     }

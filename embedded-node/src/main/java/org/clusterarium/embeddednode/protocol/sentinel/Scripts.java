@@ -78,9 +78,9 @@ final class Scripts {
                     master.name,
                     leader ? "leader" : "observer",
                     "start",
-                    state.settings.shown(from),
+                    state.settings.announcedHost(from),
                     Integer.toString(from.port()),
-                    state.settings.shown(to),
+                    state.settings.announcedHost(to),
                     Integer.toString(to.port())));
         }
     }

@@ -11,8 +11,8 @@ record SelectReplica(SentinelContext sentinel, ReplicaChoice choice, FailoverPha
 
     @Override
     public @Nullable FailoverPhase advance(Failover failover) {
-        boolean isPatient = sentinel.now() - failover.stepSince() <= sentinel.millis(Timing.PING_PERIOD);
-        if (isPatient && !choice.isInformed(failover.master(), failover.stepSince())) {
+        boolean mayWait = sentinel.now() - failover.stepSince() <= sentinel.millis(Timing.PING_PERIOD);
+        if (mayWait && !choice.hasFreshInfo(failover.master(), failover.stepSince())) {
             return this;
         }
         KnownReplica best = choice.best(failover.master());

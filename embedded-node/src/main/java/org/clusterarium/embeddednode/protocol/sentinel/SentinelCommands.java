@@ -15,7 +15,7 @@ import org.clusterarium.embeddednode.resp.ReplyWriter;
 
 /** The SENTINEL sub-commands for queries, votes, FAILOVER and RESET. Those that change settings are in {@link SettingCommands}. */
 final class SentinelCommands {
-    private static final String NOBODY = "*";
+    private static final String NO_CANDIDATE = "*";
     private static final int MAX_PORT = 65535;
 
     private final SentinelContext sentinel;
@@ -85,7 +85,7 @@ final class SentinelCommands {
         }
         InstanceAddress current = master.currentAddress();
         call.reply().array(2);
-        call.reply().bulk(sentinel.state.settings.shown(current));
+        call.reply().bulk(sentinel.state.settings.announcedHost(current));
         call.reply().bulk(Integer.toString(current.port()));
     }
 
@@ -99,14 +99,14 @@ final class SentinelCommands {
         String candidate = Arguments.text(args[5]);
         String leader = "";
         long leaderEpoch = 0;
-        if (master != null && !candidate.equals(NOBODY)) {
+        if (master != null && !candidate.equals(NO_CANDIDATE)) {
             voter.vote(master, epoch, candidate);
             leader = master.leader;
             leaderEpoch = master.leaderEpoch;
         }
         call.reply().array(3);
         call.reply().integer(master != null && master.subjectivelyDown && !sentinel.tilt.isOn() ? 1 : 0);
-        call.reply().bulk(leader.isEmpty() ? NOBODY : leader);
+        call.reply().bulk(leader.isEmpty() ? NO_CANDIDATE : leader);
         call.reply().integer(leaderEpoch);
     }
 
@@ -188,7 +188,7 @@ final class SentinelCommands {
         for (MonitoredMaster master : sentinel.state.masters.values()) {
             if (pattern.matches(Arguments.bytes(master.name))) {
                 count++;
-                register.startAnew(master);
+                register.resetMaster(master);
                 register.forgetSentinels(master);
                 sentinel.events.warning("+reset-master", master);
                 sentinel.configuration.changed();

@@ -25,10 +25,10 @@ public final class SentinelCore {
     private final SimulatedFailure failure;
     private final HelloExchange hello;
     private final LinkKeeper links;
-    private final PeriodicQuestions periodic;
+    private final PeriodicCommands periodic;
     private final SubjectiveDown subjectiveDown;
     private final ObjectiveDown objectiveDown;
-    private final DownQuestions questions;
+    private final MasterDownQueries questions;
     private final FailoverControl failovers;
     private final List<CommandSpec> commands = new ArrayList<>();
 
@@ -57,12 +57,12 @@ public final class SentinelCore {
         links = new LinkKeeper(sentinel, register, hello, pings);
         RoleWatch roles = new RoleWatch(sentinel);
         InfoReading info = new InfoReading(sentinel, register, roles);
-        ServerOrders orders = new ServerOrders(sentinel, info);
+        RoleCommands orders = new RoleCommands(sentinel, info);
         roles.wire(orders);
-        periodic = new PeriodicQuestions(sentinel, pings, info, hello);
+        periodic = new PeriodicCommands(sentinel, pings, info, hello);
         subjectiveDown = new SubjectiveDown(sentinel);
         objectiveDown = new ObjectiveDown(sentinel);
-        questions = new DownQuestions(sentinel);
+        questions = new MasterDownQueries(sentinel);
         LeaderVoter voter = new LeaderVoter(sentinel);
         ReplicaChoice choice = new ReplicaChoice(sentinel);
         failovers = new FailoverControl(sentinel, questions, steps(orders, masterSwitch, voter, choice));
@@ -74,7 +74,7 @@ public final class SentinelCore {
     }
 
     private FailoverPhase steps(
-            ServerOrders orders, MasterSwitch masterSwitch, LeaderVoter voter, ReplicaChoice choice) {
+            RoleCommands orders, MasterSwitch masterSwitch, LeaderVoter voter, ReplicaChoice choice) {
         FailoverPhase last = new AnnounceMaster(masterSwitch);
         FailoverPhase reconfigure = new ReconfigureReplicas(sentinel, orders, last);
         FailoverPhase promotion = new WaitForPromotion(sentinel, hello, scripts, failure, orders, reconfigure);
@@ -112,7 +112,7 @@ public final class SentinelCore {
     }
 
     /** Handles a hello message that another Sentinel published directly to this one. */
-    public void greeted(byte[] message) {
+    public void helloReceived(byte[] message) {
         hello.received(new String(message, StandardCharsets.UTF_8));
     }
 

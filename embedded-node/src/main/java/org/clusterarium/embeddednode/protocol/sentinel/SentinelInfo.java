@@ -32,7 +32,7 @@ final class SentinelInfo {
     private String master(MonitoredMaster master) {
         String status = master.objectivelyDown ? "odown" : master.subjectivelyDown ? "sdown" : "ok";
         return "name=" + master.name + ",status=" + status + ",address="
-                + sentinel.state.settings.shown(master.address) + ":" + master.address.port() + ",slaves="
+                + sentinel.state.settings.announcedHost(master.address) + ":" + master.address.port() + ",slaves="
                 + master.replicas.size() + ",sentinels=" + (master.sentinels.size() + 1);
     }
 }

@@ -17,7 +17,7 @@ final class ServerConnection {
     final long number;
     final long openedAt;
     /** When anything arrived last. */
-    long heardAt;
+    long lastReceivedAt;
 
     private final SentinelLinks connections;
     private final InstanceLink link;
@@ -32,7 +32,7 @@ final class ServerConnection {
         this.connections = connections;
         this.number = number;
         this.openedAt = now;
-        this.heardAt = now;
+        this.lastReceivedAt = now;
         this.link = link;
         this.messages = messages;
     }
@@ -73,7 +73,7 @@ final class ServerConnection {
 
     /** @throws TroubleException if the bytes are not valid RESP */
     void received(byte[] bytes, long now) throws TroubleException {
-        heardAt = now;
+        lastReceivedAt = now;
         reader.feed(bytes);
         for (NodeReply reply = reader.next(ReplyBound.QUESTION);
                 reply != null;

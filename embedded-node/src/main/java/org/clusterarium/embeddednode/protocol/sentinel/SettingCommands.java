@@ -87,7 +87,7 @@ final class SettingCommands {
         int at = 3;
         while (at < args.length) {
             String option = Arguments.text(args[at]);
-            int count = options.valuesOf(option);
+            int count = options.valueCount(option);
             if (count == 0 || at + count >= args.length) {
                 throw new CommandError("ERR Unknown option or number of arguments for SENTINEL SET '" + option + "'");
             }

@@ -9,7 +9,7 @@ final class SubjectiveDown {
     }
 
     void check(Instance instance) {
-        boolean down = isSilent(instance) || (instance instanceof MonitoredMaster master && isNoMaster(master));
+        boolean down = isSilent(instance) || (instance instanceof MonitoredMaster master && isUnusableAsMaster(master));
         if (down && !instance.subjectivelyDown) {
             instance.subjectivelyDown = true;
             instance.subjectivelyDownSince = sentinel.now();
@@ -31,7 +31,7 @@ final class SubjectiveDown {
     }
 
     /** Whether a master cannot take writes although it replies: it has reported the replica role, or been loading after a restart, for too long. */
-    private boolean isNoMaster(MonitoredMaster master) {
+    private boolean isUnusableAsMaster(MonitoredMaster master) {
         long now = sentinel.now();
         long timeout = master.settings.downAfterMillis + 2 * sentinel.millis(Timing.INFO_PERIOD);
         return (!master.reportsMaster && now - master.roleReportedAt > timeout)

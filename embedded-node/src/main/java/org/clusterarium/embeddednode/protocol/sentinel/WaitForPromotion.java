@@ -11,7 +11,7 @@ record WaitForPromotion(
         HelloExchange hello,
         Scripts scripts,
         SimulatedFailure failure,
-        ServerOrders orders,
+        RoleCommands orders,
         FailoverPhase next)
         implements FailoverPhase {
     @Override
@@ -23,7 +23,7 @@ record WaitForPromotion(
     public @Nullable FailoverPhase advance(Failover failover) {
         KnownReplica promoted = failover.promoted();
         if (promoted == null || !promoted.reportsMaster) {
-            return unlessTooLate(sentinel, failover, this);
+            return unlessTimedOut(sentinel, failover, this);
         }
         MonitoredMaster master = failover.master();
         master.configEpoch = failover.epoch();
@@ -42,7 +42,7 @@ record WaitForPromotion(
     }
 
     /** Returns the phase, or null to abort once it has lasted longer than {@code failover-timeout}. Aborting is still safe at this point. */
-    static @Nullable FailoverPhase unlessTooLate(SentinelContext sentinel, Failover failover, FailoverPhase step) {
+    static @Nullable FailoverPhase unlessTimedOut(SentinelContext sentinel, Failover failover, FailoverPhase step) {
         MonitoredMaster master = failover.master();
         if (sentinel.now() - failover.stepSince() <= master.settings.failoverTimeoutMillis) {
             return step;

@@ -36,10 +36,10 @@ class HyperLogLogTest {
         HyperLogLog same = HyperLogLog.of(stored);
         assertThat(same).isNotNull();
         same.add(new byte[] {1, 2, 3, 4}, SPARSE_BYTES);
-        same.know(7);
-        assertThat(same.knownCardinality()).isEqualTo(7);
-        same.forgetCardinality();
-        assertThat(same.knownCardinality()).isNegative();
+        same.cacheCardinality(7);
+        assertThat(same.cachedCardinality()).isEqualTo(7);
+        same.invalidateCardinality();
+        assertThat(same.cachedCardinality()).isNegative();
         assertThat(stored).isEqualTo(before);
     }
 
@@ -56,7 +56,7 @@ class HyperLogLogTest {
             HyperLogLog read = HyperLogLog.of(bytes);
             boolean header = Arrays.equals(stored, 0, 5, bytes, 0, 5);
             assertThat(read != null).isEqualTo(header);
-            if (read != null && read.isSound()) {
+            if (read != null && read.isValid()) {
                 read.add(new byte[] {1}, SPARSE_BYTES);
                 assertThat(read.cardinality()).isBetween(1L, Long.MAX_VALUE);
             } else {

@@ -37,9 +37,9 @@ class BacklogTest {
     void reachesFromItsFirstByteToTheOneThatComesNext() {
         Backlog backlog = new Backlog(10, 101);
         backlog.append(new byte[25], 0, 25);
-        assertThat(backlog.reaches(115)).isFalse();
-        assertThat(backlog.reaches(116)).isTrue();
-        assertThat(backlog.reaches(126)).isTrue();
-        assertThat(backlog.reaches(127)).isFalse();
+        assertThat(backlog.covers(115)).isFalse();
+        assertThat(backlog.covers(116)).isTrue();
+        assertThat(backlog.covers(126)).isTrue();
+        assertThat(backlog.covers(127)).isFalse();
     }
 }

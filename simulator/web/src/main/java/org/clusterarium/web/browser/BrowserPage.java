@@ -92,7 +92,7 @@ public final class BrowserPage {
     /** Lets the client send a line such as {@code SET cart 3}; false if the client does not accept the line. */
     @JSExport
     public static boolean send(String line) {
-        if (!KeyClient.takes(line)) {
+        if (!KeyClient.accepts(line)) {
             return false;
         }
         player().prepareMove();

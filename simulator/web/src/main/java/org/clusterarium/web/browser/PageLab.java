@@ -33,7 +33,7 @@ final class PageLab {
         startMicros = lab.nowMicros();
     }
 
-    /** The current lab; {@link #turnOff} may replace it. */
+    /** The current lab; {@link #forkAt} may replace it. */
     VirtualLab deployment() {
         return lab;
     }
@@ -79,15 +79,15 @@ final class PageLab {
     void runTo(long micros) {
         while (lab.nowMicros() < micros) {
             long seenMicros = lab.latest().timeMicros();
-            if (lab.runTowards(watched -> watched.latest().timeMicros() > seenMicros, micros - lab.nowMicros())) {
-                writes.consider(lab.latest(), lab.timeline());
+            if (lab.tryRunUntil(watched -> watched.latest().timeMicros() > seenMicros, micros - lab.nowMicros())) {
+                writes.startIfDue(lab.latest(), lab.timeline());
                 experiment.filter(VirtualExperiment::isRunning).ifPresent(VirtualExperiment::advance);
             }
         }
     }
 
     /** Forks the run at a moment, which becomes the present. Later events, past or scheduled, are discarded. */
-    void turnOff(long micros) {
+    void forkAt(long micros) {
         if (micros < lab.nowMicros() || plannedMicros() > micros) {
             Scenario other = lab.scenario().fork(micros - VirtualClock.START_MICROS, List.of(), false);
             lab = VirtualLab.form(new VirtualLab.Options(NAME, other, Optional.of(new Origin(lab, micros))));

@@ -24,7 +24,7 @@ final class PagePicture {
     private final PageLab lab;
     private final PagePlayer player;
     private final MessageSource messages = new MessageSource();
-    private List<Object> madeFrom = List.of();
+    private List<Object> cacheKey = List.of();
     private Optional<LiveScene> scene = Optional.empty();
 
     PagePicture(PageLab lab, PagePlayer player) {
@@ -46,10 +46,10 @@ final class PagePicture {
                 lab.timeline(),
                 tick,
                 lab.timeline().events(tick, now + 1).size());
-        if (wanted.equals(madeFrom)) {
+        if (wanted.equals(cacheKey)) {
             return "";
         }
-        madeFrom = wanted;
+        cacheKey = wanted;
         LiveScene made = new LiveScene(lab.moment(now), Focus.NONE, viewport);
         scene = Optional.of(made);
         JsonText json = new JsonText().begin('{').put("svg", SceneSvg.of(made));
@@ -94,7 +94,7 @@ final class PagePicture {
 
     /** A page has no menu of faults. Its button cuts the host off, or connects it. */
     private Fault fault(Switch one) {
-        return one.fault().orElseGet(() -> faults().turning(one.host()));
+        return one.fault().orElseGet(() -> faults().toggleCutOff(one.host()));
     }
 
     /** What the button with this id does in the latest scene; empty if it has none. */
@@ -118,7 +118,7 @@ final class PagePicture {
                 motion,
                 lab.timeline(),
                 player.messageMicros(),
-                new MessageSource.Wishes(Optional.empty(), Set.of(), reducesMotion));
+                new MessageSource.DisplayOptions(Optional.empty(), Set.of(), reducesMotion));
         return SceneSvg.of(motion);
     }
 }

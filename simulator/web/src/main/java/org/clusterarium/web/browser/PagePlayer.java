@@ -44,7 +44,7 @@ final class PagePlayer {
     }
 
     Optional<StepPace.Step> explainedStep() {
-        return pace.resting();
+        return pace.pausedStep();
     }
 
     /** The story line that the reader has jumped to, from 0; -1 during playback. */
@@ -68,13 +68,15 @@ final class PagePlayer {
 
     private void explain(long wallMicros) {
         long reach = momentMicros + wallMicros;
-        if (pace.resting().isEmpty()) {
+        if (pace.pausedStep().isEmpty()) {
             lab.runTo(reach);
             isLive |= reach >= lab.nowMicros();
         }
         momentMicros = pace.advance(
-                () -> explained.since(lab.timeline(), pace.toldMicros()), Math.min(reach, lab.nowMicros()), wallMicros);
-        messageMicros = pace.resting().isPresent() ? messageTime() : momentMicros;
+                () -> explained.since(lab.timeline(), pace.lastStepMicros()),
+                Math.min(reach, lab.nowMicros()),
+                wallMicros);
+        messageMicros = pace.pausedStep().isPresent() ? messageTime() : momentMicros;
     }
 
     private boolean isSlowed() {
@@ -96,8 +98,8 @@ final class PagePlayer {
 
     /** Prepares for an action of the reader. If a past moment is shown, the run forks there. */
     void prepareMove() {
-        boolean waits = isLive && pace.resting().isPresent();
-        lab.turnOff(isLive ? lab.nowMicros() : momentMicros);
+        boolean waits = isLive && pace.pausedStep().isPresent();
+        lab.forkAt(isLive ? lab.nowMicros() : momentMicros);
         if (!isLive || !waits && momentMicros == messageMicros) {
             seek(lab.nowMicros());
             pace = new StepPace(momentMicros);

@@ -26,7 +26,7 @@ final class PageWords {
     private final PagePlayer player;
     private final Locale language;
     private final Narrator narrator;
-    private List<Object> toldFrom = List.of();
+    private List<Object> cacheKey = List.of();
     private List<Narrator.Line> lines = List.of();
 
     PageWords(PageLab lab, PagePlayer player, Locale language) {
@@ -41,9 +41,9 @@ final class PageWords {
         long lastMicros = lab.timeline().snapshotAt(Long.MAX_VALUE).timeMicros();
         boolean isFresh =
                 !lab.timeline().events(lastMicros - 1_000_000, Long.MAX_VALUE).isEmpty();
-        List<Object> wanted = List.of(lab.timeline(), lab.timeline().turns(), isFresh ? lastMicros : 0);
-        if (!wanted.equals(toldFrom)) {
-            toldFrom = wanted;
+        List<Object> wanted = List.of(lab.timeline(), lab.timeline().eventCount(), isFresh ? lastMicros : 0);
+        if (!wanted.equals(cacheKey)) {
+            cacheKey = wanted;
             lines = narrator.lines(lab.timeline(), lab.startMicros());
         }
         return lines;

@@ -65,11 +65,12 @@ final class BrowserClasses {
                     }
                 };
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        StringWriter said = new StringWriter();
+        StringWriter compilerOutput = new StringWriter();
         List<String> options =
                 List.of("-nowarn", "-proc:none", "-classpath", folder.toString(), "-d", folder.toString());
-        if (!compiler.getTask(said, null, null, options, null, List.of(file)).call()) {
-            throw new IllegalStateException("The tables do not compile:\n" + said);
+        if (!compiler.getTask(compilerOutput, null, null, options, null, List.of(file))
+                .call()) {
+            throw new IllegalStateException("The tables do not compile:\n" + compilerOutput);
         }
     }
 }

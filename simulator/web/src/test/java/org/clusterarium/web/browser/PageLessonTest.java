@@ -54,7 +54,7 @@ class PageLessonTest {
 
     @Test
     void emptyServersBecomeAClusterOnce() {
-        PageLab lab = lab(SIX.apart());
+        PageLab lab = lab(SIX.unformed());
         assertThat(play(lab, "redis-cli -h {1.ip} -p {1.port} cluster info")).contains("cluster_known_nodes:1");
 
         assertThat(play(lab, CREATE + "until healed\nredis-cli -c -h {1.ip} -p {1.port} set foo bar"))
@@ -67,7 +67,7 @@ class PageLessonTest {
 
     @Test
     void serversThatHaveNotJoinedYetStayInThePicture() {
-        PageLab lab = lab(SIX.apart());
+        PageLab lab = lab(SIX.unformed());
 
         play(lab, "redis-cli -h {1.ip} -p {1.port} cluster meet {2.ip} {2.port}\nwait 3");
 

@@ -24,7 +24,7 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
-import org.clusterarium.views.wizard.AddressWords;
+import org.clusterarium.views.wizard.AddressInputParser;
 import org.clusterarium.views.wizard.NodeChoice;
 import org.clusterarium.views.wizard.WizardDraft;
 import org.clusterarium.views.wizard.WizardRequest;
@@ -62,9 +62,9 @@ public final class AddNodeViewModel extends WizardRequest {
     private final ObjectProperty<Role> role = new SimpleObjectProperty<>(Role.REPLICA_OF_POOREST);
     private final BooleanProperty rebalance = new SimpleBooleanProperty(true);
     private final NodeChoice master = new NodeChoice(Optional.empty());
-    private final AddressWords addresses;
+    private final AddressInputParser addresses;
     private final ObjectProperty<Kind> kind = new SimpleObjectProperty<>(Kind.SERVER);
-    private final BooleanProperty isWatchedLab = new SimpleBooleanProperty();
+    private final BooleanProperty isSentinelLab = new SimpleBooleanProperty();
     private final Optional<String> wantedHost;
     private Optional<LabHosts> lab = Optional.empty();
     private Optional<EmptyNode> candidate = Optional.empty();
@@ -73,7 +73,7 @@ public final class AddNodeViewModel extends WizardRequest {
     /** @param wantedHost the lab host that the user preselected, or {@link #NEW_HOST} */
     public AddNodeViewModel(Optional<String> wantedHost, Locale language) {
         super("add-node", 2, Messages.of(AddNodeViewModel.class, "AddNode", language));
-        addresses = new AddressWords(language);
+        addresses = new AddressInputParser(language);
         this.wantedHost = wantedHost;
         watch(this::forgetNode, address, source, host, kind);
         watch(role, rebalance, master.value());
@@ -87,13 +87,14 @@ public final class AddNodeViewModel extends WizardRequest {
     }
 
     @Override
-    protected void fill(WizardSubject looked) {
-        master.offer(looked.homes());
+    protected void fill(WizardSubject surveyed) {
+        master.offer(surveyed.followableMasters());
         if (lab.isEmpty()) {
-            lab = looked.lab().map(port -> new LabHosts(port, looked.picture().topology(), looked.hosts()));
+            lab = surveyed.lab()
+                    .map(port -> new LabHosts(port, surveyed.picture().topology(), surveyed.hosts()));
             lab.ifPresent(this::offer);
         }
-        isWatchedLab.set(!looked.labSentinels().isEmpty());
+        isSentinelLab.set(!surveyed.labSentinels().isEmpty());
         if (!roles().contains(role.get())) {
             role.set(Role.REPLICA_OF_POOREST);
         }
@@ -102,43 +103,45 @@ public final class AddNodeViewModel extends WizardRequest {
     private void offer(LabHosts known) {
         hosts.set(known.names());
         host.set(wantedHost
-                .map(name -> name.equals(NEW_HOST) ? known.next() : name)
+                .map(name -> name.equals(NEW_HOST) ? known.newHostName() : name)
                 .filter(hosts.get()::contains)
                 .orElse(
                         kind.get() == Kind.SENTINEL
-                                ? known.without(sentinels())
+                                ? known.hostWithoutSentinel(sentinels())
                                 : hosts.get().getFirst()));
         source.set(Source.JAVA_NODE);
     }
 
     private List<NodeAddress> sentinels() {
         return subject().stream()
-                .flatMap(looked -> looked.picture().watching().reports().all().stream())
+                .flatMap(surveyed -> surveyed.picture().watching().reports().all().stream())
                 .map(SentinelReports.SentinelReport::address)
                 .toList();
     }
 
     @Override
-    protected CompletionStage<Void> leave() {
+    protected CompletionStage<Void> checkFirstPage() {
         CompletionStage<NodeAddress> place = source.get() == Source.JAVA_NODE
                 ? lab.orElseThrow().emptyNode(place())
                 : CompletableFuture.completedFuture(addresses.one(address.get()));
         return isSentinel()
-                ? take(place, found -> sentinel = Optional.of(found))
-                : take(
+                ? applyIfCurrent(place, found -> sentinel = Optional.of(found))
+                : applyIfCurrent(
                         place.thenCompose(subject().orElseThrow().inspection()::candidate),
                         found -> candidate = Optional.of(found));
     }
 
     /** Applies an asynchronous result, unless the user has changed the choices meanwhile. */
-    private <T> CompletionStage<Void> take(CompletionStage<T> answer, Consumer<T> taker) {
+    private <T> CompletionStage<Void> applyIfCurrent(CompletionStage<T> answer, Consumer<T> consumer) {
         List<Object> asked = choices();
-        return answer.thenAcceptAsync(found -> {
-            if (asked.equals(choices())) {
-                taker.accept(found);
-                changed();
-            }
-        }, subject().orElseThrow().windowThread());
+        return answer.thenAcceptAsync(
+                found -> {
+                    if (asked.equals(choices())) {
+                        consumer.accept(found);
+                        changed();
+                    }
+                },
+                subject().orElseThrow().windowThread());
     }
 
     private List<Object> choices() {
@@ -156,10 +159,10 @@ public final class AddNodeViewModel extends WizardRequest {
     }
 
     @Override
-    protected Supplier<WizardDraft> drafting(WizardSubject looked) {
+    protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
         if (sentinel.isPresent()) {
             NodeAddress started = sentinel.get();
-            return planned(() -> SentinelPlanner.add(looked.picture(), started));
+            return planned(() -> SentinelPlanner.add(surveyed.picture(), started));
         }
         if (candidate.isEmpty()) {
             return source.get() == Source.JAVA_NODE
@@ -175,21 +178,21 @@ public final class AddNodeViewModel extends WizardRequest {
         Optional<RebalanceRequest> shares =
                 rebalance.get() ? Optional.of(RebalanceRequest.bySlots()) : Optional.empty();
         return planned(() -> switch (wanted) {
-            case MASTER -> AddNodePlanner.asMaster(looked.picture(), newcomer, shares);
-            case REPLICA_OF_POOREST -> AddNodePlanner.asReplica(looked.picture(), newcomer, Optional.empty());
-            case REPLICA_OF_CHOSEN -> AddNodePlanner.asReplica(looked.picture(), newcomer, followed);
+            case MASTER -> AddNodePlanner.asMaster(surveyed.picture(), newcomer, shares);
+            case REPLICA_OF_POOREST -> AddNodePlanner.asReplica(surveyed.picture(), newcomer, Optional.empty());
+            case REPLICA_OF_CHOSEN -> AddNodePlanner.asReplica(surveyed.picture(), newcomer, followed);
         });
     }
 
     @Override
-    protected String blamed() {
+    protected String errorField() {
         return candidate.isPresent() ? "role" : source.get() == Source.JAVA_NODE ? "host" : "address";
     }
 
     /** The possible roles. Master is offered only if the deployment has shards. */
     public List<Role> roles() {
         boolean hasShards = subject()
-                .filter(looked -> !looked.picture().topology().has(Capability.SHARDS))
+                .filter(surveyed -> !surveyed.picture().topology().has(Capability.SHARDS))
                 .isEmpty();
         return hasShards ? List.of(Role.values()) : List.of(Role.REPLICA_OF_POOREST, Role.REPLICA_OF_CHOSEN);
     }
@@ -200,7 +203,7 @@ public final class AddNodeViewModel extends WizardRequest {
 
     /** Whether {@link #kind()} can be chosen: a lab with Sentinels starts the node. */
     public ObservableValue<Boolean> hasKinds() {
-        return isWatchedLab.and(source.isEqualTo(Source.JAVA_NODE));
+        return isSentinelLab.and(source.isEqualTo(Source.JAVA_NODE));
     }
 
     /** Whether the new node is a Sentinel, which has no further choices. */
@@ -210,7 +213,7 @@ public final class AddNodeViewModel extends WizardRequest {
 
     /** How one of {@link #hosts()} is shown. */
     public String hostLabel(String name) {
-        return lab.filter(known -> known.next().equals(name)).isPresent() ? texts().get("host.new", name) : name;
+        return lab.filter(known -> known.newHostName().equals(name)).isPresent() ? texts().get("host.new", name) : name;
     }
 
     public ObjectProperty<Source> source() {

@@ -38,7 +38,7 @@ final class LabHosts {
                 .filter(LabHosts::canStartNodes)
                 .sorted(Comparator.comparingInt(host -> host.nodes().size()))
                 .map(host -> host.host().name());
-        return Stream.concat(running, Stream.of(next())).toList();
+        return Stream.concat(running, Stream.of(newHostName())).toList();
     }
 
     /** Whether a host can start a node. UNKNOWN counts only for an empty lab host; the user's own servers are also UNKNOWN, but their host has no name. */
@@ -49,16 +49,16 @@ final class LabHosts {
     }
 
     /** A running host that has none of these Sentinels, or else the new one. Two on one host would fail together. */
-    String without(List<NodeAddress> sentinels) {
+    String hostWithoutSentinel(List<NodeAddress> sentinels) {
         return hosts.stream()
                 .filter(host -> canStartNodes(host) && sentinels.stream().noneMatch(host::has))
                 .map(host -> host.host().name())
                 .findFirst()
-                .orElseGet(this::next);
+                .orElseGet(this::newHostName);
     }
 
     /** The name of the new host. */
-    String next() {
+    String newHostName() {
         return Lab.nextHost(hosts.stream().map(HostStatus::host).toList());
     }
 

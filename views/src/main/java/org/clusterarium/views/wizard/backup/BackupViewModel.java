@@ -20,13 +20,13 @@ public final class BackupViewModel extends WizardRequest {
     }
 
     @Override
-    protected Supplier<WizardDraft> drafting(WizardSubject looked) {
+    protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
         boolean replicas = fromReplicas.get();
-        return planned(() -> BackupPlanner.plan(looked.picture(), replicas));
+        return planned(() -> BackupPlanner.plan(surveyed.picture(), replicas));
     }
 
     @Override
-    protected String blamed() {
+    protected String errorField() {
         return "fromReplicas";
     }
 

@@ -16,7 +16,7 @@ import javafx.scene.layout.VBox;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.views.control.FormArea;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Spoken;
+import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.wizard.FormPane;
 import org.clusterarium.views.wizard.OptionWords;
 import org.clusterarium.views.wizard.WizardRequest;
@@ -103,16 +103,16 @@ public final class WizardForms {
         }
         form.choice("role", request.roles(), request.role());
         form.check("rebalance", request.rebalance());
-        form.whenever("rebalance", request.role().map(AddNodeViewModel.Role.MASTER::equals));
+        form.showFieldWhile("rebalance", request.role().map(AddNodeViewModel.Role.MASTER::equals));
         form.node("master", request.master());
-        form.whenever("master", request.role().map(AddNodeViewModel.Role.REPLICA_OF_CHOSEN::equals));
+        form.showFieldWhile("master", request.role().map(AddNodeViewModel.Role.REPLICA_OF_CHOSEN::equals));
     }
 
     private void addNodeSource(AddNodeViewModel request) {
         form.choice("source", List.of(AddNodeViewModel.Source.values()), request.source());
-        form.whenever("source", request.hosts().map(hosts -> !hosts.isEmpty()));
+        form.showFieldWhile("source", request.hosts().map(hosts -> !hosts.isEmpty()));
         form.choice("kind", List.of(AddNodeViewModel.Kind.values()), request.kind());
-        form.whenever("kind", request.hasKinds());
+        form.showFieldWhile("kind", request.hasKinds());
         ComboBox<String> host = form.add("host", new ComboBox<>());
         host.setMaxWidth(Double.MAX_VALUE);
         host.setConverter(Parts.names(request::hostLabel));
@@ -120,8 +120,8 @@ public final class WizardForms {
         host.valueProperty().bindBidirectional(request.host());
         form.text("address", request.address());
         ObservableValue<Boolean> isOwn = request.source().map(AddNodeViewModel.Source.OWN_SERVER::equals);
-        form.whenever("host", isOwn.map(own -> !own));
-        form.whenever("address", isOwn);
+        form.showFieldWhile("host", isOwn.map(own -> !own));
+        form.showFieldWhile("address", isOwn);
         form.sentence("explain.host", isOwn.map(own -> !own));
         form.sentence("explain.address", isOwn);
     }
@@ -129,24 +129,24 @@ public final class WizardForms {
     private void removeNode(RemoveNodeViewModel request) {
         form.node("node", request.node());
         form.choice("measure", List.of(Measure.SLOTS, Measure.KEYS, Measure.BYTES), request.measure());
-        form.whenever(
+        form.showFieldWhile(
                 "measure", request.node().value().map(node -> node.slots() > 0).orElse(false));
         form.check("hardReset", request.hardReset());
-        form.whenever("hardReset", request.resettable());
+        form.showFieldWhile("hardReset", request.resettable());
         form.check("shutdown", request.shutdown());
-        form.whenever("shutdown", request.isSentinel().map(isSentinel -> !isSentinel));
+        form.showFieldWhile("shutdown", request.isSentinel().map(isSentinel -> !isSentinel));
         form.sentence("explain.sentinel", request.isSentinel());
     }
 
     private void reshard(ReshardViewModel request) {
         form.node("target", request.target());
-        form.choice("way", List.of(ReshardViewModel.SlotChoice.values()), request.way());
+        form.choice("way", List.of(ReshardViewModel.SlotChoice.values()), request.slotChoice());
         form.text("number", request.number());
         form.ticks("sources", request.sources(), node -> id(node.address()), form::label);
         form.text("slots", request.slots());
-        form.whenever("number", request.way().map(ReshardViewModel.SlotChoice.NUMBER::equals));
-        form.whenever("sources", request.way().map(ReshardViewModel.SlotChoice.NUMBER::equals));
-        form.whenever("slots", request.way().map(ReshardViewModel.SlotChoice.CHOSEN::equals));
+        form.showFieldWhile("number", request.slotChoice().map(ReshardViewModel.SlotChoice.NUMBER::equals));
+        form.showFieldWhile("sources", request.slotChoice().map(ReshardViewModel.SlotChoice.NUMBER::equals));
+        form.showFieldWhile("slots", request.slotChoice().map(ReshardViewModel.SlotChoice.CHOSEN::equals));
     }
 
     private void rebalance(RebalanceViewModel request) {
@@ -168,7 +168,8 @@ public final class WizardForms {
         TextField weight = new TextField();
         weight.setId("rebalance-weight-" + id(share.node().address()));
         weight.setPrefColumnCount(4);
-        Spoken.name(weight, texts.get("field.weights") + " " + share.node().name());
+        ScreenReaderText.name(
+                weight, texts.get("field.weights") + " " + share.node().name());
         weight.textProperty().bindBidirectional(share.weight());
         weights.addRow(weights.getRowCount(), label, weight);
     }
@@ -180,16 +181,16 @@ public final class WizardForms {
         BooleanExpression dead = request.masterDown();
         form.sentence("explain.orderly", dead.or(request.masterSilent()).not());
         form.sentence("explain.silent", dead.not().and(request.masterSilent()));
-        form.sentence("explain.force", dead.and(request.voted()));
-        form.sentence("explain.alone", dead.and(request.voted().not()));
+        form.sentence("explain.force", dead.and(request.needsVotes()));
+        form.sentence("explain.alone", dead.and(request.needsVotes().not()));
         form.check("takeover", request.takeover());
-        form.whenever("takeover", dead.and(request.voted()));
+        form.showFieldWhile("takeover", dead.and(request.needsVotes()));
     }
 
     private void maintenance(MaintenanceViewModel request) {
         form.choice("purpose", List.of(MaintenanceViewModel.Purpose.values()), request.purpose());
         form.text("version", request.version());
-        form.whenever("version", request.purpose().map(MaintenanceViewModel.Purpose.VERSION::equals));
+        form.showFieldWhile("version", request.purpose().map(MaintenanceViewModel.Purpose.VERSION::equals));
         form.ticks(
                 "hosts",
                 request.hosts(),
@@ -201,9 +202,12 @@ public final class WizardForms {
 
     private void replicate(ReplicateViewModel request) {
         form.node("node", request.node());
-        form.choice("home", List.of(ReplicateViewModel.Home.CHOSEN, ReplicateViewModel.Home.POOREST), request.home());
+        form.choice(
+                "home",
+                List.of(ReplicateViewModel.MasterSelection.CHOSEN, ReplicateViewModel.MasterSelection.POOREST),
+                request.masterSelection());
         form.node("master", request.master());
-        form.whenever("master", request.home().map(ReplicateViewModel.Home.CHOSEN::equals));
+        form.showFieldWhile("master", request.masterSelection().map(ReplicateViewModel.MasterSelection.CHOSEN::equals));
     }
 
     private void importKeys(ImportViewModel request) {

@@ -47,12 +47,12 @@ public final class WizardGate {
 
     /** The tooltip of the wizards' menu: its purpose, or why it is disabled. */
     public String menuHelp() {
-        return closed().orElseGet(() -> texts.get("menu.help"));
+        return commonObstacle().orElseGet(() -> texts.get("menu.help"));
     }
 
     /** Why the wizard cannot be opened now, in a few words; empty if it can. */
     public Optional<String> obstacle(WizardKind kind) {
-        return closed().or(this::running).or(() -> missing(kind)).or(() -> nothingToDo(kind));
+        return commonObstacle().or(this::running).or(() -> missing(kind)).or(() -> nothingToDo(kind));
     }
 
     /** Whether the wizard is of any use for the servers that are shown. */
@@ -61,7 +61,7 @@ public final class WizardGate {
     }
 
     /** The reason that blocks all wizards; empty if there is none. OBSERVE mode is enough to plan. */
-    public Optional<String> closed() {
+    public Optional<String> commonObstacle() {
         return Obstacle.toPlan(moment).map(why -> texts.get("obstacle." + why));
     }
 
@@ -100,11 +100,11 @@ public final class WizardGate {
                     : Optional.of(texts.get("obstacle.replica"));
         }
         long masters = topology.masters().stream().filter(ClusterNode::isUsable).count();
-        if (masters < kind.masters()) {
-            return Optional.of(texts.get("obstacle.masters", kind.masters()));
+        if (masters < kind.minMasters()) {
+            return Optional.of(texts.get("obstacle.masters", kind.minMasters()));
         }
         boolean needsReplica = kind == WizardKind.FAILOVER || kind == WizardKind.MAINTENANCE;
-        boolean lonely = topology.nodes().stream().noneMatch(ClusterNode::isReplica);
-        return needsReplica && lonely ? Optional.of(texts.get("obstacle.replica")) : Optional.empty();
+        boolean hasNoReplicas = topology.nodes().stream().noneMatch(ClusterNode::isReplica);
+        return needsReplica && hasNoReplicas ? Optional.of(texts.get("obstacle.replica")) : Optional.empty();
     }
 }

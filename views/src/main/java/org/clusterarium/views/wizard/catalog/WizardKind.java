@@ -42,12 +42,12 @@ public enum WizardKind {
         DATA
     }
 
-    private final int masters;
+    private final int minMasters;
     private final Set<Capability> needs;
     private final List<String> commands;
 
-    WizardKind(int masters, Set<Capability> needs, String... commands) {
-        this.masters = masters;
+    WizardKind(int minMasters, Set<Capability> needs, String... commands) {
+        this.minMasters = minMasters;
         this.needs = needs;
         this.commands = List.of(commands);
     }
@@ -62,8 +62,8 @@ public enum WizardKind {
     }
 
     /** The minimum number of masters that the wizard needs. */
-    int masters() {
-        return masters;
+    int minMasters() {
+        return minMasters;
     }
 
     /** The capabilities that the deployment must have for this wizard. */

@@ -47,13 +47,13 @@ public final class ConnectView extends StackPane {
         this.texts = texts;
         form = new DialogForm("connect", texts::get);
         scroll = new DetailsScroll(new VBox(form, report));
-        Dialogs.dress(this, "connect");
+        Dialogs.applyStyle(this, "connect");
         Parts.style(this, ConnectView.class, "Connect.css");
         Label title = Parts.label("", "dialog-title");
         title.textProperty().bind(viewModel.creating().map(creates -> texts.get(creates ? "create.title" : "title")));
         Dialogs.announce(this, title);
         Label hint = Parts.paragraph(texts.get("create.hint"));
-        whenever(viewModel.creating(), hint);
+        showWhile(viewModel.creating(), hint);
         fillForm();
         report.setId("connect-report");
         VBox.setVgrow(scroll, Priority.ALWAYS);
@@ -108,14 +108,14 @@ public final class ConnectView extends StackPane {
         detail(more, form.text("group", new TextField(), viewModel.group()));
         detail(more, form.text("user", new TextField(), viewModel.user()));
         detail(more, form.text("sentinelPassword", new PasswordField(), viewModel.sentinelPassword()));
-        whenever(more, form.check("tls", viewModel.tls()));
+        showWhile(more, form.check("tls", viewModel.tls()));
         ObservableValue<Boolean> tls = more.and(viewModel.tls());
         detail(tls, form.text("ca", new TextField(), viewModel.caFile()));
         detail(tls, form.text("certificate", new TextField(), viewModel.certificateFile()));
         detail(tls, form.text("key", new TextField(), viewModel.keyFile()));
         detail(tls, form.text("serverName", new TextField(), viewModel.serverName()));
         detail(tls, form.choice("verification", TlsSettings.Verification.values(), viewModel.verification()));
-        whenever(more, form.check("ssh", viewModel.ssh()));
+        showWhile(more, form.check("ssh", viewModel.ssh()));
         ObservableValue<Boolean> ssh = more.and(viewModel.ssh());
         detail(ssh, form.text("sshServer", new TextField(), viewModel.sshServer()));
         detail(ssh, form.text("sshKey", new TextField(), viewModel.sshKeyFile()));
@@ -125,7 +125,7 @@ public final class ConnectView extends StackPane {
                 .bind(viewModel.addressMap().map(text -> Math.clamp(text.lines().count(), MIN_MAP_ROWS, MAX_MAP_ROWS)));
         detail(more, form.text("map", map, viewModel.addressMap()));
         detail(more, form.text("history", new TextField(), viewModel.history()));
-        whenever(more, form.check("save", viewModel.save()));
+        showWhile(more, form.check("save", viewModel.save()));
     }
 
     private HBox buttons() {
@@ -136,7 +136,7 @@ public final class ConnectView extends StackPane {
                 .bind(viewModel.creating().map(creates -> texts.get(creates ? "button.next" : "button.connect")));
         Button create = form.button("create", viewModel::create);
         create.disableProperty().bind(viewModel.busy());
-        whenever(viewModel.uncreated().and(viewModel.creating().not()), create);
+        showWhile(viewModel.foundEmptyServers().and(viewModel.creating().not()), create);
         connect.disableProperty().bind(viewModel.busy());
         ProgressIndicator progress = Dialogs.progress(texts.get("button.test"));
         progress.visibleProperty().bind(viewModel.busy());
@@ -167,10 +167,10 @@ public final class ConnectView extends StackPane {
 
     /** Shows a field only while its section is switched on. */
     private static void detail(ObservableValue<Boolean> section, Label field) {
-        whenever(section, field, field.getLabelFor());
+        showWhile(section, field, field.getLabelFor());
     }
 
-    private static void whenever(ObservableValue<Boolean> condition, Node... parts) {
+    private static void showWhile(ObservableValue<Boolean> condition, Node... parts) {
         for (Node part : parts) {
             part.visibleProperty().bind(condition);
             part.managedProperty().bind(condition);

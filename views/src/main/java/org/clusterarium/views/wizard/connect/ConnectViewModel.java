@@ -67,11 +67,11 @@ public final class ConnectViewModel {
     private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<List<Line>> lines = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyBooleanWrapper creating = new ReadOnlyBooleanWrapper();
-    private final ReadOnlyBooleanWrapper uncreated = new ReadOnlyBooleanWrapper();
+    private final ReadOnlyBooleanWrapper foundEmptyServers = new ReadOnlyBooleanWrapper();
     private Consumer<String> onCreate = name -> {};
     private AddressMap known = AddressMap.EMPTY;
     private String edited = "";
-    private final LatestRequest trial;
+    private final LatestRequest connectionTest;
 
     /** A locked keychain answers late. Its passwords must not reach a form that shows other servers by then. */
     private final LatestRequest storedSecrets;
@@ -81,7 +81,7 @@ public final class ConnectViewModel {
     /** @param windowThread runs a task later on the window's thread */
     public ConnectViewModel(Connections connections, Executor windowThread, Locale language) {
         this.connections = connections;
-        trial = new LatestRequest(windowThread);
+        connectionTest = new LatestRequest(windowThread);
         storedSecrets = new LatestRequest(windowThread);
         texts = Messages.of(ConnectViewModel.class, "Connect", language);
         words = new ReportWords(texts);
@@ -138,11 +138,11 @@ public final class ConnectViewModel {
         fill(settings);
         open.set(true);
         storedSecrets.await(connections.secretsOf(secretsOf), secrets -> {
-                    secrets.servers().ifPresent(secret -> password.set(new String(secret)));
-                    secrets.ssh().ifPresent(secret -> sshPassword.set(new String(secret)));
-                    secrets.sentinels().ifPresent(secret -> sentinelPassword.set(new String(secret)));
-                    then.run();
-                });
+            secrets.servers().ifPresent(secret -> password.set(new String(secret)));
+            secrets.ssh().ifPresent(secret -> sshPassword.set(new String(secret)));
+            secrets.sentinels().ifPresent(secret -> sentinelPassword.set(new String(secret)));
+            then.run();
+        });
     }
 
     /** Called when the servers have asked for a password, or have refused it. */
@@ -152,7 +152,7 @@ public final class ConnectViewModel {
 
     public void cancel() {
         storedSecrets.cancel();
-        trial.cancel();
+        connectionTest.cancel();
         busy.set(false);
         open.set(false);
         password.set("");
@@ -199,8 +199,8 @@ public final class ConnectViewModel {
         }
         busy.set(true);
         lines.set(List.of());
-        uncreated.set(false);
-        trial.await(connections.test(settings, secrets()), report -> {
+        foundEmptyServers.set(false);
+        connectionTest.await(connections.test(settings, secrets()), report -> {
             busy.set(false);
             show(report);
             then.accept(report);
@@ -221,7 +221,7 @@ public final class ConnectViewModel {
                                 || trouble.kind() == TroubleKind.WRONG_PASSWORD)) {
             onPasswordNeeded.run();
         }
-        uncreated.set(report.usable() && report.uncreated());
+        foundEmptyServers.set(report.usable() && report.uncreated());
     }
 
     /**
@@ -332,7 +332,7 @@ public final class ConnectViewModel {
 
     private void fill(ConnectionSettings settings) {
         storedSecrets.cancel();
-        trial.cancel();
+        connectionTest.cancel();
         edited = "";
         unfolded.set(!settings.name().isEmpty());
         group.set(settings.listing().group());
@@ -359,7 +359,7 @@ public final class ConnectViewModel {
         addressMap.set(text(known));
         lines.set(List.of());
         creating.set(false);
-        uncreated.set(false);
+        foundEmptyServers.set(false);
     }
 
     public boolean keepsSecrets() {
@@ -381,8 +381,8 @@ public final class ConnectViewModel {
     }
 
     /** Whether the last test found empty servers that could form a cluster. */
-    public ReadOnlyBooleanProperty uncreated() {
-        return uncreated.getReadOnlyProperty();
+    public ReadOnlyBooleanProperty foundEmptyServers() {
+        return foundEmptyServers.getReadOnlyProperty();
     }
 
     /** The report of the last test, or the validation error of the form. */

@@ -10,8 +10,8 @@ import javafx.util.Subscription;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.page.PageView;
-import org.clusterarium.views.words.Brief;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.TruncatedList;
 
 /** The connection behind the deployment shown, as text. */
 public final class ConnectionStateView extends StackPane {
@@ -41,7 +41,7 @@ public final class ConnectionStateView extends StackPane {
     private void show(ConnectionStateViewModel.State state) {
         panel.getChildren().clear();
         Parts.show(panel, !state.facts().isEmpty());
-        page.say(state.title(), "");
+        page.setHeadline(state.title(), "");
         brief(state.facts()).forEach(fact -> add(fact, "connection-fact"));
         section("state.staleTitle", state.stale(), "connection-stale");
         section("state.missingTitle", state.missing(), "connection-missing");
@@ -64,7 +64,7 @@ public final class ConnectionStateView extends StackPane {
     }
 
     private List<String> brief(List<String> lines) {
-        return Brief.of(lines, number -> texts.get("state.others", number));
+        return TruncatedList.of(lines, number -> texts.get("state.others", number));
     }
 
     private void add(String text, String style) {

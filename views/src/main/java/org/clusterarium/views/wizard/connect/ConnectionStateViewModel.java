@@ -127,6 +127,6 @@ public final class ConnectionStateViewModel {
 
     private String stale(Trouble trouble) {
         String since = clock.format(Instant.ofEpochMilli(TimeUnit.MICROSECONDS.toMillis(trouble.sinceMicros())));
-        return texts.get("state.stale", since, troubles.whole(trouble));
+        return texts.get("state.stale", since, troubles.full(trouble));
     }
 }

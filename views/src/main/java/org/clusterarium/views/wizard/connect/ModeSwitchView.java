@@ -22,7 +22,7 @@ public final class ModeSwitchView extends StackPane {
 
     public ModeSwitchView(ModeSwitchViewModel viewModel, Messages texts) {
         this.texts = texts;
-        Dialogs.dress(this, "mode-switch");
+        Dialogs.applyStyle(this, "mode-switch");
         Parts.style(this, ConnectView.class, "Connect.css");
         Label title = Parts.label(texts.get("mode.title"), "dialog-title");
         Dialogs.announce(this, title);

@@ -16,7 +16,7 @@ public final class NotificationsView extends StackPane {
 
     public NotificationsView(NotificationsViewModel viewModel) {
         this.viewModel = viewModel;
-        Dialogs.dress(this, "notifications");
+        Dialogs.applyStyle(this, "notifications");
         Parts.style(this, ConnectView.class, "Connect.css");
         Label title = Parts.label(viewModel.text("title"), "dialog-title");
         DialogForm form = new DialogForm("notifications", viewModel::text);

@@ -18,7 +18,7 @@ import org.clusterarium.views.words.Messages;
 /** The model of the dialog for the notification channels: desktop, webhook and command. Use on the window's thread. */
 public final class NotificationsViewModel {
     private final Notifications notifications;
-    private final LatestRequest trial;
+    private final LatestRequest testRequest;
     private final Messages texts;
     private final BooleanProperty desktop = new SimpleBooleanProperty();
     private final StringProperty webhook = new SimpleStringProperty("");
@@ -29,7 +29,7 @@ public final class NotificationsViewModel {
     /** @param windowThread runs a task later on the window's thread */
     public NotificationsViewModel(Notifications notifications, Executor windowThread, Locale language) {
         this.notifications = notifications;
-        trial = new LatestRequest(windowThread);
+        testRequest = new LatestRequest(windowThread);
         texts = Messages.of(NotificationsViewModel.class, "Notifications", language);
     }
 
@@ -44,7 +44,7 @@ public final class NotificationsViewModel {
     }
 
     void cancel() {
-        trial.cancel();
+        testRequest.cancel();
         open.set(false);
     }
 
@@ -57,14 +57,14 @@ public final class NotificationsViewModel {
 
     /** Sends a test notification to the entered channels, and shows the result. */
     void test() {
-        trial.cancel();
+        testRequest.cancel();
         typed().ifPresent(channels -> {
             if (channels.equals(new Notifications.Channels(false, "", ""))) {
                 result.set(texts.get("nowhere"));
                 return;
             }
             result.set(texts.get("sending"));
-            trial.await(
+            testRequest.await(
                     notifications.test(channels),
                     problems -> result.set(problems.isEmpty() ? texts.get("sent") : String.join("\n", problems)));
         });

@@ -6,9 +6,9 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.AddressMap.NodeRoute;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectReport.SeedAnswer;
-import org.clusterarium.views.words.Brief;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.TroubleWords;
+import org.clusterarium.views.words.TruncatedList;
 
 /** Formats the report of a connection test as lines of text. */
 final class ReportWords {
@@ -42,12 +42,12 @@ final class ReportWords {
             lines.add(new ConnectViewModel.Line(true, texts.get("report.mapped", Integer.toString(mapped.size()))));
         }
         List<String> unreached = report.unreached().stream()
-                .map(way -> texts.get(
+                .map(route -> texts.get(
                         "report.unreached",
-                        way.node().shortForm(),
-                        way.announced().hostAndPort()))
+                        route.node().shortForm(),
+                        route.announced().hostAndPort()))
                 .toList();
-        Brief.of(unreached, number -> texts.get("report.others", number))
+        TruncatedList.of(unreached, number -> texts.get("report.others", number))
                 .forEach(line -> lines.add(new ConnectViewModel.Line(false, line)));
         if (!report.denied().isEmpty()) {
             String rules = report.denied().stream()
@@ -60,7 +60,7 @@ final class ReportWords {
 
     private ConnectViewModel.Line seed(SeedAnswer seed) {
         return seed.trouble()
-                .map(trouble -> new ConnectViewModel.Line(false, troubles.whole(trouble)))
+                .map(trouble -> new ConnectViewModel.Line(false, troubles.full(trouble)))
                 .orElseGet(() -> new ConnectViewModel.Line(
                         true,
                         texts.get(

@@ -16,7 +16,7 @@ import org.clusterarium.model.plan.CreatePlanner;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.views.wizard.AddressWords;
+import org.clusterarium.views.wizard.AddressInputParser;
 import org.clusterarium.views.wizard.WizardDraft;
 import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
@@ -29,20 +29,20 @@ public final class CreateViewModel extends WizardRequest {
 
     private final StringProperty addresses = new SimpleStringProperty("");
     private final ObjectProperty<Integer> replicas = new SimpleObjectProperty<>(0);
-    private final AddressWords words;
+    private final AddressInputParser words;
     private List<EmptyNode> nodes = List.of();
 
     /** @param servers the addresses that are filled in at first */
     public CreateViewModel(List<NodeAddress> servers, Locale language) {
         super("create", 2, Messages.of(CreateViewModel.class, "Create", language));
-        words = new AddressWords(language);
+        words = new AddressInputParser(language);
         addresses.set(servers.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining("\n")));
         watch(() -> nodes = List.of(), addresses);
         watch(replicas);
     }
 
     @Override
-    protected CompletionStage<Void> leave() {
+    protected CompletionStage<Void> checkFirstPage() {
         List<NodeAddress> typed = words.all(addresses.get());
         if (typed.size() < ReplicaPlacementPlanner.MIN_MASTERS) {
             throw new IllegalArgumentException(texts().get("few", ReplicaPlacementPlanner.MIN_MASTERS, typed.size()));
@@ -52,14 +52,19 @@ public final class CreateViewModel extends WizardRequest {
         List<CompletableFuture<EmptyNode>> asked = typed.stream()
                 .map(address -> inspection.candidate(address).toCompletableFuture())
                 .toList();
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenAcceptAsync(all -> {
-            if (text.equals(addresses.get())) {
-                take(asked.stream().map(CompletableFuture::join).toList());
-            }
-        }, subject().orElseThrow().windowThread());
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+                .thenAcceptAsync(
+                        all -> {
+                            if (text.equals(addresses.get())) {
+                                useNodes(asked.stream()
+                                        .map(CompletableFuture::join)
+                                        .toList());
+                            }
+                        },
+                        subject().orElseThrow().windowThread());
     }
 
-    private void take(List<EmptyNode> found) {
+    private void useNodes(List<EmptyNode> found) {
         nodes = found;
         List<Integer> possible = possibleReplicas();
         replicas.set(possible.get(Math.min(1, possible.size() - 1)));
@@ -67,7 +72,7 @@ public final class CreateViewModel extends WizardRequest {
     }
 
     @Override
-    protected Supplier<WizardDraft> drafting(WizardSubject looked) {
+    protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
         if (nodes.isEmpty()) {
             return missing();
         }
@@ -77,7 +82,7 @@ public final class CreateViewModel extends WizardRequest {
     }
 
     @Override
-    protected String blamed() {
+    protected String errorField() {
         return nodes.isEmpty() ? "addresses" : "replicas";
     }
 

@@ -33,7 +33,7 @@ public final class FailoverViewModel extends WizardRequest {
     private final BooleanProperty takeover = new SimpleBooleanProperty();
     private final ReadOnlyBooleanWrapper masterDown = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper masterSilent = new ReadOnlyBooleanWrapper();
-    private final ReadOnlyBooleanWrapper voted = new ReadOnlyBooleanWrapper(true);
+    private final ReadOnlyBooleanWrapper needsVotes = new ReadOnlyBooleanWrapper(true);
 
     /** @param wanted the master that the user preselected, or one of its replicas */
     public FailoverViewModel(Optional<NodeId> wanted, Locale language) {
@@ -45,19 +45,19 @@ public final class FailoverViewModel extends WizardRequest {
     }
 
     @Override
-    protected void fill(WizardSubject looked) {
+    protected void fill(WizardSubject surveyed) {
         boolean isFirst = master.chosen().isEmpty() && master.wanted().isEmpty();
-        master.offer(looked.nodes(node -> node.isMaster()
-                && !looked.picture().topology().replicasOf(node.id()).isEmpty()));
+        master.offer(surveyed.nodes(node -> node.isMaster()
+                && !surveyed.picture().topology().replicasOf(node.id()).isEmpty()));
         // if the user preselected a replica, choose its master
         replica.wanted()
-                .flatMap(id -> looked.picture().topology().node(id))
+                .flatMap(id -> surveyed.picture().topology().node(id))
                 .flatMap(node -> node.masterId())
                 .ifPresent(master::choose);
-        voted.set(looked.picture().topology().has(Capability.BUS));
-        offerReplicas(looked);
+        needsVotes.set(surveyed.picture().topology().has(Capability.BUS));
+        offerReplicas(surveyed);
         if (isFirst) {
-            spreading(looked.picture()).ifPresent(best -> {
+            bestForBalance(surveyed.picture()).ifPresent(best -> {
                 best.masterId().ifPresent(master::choose);
                 replica.choose(best.id());
             });
@@ -65,7 +65,7 @@ public final class FailoverViewModel extends WizardRequest {
     }
 
     /** The replica whose promotion would best even out the masters per host. There usually is one after a failed host has come back. */
-    private static Optional<ClusterNode> spreading(ClusterPicture picture) {
+    private static Optional<ClusterNode> bestForBalance(ClusterPicture picture) {
         Map<String, Long> masters = picture.topology().masters().stream()
                 .filter(node -> !node.slots().isEmpty())
                 .collect(Collectors.groupingBy(picture::hostOf, Collectors.counting()));
@@ -81,13 +81,13 @@ public final class FailoverViewModel extends WizardRequest {
     }
 
     /** Offers the chosen master's replicas: usable ones first, then by the smallest lag. */
-    private void offerReplicas(WizardSubject looked) {
+    private void offerReplicas(WizardSubject surveyed) {
         Optional<NodeId> of = master.chosen().map(NodeOption::id);
-        ClusterPicture picture = looked.picture();
+        ClusterPicture picture = surveyed.picture();
         masterDown.set(
                 of.flatMap(picture.topology()::node).filter(picture::isDown).isPresent());
         masterSilent.set(of.filter(id -> !picture.facts().containsKey(id)).isPresent());
-        List<NodeOption> replicas = looked
+        List<NodeOption> replicas = surveyed
                 .nodes(node -> of.isPresent() && node.masterId().equals(of))
                 .stream()
                 .sorted(Comparator.comparing((NodeOption node) -> !node.usable())
@@ -98,19 +98,20 @@ public final class FailoverViewModel extends WizardRequest {
     }
 
     @Override
-    protected Supplier<WizardDraft> drafting(WizardSubject looked) {
-        Optional<NodeId> leaves = master.chosen().map(NodeOption::id);
-        Optional<NodeId> takes = replica.chosen().map(NodeOption::id);
+    protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
+        Optional<NodeId> oldMaster = master.chosen().map(NodeOption::id);
+        Optional<NodeId> newMaster = replica.chosen().map(NodeOption::id);
         boolean unvoted = takeover.get();
-        if (leaves.isEmpty()) {
+        if (oldMaster.isEmpty()) {
             return missing();
         }
-        return planned(() -> FailoverPlanner.plan(looked.picture(), new FailoverRequest(leaves.get(), takes, unvoted)));
+        return planned(() ->
+                FailoverPlanner.plan(surveyed.picture(), new FailoverRequest(oldMaster.get(), newMaster, unvoted)));
     }
 
     @Override
-    protected String blamed() {
-        return masterDown.get() && voted.get() ? "takeover" : "replica";
+    protected String errorField() {
+        return masterDown.get() && needsVotes.get() ? "takeover" : "replica";
     }
 
     public NodeChoice master() {
@@ -128,8 +129,8 @@ public final class FailoverViewModel extends WizardRequest {
     }
 
     /** Whether the failover of a dead master needs the votes of other masters, as it does in a cluster. */
-    public ReadOnlyBooleanProperty voted() {
-        return voted.getReadOnlyProperty();
+    public ReadOnlyBooleanProperty needsVotes() {
+        return needsVotes.getReadOnlyProperty();
     }
 
     /** Whether the master did not reply. It may not be marked as failed yet. */

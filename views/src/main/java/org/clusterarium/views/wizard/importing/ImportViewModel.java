@@ -16,8 +16,8 @@ import javafx.beans.property.StringProperty;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.plan.ImportPlanner;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.views.wizard.AddressWords;
-import org.clusterarium.views.wizard.Ticks;
+import org.clusterarium.views.wizard.AddressInputParser;
+import org.clusterarium.views.wizard.MultiChoice;
 import org.clusterarium.views.wizard.WizardDraft;
 import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
@@ -28,11 +28,11 @@ public final class ImportViewModel extends WizardRequest {
     private final StringProperty source = new SimpleStringProperty("");
     private final StringProperty user = new SimpleStringProperty("");
     private final StringProperty password = new SimpleStringProperty("");
-    private final Ticks<Database> databases = new Ticks<>(Database::number, this::changed);
+    private final MultiChoice<Database> databases = new MultiChoice<>(Database::number, this::changed);
     private final BooleanProperty copy = new SimpleBooleanProperty(true);
     private final BooleanProperty replace = new SimpleBooleanProperty();
-    private final AddressWords addresses;
-    private Optional<NodeAddress> asked = Optional.empty();
+    private final AddressInputParser addresses;
+    private Optional<NodeAddress> checkedSource = Optional.empty();
 
     /**
      * One of the server's databases.
@@ -43,27 +43,29 @@ public final class ImportViewModel extends WizardRequest {
 
     public ImportViewModel(Locale language) {
         super("import", 2, Messages.of(ImportViewModel.class, "Import", language));
-        addresses = new AddressWords(language);
-        watch(() -> asked = Optional.empty(), source, user, password);
+        addresses = new AddressInputParser(language);
+        watch(() -> checkedSource = Optional.empty(), source, user, password);
         watch(copy, replace);
     }
 
     @Override
-    protected CompletionStage<Void> leave() {
+    protected CompletionStage<Void> checkFirstPage() {
         NodeAddress typed = addresses.one(source.get());
         List<String> before = fields();
         return subject()
                 .orElseThrow()
                 .inspection()
                 .databases(typed, user.get().strip(), Secrets.typed(password.get(), ""))
-                .thenAcceptAsync(found -> {
-                    if (found.isEmpty()) {
-                        throw new IllegalStateException(texts().get("empty", typed.hostAndPort()));
-                    }
-                    if (before.equals(fields())) {
-                        offer(typed, found);
-                    }
-                }, subject().orElseThrow().windowThread());
+                .thenAcceptAsync(
+                        found -> {
+                            if (found.isEmpty()) {
+                                throw new IllegalStateException(texts().get("empty", typed.hostAndPort()));
+                            }
+                            if (before.equals(fields())) {
+                                offer(typed, found);
+                            }
+                        },
+                        subject().orElseThrow().windowThread());
     }
 
     private List<String> fields() {
@@ -71,7 +73,7 @@ public final class ImportViewModel extends WizardRequest {
     }
 
     private void offer(NodeAddress server, SortedMap<Integer, Long> keys) {
-        asked = Optional.of(server);
+        checkedSource = Optional.of(server);
         databases.offer(keys.entrySet().stream()
                 .map(database -> new Database(database.getKey(), database.getValue()))
                 .toList());
@@ -89,24 +91,24 @@ public final class ImportViewModel extends WizardRequest {
     }
 
     @Override
-    protected Supplier<WizardDraft> drafting(WizardSubject looked) {
-        if (asked.isEmpty()) {
+    protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
+        if (checkedSource.isEmpty()) {
             return missing();
         }
         boolean keeps = copy.get();
         boolean overwrites = replace.get();
-        NodeAddress server = asked.get();
+        NodeAddress server = checkedSource.get();
         Set<Integer> chosen = databases.chosen().stream().map(Database::number).collect(Collectors.toSet());
         if (chosen.isEmpty()) {
             return problem("databases", "noDatabase");
         }
-        SortedMap<Integer, Integer> ways = ImportPlanner.databases(chosen, databasesOfCluster());
-        return planned(() -> ImportPlanner.plan(looked.picture(), server, ways, keeps, overwrites));
+        SortedMap<Integer, Integer> databaseMapping = ImportPlanner.databases(chosen, databasesOfCluster());
+        return planned(() -> ImportPlanner.plan(surveyed.picture(), server, databaseMapping, keeps, overwrites));
     }
 
     @Override
-    protected String blamed() {
-        return asked.isEmpty() ? "source" : "databases";
+    protected String errorField() {
+        return checkedSource.isEmpty() ? "source" : "databases";
     }
 
     /** The source server, as {@code host:port}. */
@@ -125,7 +127,7 @@ public final class ImportViewModel extends WizardRequest {
     }
 
     /** The source's databases that have keys; the ticked ones are imported. */
-    public Ticks<Database> databases() {
+    public MultiChoice<Database> databases() {
         return databases;
     }
 

@@ -13,8 +13,8 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import org.clusterarium.model.plan.MaintenancePlanner;
+import org.clusterarium.views.wizard.MultiChoice;
 import org.clusterarium.views.wizard.NodeOption;
-import org.clusterarium.views.wizard.Ticks;
 import org.clusterarium.views.wizard.WizardDraft;
 import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
@@ -35,7 +35,7 @@ public final class MaintenanceViewModel extends WizardRequest {
     /** A selectable host, with its number of masters and replicas. */
     public record HostOption(String name, int masters, int replicas) {}
 
-    private final Ticks<HostOption> hosts = new Ticks<>(HostOption::name, this::changed);
+    private final MultiChoice<HostOption> hosts = new MultiChoice<>(HostOption::name, this::changed);
     private final BooleanProperty failBack = new SimpleBooleanProperty(true);
     private final ObjectProperty<Purpose> purpose = new SimpleObjectProperty<>(Purpose.HOST);
     private final StringProperty version = new SimpleStringProperty("");
@@ -52,9 +52,9 @@ public final class MaintenanceViewModel extends WizardRequest {
     }
 
     @Override
-    protected void fill(WizardSubject looked) {
+    protected void fill(WizardSubject surveyed) {
         Map<String, HostOption> known = new TreeMap<>();
-        for (NodeOption node : looked.nodes(any -> true)) {
+        for (NodeOption node : surveyed.nodes(any -> true)) {
             HostOption before = known.getOrDefault(node.host(), new HostOption(node.host(), 0, 0));
             known.put(
                     node.host(),
@@ -75,7 +75,7 @@ public final class MaintenanceViewModel extends WizardRequest {
     }
 
     @Override
-    protected Supplier<WizardDraft> drafting(WizardSubject looked) {
+    protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
         List<String> chosen = hosts.chosen().stream().map(HostOption::name).toList();
         boolean back = failBack.get();
         boolean single = purpose.get() != Purpose.HOST;
@@ -83,17 +83,17 @@ public final class MaintenanceViewModel extends WizardRequest {
         return chosen.isEmpty()
                 ? missing()
                 : planned(() -> single
-                        ? MaintenancePlanner.nodeByNode(looked.picture(), chosen, back, wantedVersion)
-                        : MaintenancePlanner.plan(looked.picture(), chosen, back));
+                        ? MaintenancePlanner.nodeByNode(surveyed.picture(), chosen, back, wantedVersion)
+                        : MaintenancePlanner.plan(surveyed.picture(), chosen, back));
     }
 
     @Override
-    protected String blamed() {
+    protected String errorField() {
         return "hosts";
     }
 
     /** The hosts to work on, sorted by name, which is also the order of the work. */
-    public Ticks<HostOption> hosts() {
+    public MultiChoice<HostOption> hosts() {
         return hosts;
     }
 

@@ -42,7 +42,7 @@ public final class NewLabView extends StackPane {
     public NewLabView(NewLabViewModel viewModel, Messages texts) {
         this.viewModel = viewModel;
         this.texts = texts;
-        Dialogs.dress(this, "new-lab");
+        Dialogs.applyStyle(this, "new-lab");
         Label title = Parts.label(texts.get("title"), "dialog-title");
         Dialogs.announce(this, title);
         Label hint = Parts.paragraph("");
@@ -94,10 +94,10 @@ public final class NewLabView extends StackPane {
     private void fill() {
         number("hosts", viewModel.hosts(), 1, MAX_HOSTS);
         Spinner<Integer> masters = number("masters", viewModel.masters(), 1, MAX_MASTERS);
-        range(masters).minProperty().bind(viewModel.fewestMasters());
+        range(masters).minProperty().bind(viewModel.minMasters());
         number("replicas", viewModel.replicas(), 0, MAX_REPLICAS);
         Spinner<Integer> sentinels = number("sentinels", viewModel.sentinels(), 0, MAX_SENTINELS);
-        range(sentinels).minProperty().bind(viewModel.fewestSentinels());
+        range(sentinels).minProperty().bind(viewModel.minSentinels());
         sentinels.disableProperty().bind(viewModel.kind().map(chosen -> chosen != NewLab.Kind.SENTINELS));
         field("timeout", spinner(viewModel.timeoutMillis(), MIN_MILLIS, MAX_MILLIS, MIN_MILLIS))
                 .textProperty()
@@ -113,8 +113,8 @@ public final class NewLabView extends StackPane {
                 .bind(viewModel.simulated().not());
     }
 
-    private Spinner<Integer> number(String name, IntegerProperty value, int least, int most) {
-        Spinner<Integer> spinner = spinner(value, least, most, 1);
+    private Spinner<Integer> number(String name, IntegerProperty value, int min, int max) {
+        Spinner<Integer> spinner = spinner(value, min, max, 1);
         field(name, spinner);
         return spinner;
     }
@@ -127,7 +127,7 @@ public final class NewLabView extends StackPane {
         range.textProperty()
                 .bind(range(spinner)
                         .minProperty()
-                        .map(least -> least + "–" + range(spinner).getMax()));
+                        .map(min -> min + "–" + range(spinner).getMax()));
         range.visibleProperty().bind(spinner.disabledProperty().not());
         GridPane.setHalignment(range, HPos.RIGHT);
         form.add(range, 1, GridPane.getRowIndex(spinner));
@@ -138,8 +138,8 @@ public final class NewLabView extends StackPane {
         return (SpinnerValueFactory.IntegerSpinnerValueFactory) spinner.getValueFactory();
     }
 
-    private Spinner<Integer> spinner(IntegerProperty value, int least, int most, int step) {
-        NumberSpinner spinner = new NumberSpinner(least, most, value.get(), step);
+    private Spinner<Integer> spinner(IntegerProperty value, int min, int max, int step) {
+        NumberSpinner spinner = new NumberSpinner(min, max, value.get(), step);
         subscriptions.add(spinner.bindTo(value));
         return spinner;
     }

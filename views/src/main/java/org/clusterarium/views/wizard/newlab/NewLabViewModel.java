@@ -20,8 +20,8 @@ public final class NewLabViewModel {
     private final ObjectProperty<NewLab.Kind> kind = new SimpleObjectProperty<>(NewLab.Kind.CLUSTER);
     private final BooleanProperty simulated = new SimpleBooleanProperty();
     private final IntegerProperty hosts = new SimpleIntegerProperty();
-    private final ReadOnlyIntegerWrapper fewestMasters = new ReadOnlyIntegerWrapper();
-    private final ReadOnlyIntegerWrapper fewestSentinels = new ReadOnlyIntegerWrapper();
+    private final ReadOnlyIntegerWrapper minMasters = new ReadOnlyIntegerWrapper();
+    private final ReadOnlyIntegerWrapper minSentinels = new ReadOnlyIntegerWrapper();
     private final IntegerProperty masters = new SimpleIntegerProperty();
     private final IntegerProperty replicas = new SimpleIntegerProperty();
     private final IntegerProperty sentinels = new SimpleIntegerProperty();
@@ -33,9 +33,9 @@ public final class NewLabViewModel {
         this.start = start;
         kind.subscribe(chosen -> {
             // set the minimums first, or a spinner would reject a smaller value
-            fewestMasters.set(chosen == NewLab.Kind.SENTINELS ? 1 : 3);
-            fewestSentinels.set(chosen == NewLab.Kind.SENTINELS ? 1 : 0);
-            fill(chosen.usual());
+            minMasters.set(chosen == NewLab.Kind.SENTINELS ? 1 : 3);
+            minSentinels.set(chosen == NewLab.Kind.SENTINELS ? 1 : 0);
+            fill(chosen.defaults());
         });
     }
 
@@ -79,12 +79,12 @@ public final class NewLabViewModel {
     }
 
     /** The fewest masters: with fewer than three, no election is possible. */
-    ReadOnlyIntegerProperty fewestMasters() {
-        return fewestMasters.getReadOnlyProperty();
+    ReadOnlyIntegerProperty minMasters() {
+        return minMasters.getReadOnlyProperty();
     }
 
-    ReadOnlyIntegerProperty fewestSentinels() {
-        return fewestSentinels.getReadOnlyProperty();
+    ReadOnlyIntegerProperty minSentinels() {
+        return minSentinels.getReadOnlyProperty();
     }
 
     public ReadOnlyBooleanProperty isOpen() {

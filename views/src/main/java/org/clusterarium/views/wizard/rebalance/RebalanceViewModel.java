@@ -61,8 +61,8 @@ public final class RebalanceViewModel extends WizardRequest {
     }
 
     @Override
-    protected void fill(WizardSubject looked) {
-        shares.set(looked.masters().stream()
+    protected void fill(WizardSubject surveyed) {
+        shares.set(surveyed.masters().stream()
                 .map(node -> new Share(node, weights.computeIfAbsent(node.id(), id -> weight())))
                 .toList());
     }
@@ -74,7 +74,7 @@ public final class RebalanceViewModel extends WizardRequest {
     }
 
     @Override
-    protected Supplier<WizardDraft> drafting(WizardSubject looked) {
+    protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
         OptionalDouble percent = number(threshold.get());
         if (percent.isEmpty()) {
             return problem("threshold", "problem.threshold");
@@ -92,14 +92,14 @@ public final class RebalanceViewModel extends WizardRequest {
         }
         Measure by = measure.get();
         boolean empty = useEmpty.get();
-        return () -> draft(looked, new RebalanceRequest(by, wanted, percent.getAsDouble(), empty));
+        return () -> draft(surveyed, new RebalanceRequest(by, wanted, percent.getAsDouble(), empty));
     }
 
-    private WizardDraft draft(WizardSubject looked, RebalanceRequest request) {
-        Plan plan = RebalancePlanner.plan(looked.picture(), request);
+    private WizardDraft draft(WizardSubject surveyed, RebalanceRequest request) {
+        Plan plan = RebalancePlanner.plan(surveyed.picture(), request);
         return plan.isEmpty()
-                ? new WizardDraft.Nothing(texts().get("balanced", threshold(request)))
-                : new WizardDraft.Made(plan);
+                ? new WizardDraft.NoChange(texts().get("balanced", threshold(request)))
+                : new WizardDraft.Planned(plan);
     }
 
     private static String threshold(RebalanceRequest request) {
@@ -116,7 +116,7 @@ public final class RebalanceViewModel extends WizardRequest {
     }
 
     @Override
-    protected String blamed() {
+    protected String errorField() {
         return "weights";
     }
 

@@ -49,35 +49,35 @@ public final class RemoveNodeViewModel extends WizardRequest {
     }
 
     @Override
-    protected void fill(WizardSubject looked) {
-        boolean hasBus = looked.picture().topology().has(Capability.BUS);
+    protected void fill(WizardSubject surveyed) {
+        boolean hasBus = surveyed.picture().topology().has(Capability.BUS);
         resettable.set(hasBus);
-        if (node.options().get().isEmpty() && looked.lab().isPresent()) {
+        if (node.options().get().isEmpty() && surveyed.lab().isPresent()) {
             // the lab has started the node, so it also ends it
             shutdown.set(true);
         }
         node.offerWithoutDefault(Stream.concat(
-                        looked.nodes(any -> hasBus || !any.isMaster()).stream(), looked.labSentinels().stream())
+                        surveyed.nodes(any -> hasBus || !any.isMaster()).stream(), surveyed.labSentinels().stream())
                 .toList());
     }
 
     @Override
-    protected Supplier<WizardDraft> drafting(WizardSubject looked) {
+    protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
         NodeOption chosen = node.value().get();
         if (chosen == null) {
             return missing();
         }
         Optional<SentinelReport> sentinel = sentinel(chosen);
         if (sentinel.isPresent()) {
-            return planned(() -> SentinelPlanner.retire(looked.picture(), sentinel.get()));
+            return planned(() -> SentinelPlanner.retire(surveyed.picture(), sentinel.get()));
         }
         RemoveNodeRequest request = new RemoveNodeRequest(chosen.id(), measure.get(), hardReset.get(), shutdown.get());
-        return planned(() -> RemoveNodePlanner.plan(looked.picture(), request));
+        return planned(() -> RemoveNodePlanner.plan(surveyed.picture(), request));
     }
 
     private Optional<SentinelReport> sentinel(NodeOption option) {
         return subject().stream()
-                .flatMap(looked -> looked.picture().watching().reports().all().stream())
+                .flatMap(surveyed -> surveyed.picture().watching().reports().all().stream())
                 .filter(one -> one.key().equals(option.id()))
                 .findFirst();
     }
@@ -88,7 +88,7 @@ public final class RemoveNodeViewModel extends WizardRequest {
     }
 
     @Override
-    protected String blamed() {
+    protected String errorField() {
         return "node";
     }
 

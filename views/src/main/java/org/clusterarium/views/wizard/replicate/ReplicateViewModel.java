@@ -17,50 +17,51 @@ import org.clusterarium.views.words.Messages;
 /** The wizard that makes a replica, or a master without slots, replicate another master. */
 public final class ReplicateViewModel extends WizardRequest {
     /** How the new master is selected: automatically (POOREST) or by the user (CHOSEN). */
-    public enum Home {
+    public enum MasterSelection {
         POOREST,
         CHOSEN
     }
 
     private final NodeChoice node;
     private final NodeChoice master = new NodeChoice(Optional.empty());
-    private final ObjectProperty<Home> home = new SimpleObjectProperty<>(Home.CHOSEN);
+    private final ObjectProperty<MasterSelection> masterSelection = new SimpleObjectProperty<>(MasterSelection.CHOSEN);
 
     /** @param wanted the node that the user preselected */
     public ReplicateViewModel(Optional<NodeId> wanted, Locale language) {
         super("replicate", 1, Messages.of(ReplicateViewModel.class, "Replicate", language));
         node = new NodeChoice(wanted);
-        watch(master.value(), home);
+        watch(master.value(), masterSelection);
         watch(() -> subject().ifPresent(this::offerMasters), node.value());
     }
 
     @Override
-    protected void fill(WizardSubject looked) {
-        node.offer(looked.followers());
-        offerMasters(looked);
+    protected void fill(WizardSubject surveyed) {
+        node.offer(surveyed.followers());
+        offerMasters(surveyed);
     }
 
-    private void offerMasters(WizardSubject looked) {
+    private void offerMasters(WizardSubject surveyed) {
         Optional<NodeId> followed = node.chosen().flatMap(NodeOption::masterId);
         Optional<NodeId> itself = node.chosen().map(NodeOption::id);
-        master.offer(looked.homes().stream()
+        master.offer(surveyed.followableMasters().stream()
                 .filter(any -> !followed.equals(Optional.of(any.id())) && !itself.equals(Optional.of(any.id())))
                 .toList());
     }
 
     @Override
-    protected Supplier<WizardDraft> drafting(WizardSubject looked) {
+    protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
         Optional<NodeId> moves = node.chosen().map(NodeOption::id);
-        Optional<NodeId> to =
-                home.get() == Home.POOREST ? Optional.empty() : master.chosen().map(NodeOption::id);
-        if (moves.isEmpty() || home.get() == Home.CHOSEN && to.isEmpty()) {
+        Optional<NodeId> to = masterSelection.get() == MasterSelection.POOREST
+                ? Optional.empty()
+                : master.chosen().map(NodeOption::id);
+        if (moves.isEmpty() || masterSelection.get() == MasterSelection.CHOSEN && to.isEmpty()) {
             return missing();
         }
-        return planned(() -> ReplicatePlanner.plan(looked.picture(), moves.get(), to));
+        return planned(() -> ReplicatePlanner.plan(surveyed.picture(), moves.get(), to));
     }
 
     @Override
-    protected String blamed() {
+    protected String errorField() {
         return "node";
     }
 
@@ -68,12 +69,12 @@ public final class ReplicateViewModel extends WizardRequest {
         return node;
     }
 
-    /** The master to follow, for {@link Home#CHOSEN}. */
+    /** The master to follow, for {@link MasterSelection#CHOSEN}. */
     public NodeChoice master() {
         return master;
     }
 
-    public ObjectProperty<Home> home() {
-        return home;
+    public ObjectProperty<MasterSelection> masterSelection() {
+        return masterSelection;
     }
 }

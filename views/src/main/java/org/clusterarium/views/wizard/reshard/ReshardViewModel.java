@@ -12,9 +12,9 @@ import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.wizard.MultiChoice;
 import org.clusterarium.views.wizard.NodeChoice;
 import org.clusterarium.views.wizard.NodeOption;
-import org.clusterarium.views.wizard.Ticks;
 import org.clusterarium.views.wizard.WizardDraft;
 import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardSubject;
@@ -29,55 +29,57 @@ public final class ReshardViewModel extends WizardRequest {
     }
 
     private final NodeChoice target;
-    private final ObjectProperty<SlotChoice> way = new SimpleObjectProperty<>(SlotChoice.NUMBER);
+    private final ObjectProperty<SlotChoice> slotChoice = new SimpleObjectProperty<>(SlotChoice.NUMBER);
     private final StringProperty number = new SimpleStringProperty("1000");
     private final StringProperty slots = new SimpleStringProperty("");
-    private final Ticks<NodeOption> sources = new Ticks<>(NodeOption::id, this::changed);
+    private final MultiChoice<NodeOption> sources = new MultiChoice<>(NodeOption::id, this::changed);
     private String blamed = "target";
 
     /** @param wanted the master that the user preselected as the target */
     public ReshardViewModel(Optional<NodeId> wanted, Locale language) {
         super("reshard", 1, Messages.of(ReshardViewModel.class, "Reshard", language));
         target = new NodeChoice(wanted);
-        watch(way, number, slots);
+        watch(slotChoice, number, slots);
         remember(number, String::valueOf);
         watch(() -> subject().ifPresent(this::offerSources), target.value());
     }
 
     @Override
-    protected void fill(WizardSubject looked) {
-        target.offer(looked.masters());
-        offerSources(looked);
+    protected void fill(WizardSubject surveyed) {
+        target.offer(surveyed.masters());
+        offerSources(surveyed);
     }
 
-    private void offerSources(WizardSubject looked) {
-        Optional<NodeId> gets = target.chosen().map(NodeOption::id);
-        sources.offer(looked.masters().stream()
-                .filter(node -> node.slots() > 0 && !gets.equals(Optional.of(node.id())))
+    private void offerSources(WizardSubject surveyed) {
+        Optional<NodeId> targetId = target.chosen().map(NodeOption::id);
+        sources.offer(surveyed.masters().stream()
+                .filter(node -> node.slots() > 0 && !targetId.equals(Optional.of(node.id())))
                 .toList());
     }
 
     @Override
-    protected Supplier<WizardDraft> drafting(WizardSubject looked) {
-        Optional<NodeId> gets = target.chosen().map(NodeOption::id);
-        if (gets.isEmpty()) {
+    protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
+        Optional<NodeId> targetId = target.chosen().map(NodeOption::id);
+        if (targetId.isEmpty()) {
             return missing();
         }
-        return way.get() == SlotChoice.NUMBER ? byNumber(looked, gets.get()) : chosen(looked, gets.get());
+        return slotChoice.get() == SlotChoice.NUMBER
+                ? byNumber(surveyed, targetId.get())
+                : chosen(surveyed, targetId.get());
     }
 
-    private Supplier<WizardDraft> byNumber(WizardSubject looked, NodeId gets) {
+    private Supplier<WizardDraft> byNumber(WizardSubject surveyed, NodeId targetId) {
         blamed = "number";
         String typed = number.get().strip();
         if (!typed.matches("[0-9]{1,6}")) {
             return problem("number", "problem.number");
         }
         List<NodeId> from = sources.chosen().stream().map(NodeOption::id).toList();
-        return planned(() ->
-                ReshardPlanner.plan(looked.picture(), new ReshardRequest.Number(gets, Integer.parseInt(typed), from)));
+        return planned(() -> ReshardPlanner.plan(
+                surveyed.picture(), new ReshardRequest.Number(targetId, Integer.parseInt(typed), from)));
     }
 
-    private Supplier<WizardDraft> chosen(WizardSubject looked, NodeId gets) {
+    private Supplier<WizardDraft> chosen(WizardSubject surveyed, NodeId targetId) {
         blamed = "slots";
         SlotSet typed;
         try {
@@ -88,11 +90,11 @@ public final class ReshardViewModel extends WizardRequest {
         if (typed.isEmpty()) {
             return () -> new WizardDraft.Missing(texts().get("missing.slots"));
         }
-        return planned(() -> ReshardPlanner.plan(looked.picture(), new ReshardRequest.Chosen(gets, typed)));
+        return planned(() -> ReshardPlanner.plan(surveyed.picture(), new ReshardRequest.Chosen(targetId, typed)));
     }
 
     @Override
-    protected String blamed() {
+    protected String errorField() {
         return blamed;
     }
 
@@ -101,8 +103,8 @@ public final class ReshardViewModel extends WizardRequest {
         return target;
     }
 
-    public ObjectProperty<SlotChoice> way() {
-        return way;
+    public ObjectProperty<SlotChoice> slotChoice() {
+        return slotChoice;
     }
 
     /** The number of slots to move as typed, 1 … 16384. */
@@ -116,7 +118,7 @@ public final class ReshardViewModel extends WizardRequest {
     }
 
     /** The source masters; if none is ticked, all other masters are sources. */
-    public Ticks<NodeOption> sources() {
+    public MultiChoice<NodeOption> sources() {
         return sources;
     }
 }

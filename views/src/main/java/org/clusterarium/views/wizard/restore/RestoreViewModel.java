@@ -30,29 +30,35 @@ public final class RestoreViewModel extends WizardRequest {
 
     /** Reads the backup's files before the next page is shown, which takes a while. */
     @Override
-    protected CompletionStage<Void> leave() {
+    protected CompletionStage<Void> checkFirstPage() {
         String chosen = folder.get();
-        return subject().orElseThrow().inspection().backup(chosen.strip()).thenAcceptAsync(found -> {
-            if (chosen.equals(folder.get())) {
-                content = Optional.of(found);
-                changed();
-            }
-        }, subject().orElseThrow().windowThread());
+        return subject()
+                .orElseThrow()
+                .inspection()
+                .backup(chosen.strip())
+                .thenAcceptAsync(
+                        found -> {
+                            if (chosen.equals(folder.get())) {
+                                content = Optional.of(found);
+                                changed();
+                            }
+                        },
+                        subject().orElseThrow().windowThread());
     }
 
     @Override
-    protected Supplier<WizardDraft> drafting(WizardSubject looked) {
+    protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
         if (content.isEmpty()) {
             return missing();
         }
         RestoreFacts found = content.get();
         boolean leavesOut = withoutModules.get();
-        int databases = ImportPlanner.databases(looked.survey().observation());
-        return planned(() -> RestorePlanner.plan(looked.picture(), found, databases, leavesOut));
+        int databases = ImportPlanner.databases(surveyed.survey().observation());
+        return planned(() -> RestorePlanner.plan(surveyed.picture(), found, databases, leavesOut));
     }
 
     @Override
-    protected String blamed() {
+    protected String errorField() {
         return content.isEmpty() ? "folder" : "withoutModules";
     }
 

@@ -70,7 +70,7 @@ class CreateViewModelTest {
         assertThat(bench.frame().page().get()).isEqualTo(1);
         assertThat(request.possibleReplicas()).containsExactly(0, 1);
 
-        PlanStory story = bench.frame().told().get().story().orElseThrow();
+        PlanStory story = bench.frame().currentPreview().get().story().orElseThrow();
         assertThat(story.nodes()).extracting(NodeLine::after).containsOnly(0, 5461, 5462);
         for (NodeLine master : story.nodes().stream().filter(NodeLine::master).toList()) {
             assertThat(story.nodes().stream()
@@ -81,7 +81,7 @@ class CreateViewModelTest {
                     .hasSize(2);
         }
         request.replicas().set(0);
-        assertThat(bench.frame().told().get().story().orElseThrow().nodes())
+        assertThat(bench.frame().currentPreview().get().story().orElseThrow().nodes())
                 .hasSize(6)
                 .allMatch(NodeLine::master);
         bench.frame().next();

@@ -25,7 +25,7 @@ class ImportViewModelTest {
         bench.operations().setDatabases(Map.of(0, 12L, 3, 4L));
         request.user().set("reader");
         request.password().set("secret");
-        request.leave();
+        request.checkFirstPage();
         assertThat(bench.operations().asked()).contains("databases 10.0.0.9:6379 reader:secret");
         assertThat(request.databases().options().get())
                 .containsExactly(new ImportViewModel.Database(0, 12), new ImportViewModel.Database(3, 4));
@@ -41,7 +41,7 @@ class ImportViewModelTest {
                 .containsExactly(new PlanStep.ImportKeys(outside, true, true, 3, 0));
 
         request.password().set("another");
-        assertThat(bench.frame().told().get().draft())
+        assertThat(bench.frame().currentPreview().get().draft())
                 .as("the server has to be asked anew")
                 .isInstanceOf(WizardDraft.Missing.class);
     }

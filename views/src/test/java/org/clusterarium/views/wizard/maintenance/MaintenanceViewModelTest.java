@@ -32,7 +32,7 @@ class MaintenanceViewModelTest {
                 .options()
                 .get()
                 .forEach(host -> request.hosts().ticked(host).set(false));
-        assertThat(bench.frame().told().get().draft()).isInstanceOf(WizardDraft.Missing.class);
+        assertThat(bench.frame().currentPreview().get().draft()).isInstanceOf(WizardDraft.Missing.class);
     }
 
     @Test

@@ -19,7 +19,7 @@ class NewLabViewModelTest {
         lab.kind().set(NewLab.Kind.CLUSTER);
         lab.start();
 
-        assertThat(started).containsExactly(NewLab.Kind.SENTINELS.usual(), NewLab.Kind.CLUSTER.usual());
+        assertThat(started).containsExactly(NewLab.Kind.SENTINELS.defaults(), NewLab.Kind.CLUSTER.defaults());
         assertThat(lab.isOpen().get()).isFalse();
     }
 

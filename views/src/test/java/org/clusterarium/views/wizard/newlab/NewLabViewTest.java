@@ -29,9 +29,9 @@ class NewLabViewTest {
     void theUsualNumbersOfAKindReachTheFieldsAndStayThere() {
         for (NewLab.Kind kind : List.of(NewLab.Kind.SENTINELS, NewLab.Kind.CLUSTER, NewLab.Kind.SENTINELS)) {
             FxStage.onFx(() -> lab.kind().set(kind));
-            assertThat(lab.masters().get()).isEqualTo(kind.usual().masters());
+            assertThat(lab.masters().get()).isEqualTo(kind.defaults().masters());
             assertThat(FxStage.onFx(() -> ((Spinner<?>) view.lookup("#new-lab-masters")).getValue()))
-                    .isEqualTo(kind.usual().masters());
+                    .isEqualTo(kind.defaults().masters());
         }
     }
 

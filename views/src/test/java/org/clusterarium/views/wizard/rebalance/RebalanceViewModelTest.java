@@ -16,7 +16,7 @@ class RebalanceViewModelTest {
     @Test
     void whatIsInBalanceNeedsNoPlanAndAWeightOfZeroDrains() {
         RebalanceViewModel request = bench.open(make(WizardKind.REBALANCE, Optional.empty(), RebalanceViewModel.class));
-        assertThat(bench.frame().told().get().draft()).isInstanceOf(WizardDraft.Nothing.class);
+        assertThat(bench.frame().currentPreview().get().draft()).isInstanceOf(WizardDraft.NoChange.class);
         request.shares().get().get(0).weight().set("0");
         assertThat(bench.plan().moves())
                 .extracting(SlotMove::source)

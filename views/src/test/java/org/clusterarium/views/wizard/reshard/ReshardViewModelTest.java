@@ -36,8 +36,8 @@ class ReshardViewModelTest {
     void chosenSlotsAreTypedAsNumbersAndRanges() {
         ReshardViewModel request =
                 bench.open(make(WizardKind.RESHARD, Optional.of(SampleDeployment.HOST01_6381), ReshardViewModel.class));
-        request.way().set(ReshardViewModel.SlotChoice.CHOSEN);
-        assertThat(bench.frame().told().get().draft()).isInstanceOf(WizardDraft.Missing.class);
+        request.slotChoice().set(ReshardViewModel.SlotChoice.CHOSEN);
+        assertThat(bench.frame().currentPreview().get().draft()).isInstanceOf(WizardDraft.Missing.class);
         request.slots().set("6000-6010, 12000");
         assertThat(bench.plan().moves().stream()
                         .mapToInt(move -> move.slots().size())

@@ -33,7 +33,7 @@ class RestoreViewModelTest {
                 bench.operations().survey(Set.of()).toCompletableFuture().join();
         bench.operations().showing(withoutKeys(usual));
         RestoreViewModel request = bench.open(make(WizardKind.RESTORE, Optional.empty(), RestoreViewModel.class));
-        assertThat(bench.frame().told().get().draft()).isInstanceOf(WizardDraft.Missing.class);
+        assertThat(bench.frame().currentPreview().get().draft()).isInstanceOf(WizardDraft.Missing.class);
 
         request.folder().set(" /backups ");
         bench.operations().setModules(Map.of("ReJSON-RL", 7L));
@@ -45,6 +45,6 @@ class RestoreViewModelTest {
         assertThat(bench.plan().steps()).containsExactly(new PlanStep.RestoreData("/backups", 12_345, true));
 
         request.folder().set("/others");
-        assertThat(bench.frame().told().get().draft()).isInstanceOf(WizardDraft.Missing.class);
+        assertThat(bench.frame().currentPreview().get().draft()).isInstanceOf(WizardDraft.Missing.class);
     }
 }

@@ -75,7 +75,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     private void run() {
         HeapTrimmer heap = new HeapTrimmer();
         while (!isClosed) {
-            watched.values().forEach(this::look);
+            watched.values().forEach(this::evaluate);
             heap.consider();
             try {
                 Thread.sleep(PACE);
@@ -86,9 +86,9 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     }
 
     /** Evaluates one deployment and notifies the listeners. Failures are only logged, so that they do not stop the other deployments. */
-    private void look(WatchedDeployment one) {
+    private void evaluate(WatchedDeployment one) {
         try {
-            one.look(allowances).ifPresent(status -> listeners.forEach(listener -> listener.accept(status)));
+            one.evaluate(allowances).ifPresent(status -> listeners.forEach(listener -> listener.accept(status)));
         } catch (RuntimeException e) {
             LOG.warn("{} could not be judged", one.name(), e);
         }

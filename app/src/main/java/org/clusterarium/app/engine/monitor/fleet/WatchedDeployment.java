@@ -28,7 +28,7 @@ import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.watch.Deployment;
 import org.slf4j.LoggerFactory;
 
-/** The health evaluation and incident tracking of one deployment. Only the thread of {@link FleetWatch} calls {@link #look}; any thread may read the status. */
+/** The health evaluation and incident tracking of one deployment. Only the thread of {@link FleetWatch} calls {@link #evaluate}; any thread may read the status. */
 final class WatchedDeployment {
     /** Interval at which the metrics are evaluated again while nothing else has changed. */
     private static final long FIGURES_MICROS = 5_000_000;
@@ -41,7 +41,7 @@ final class WatchedDeployment {
     private final StatusLog log = new StatusLog();
     private final IncidentTracker tracker = new IncidentTracker();
     private Optional<CompletableFuture<RecordedDay>> reading = Optional.empty();
-    private final CompletableFuture<RecordedDay> lastNight;
+    private final CompletableFuture<RecordedDay> recordedAtStart;
     private Optional<ClusterObservation> servers = Optional.empty();
     private DeploymentSnapshot tracked = DeploymentSnapshot.EMPTY;
     private DeploymentSnapshot judged = DeploymentSnapshot.EMPTY;
@@ -53,12 +53,12 @@ final class WatchedDeployment {
     WatchedDeployment(Deployment deployment) {
         this.deployment = deployment;
         monitor = new Monitor(deployment, Thread::startVirtualThread);
-        lastNight = read(history -> RecordedDay.read(history, name(), deployment.nowMicros()));
+        recordedAtStart = read(history -> RecordedDay.read(history, name(), deployment.nowMicros()));
     }
 
     /** Returns the recorded day that was read from the history at the start; empty until it is read. */
     Optional<RecordedDay> recorded() {
-        return Optional.ofNullable(lastNight.getNow(null));
+        return Optional.ofNullable(recordedAtStart.getNow(null));
     }
 
     String name() {
@@ -71,46 +71,46 @@ final class WatchedDeployment {
     }
 
     /** Evaluates the newest snapshot if that is due, and returns the new status; otherwise empty. */
-    Optional<DeploymentStatus> look(Function<String, Allowance> allowances) {
+    Optional<DeploymentStatus> evaluate(Function<String, Allowance> allowances) {
         DeploymentSnapshot now = deployment.timeline().snapshotAt(deployment.nowMicros());
         if (now == DeploymentSnapshot.EMPTY) {
             return Optional.empty();
         }
         long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime());
-        boolean hasNews = false;
+        boolean hasChanged = false;
         Optional<OperationState> underWay = underWay();
         if (isOperating != underWay.isPresent()) {
             isOperating = underWay.isPresent();
             monitor.forgetSurvey();
-            hasNews = true;
+            hasChanged = true;
         }
         HealthState state = status.map(DeploymentStatus::state).orElse(HealthState.HEALTHY);
-        hasNews |= monitor.pulse(micros - pulsedMicros, now, state, false);
+        hasChanged |= monitor.pulse(micros - pulsedMicros, now, state, false);
         pulsedMicros = micros;
         if (isFirstSurvey(now)) {
             // without the settings of the servers, the first answer would often be wrong
             tracked = now;
             return Optional.empty();
         }
-        hasNews |= takeRecorded(now);
+        hasChanged |= takeRecorded(now);
         Allowance allowance = allowances.apply(deployment.name());
-        hasNews |= status.filter(before -> !before.standing().allowance().equals(allowance))
+        hasChanged |= status.filter(before -> !before.verdict().allowance().equals(allowance))
                 .isPresent();
-        if (!hasNews && now == tracked) {
+        if (!hasChanged && now == tracked) {
             return Optional.empty();
         }
-        status.ifPresent(before -> trackBefore(now, before.standing().health()));
-        if (!hasNews && micros - judgedMicros < FIGURES_MICROS && SurveyResult.isAlike(judged, now)) {
+        status.ifPresent(before -> trackBefore(now, before.verdict().health()));
+        if (!hasChanged && micros - judgedMicros < FIGURES_MICROS && SurveyResult.isAlike(judged, now)) {
             return status.flatMap(before -> track(now, before));
         }
         judged = now;
         judgedMicros = micros;
         Diagnosis made = monitor.judge().diagnose(now, deployment, true, Map.of());
-        HealthVerdict standing = HealthJudge.stand(made, now, underWay, allowance);
+        HealthVerdict verdict = HealthJudge.verdict(made, now, underWay, allowance);
         tracked = now;
-        tracker.note(now, standing.health());
+        tracker.note(now, verdict.health());
         servers = made.observation();
-        status = Optional.of(log.note(name(), now, servers, standing, tracker.incidents()));
+        status = Optional.of(log.note(name(), now, servers, verdict, tracker.incidents()));
         return status;
     }
 
@@ -127,11 +127,11 @@ final class WatchedDeployment {
     /** Tracks a poll that does not change the health state. Returns a new status only if the incidents have changed. */
     private Optional<DeploymentStatus> track(DeploymentSnapshot now, DeploymentStatus before) {
         tracked = now;
-        tracker.note(now, before.standing().health());
+        tracker.note(now, before.verdict().health());
         if (tracker.incidents().equals(before.incidents())) {
             return Optional.empty();
         }
-        status = Optional.of(log.note(name(), now, servers, before.standing(), tracker.incidents()));
+        status = Optional.of(log.note(name(), now, servers, before.verdict(), tracker.incidents()));
         return status;
     }
 

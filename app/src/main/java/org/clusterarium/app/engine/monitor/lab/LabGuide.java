@@ -27,7 +27,7 @@ import org.clusterarium.model.topology.SentinelReports;
  *
  * @param sentinelProcesses the current Sentinel processes; may be left out if each host has its own IP address
  * @param folder a folder that is deleted with the lab
- * @param look triggers a poll
+ * @param poll triggers a poll
  * @param watching the reports of its Sentinels; empty for a cluster
  * @param shown the latest snapshot. Outside a cluster, only it distinguishes members from servers that have not joined
  */
@@ -35,7 +35,7 @@ record LabGuide(
         Lab lab,
         Supplier<List<LabNode>> sentinelProcesses,
         Path folder,
-        Runnable look,
+        Runnable poll,
         Supplier<SentinelReports> watching,
         Supplier<DeploymentSnapshot> shown)
         implements SessionAccess.Guide {
@@ -61,8 +61,8 @@ record LabGuide(
     }
 
     @Override
-    public void reachedAt(AddressMap.Entry way) {
-        throw new IllegalStateException("The nodes of a lab are where they say: " + way);
+    public void reachedAt(AddressMap.Entry route) {
+        throw new IllegalStateException("The nodes of a lab are where they say: " + route);
     }
 
     @Override
@@ -88,7 +88,7 @@ record LabGuide(
 
     @Override
     public void refresh() {
-        look.run();
+        poll.run();
     }
 
     /** A node that a plan has removed and stopped must not come back with the next boot of its host. */

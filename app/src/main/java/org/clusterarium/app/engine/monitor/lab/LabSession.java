@@ -93,13 +93,13 @@ public final class LabSession implements AutoCloseable {
                         (id, announced) -> announced,
                         reachable -> reachable,
                         answers -> NodeObservation.inGroups(
-                                replication.look(members.of(answers), lab.removed()), watched())),
+                                replication.assemble(members.of(answers), lab.removed()), watched())),
                 lab::nowMicros,
                 this::surroundings);
         cluster.watchedBy(this::watched);
         cluster.offer(new SessionConsole(gateway));
         quiet = new Quiet(lab.nowMicros());
-        lab.timeline().setOnTurn(this::happened);
+        lab.timeline().setOnEvent(this::happened);
         cluster.onTouch(this::touched);
         this.work = worker.map(maker -> maker.on(new SessionAccess(
                 gateway,
@@ -112,8 +112,8 @@ public final class LabSession implements AutoCloseable {
         cluster.offer(follower);
         WriteCheck check = new WriteCheck(probe::verify);
         cluster.onSnapshot(snapshot -> {
-            check.consider(snapshot, cluster.timeline());
-            follower.look();
+            check.startIfDue(snapshot, cluster.timeline());
+            follower.poll();
             rest(quiet.isAt(lab.nowMicros()));
         });
     }
@@ -132,7 +132,7 @@ public final class LabSession implements AutoCloseable {
     }
 
     private void rest(boolean isResting) {
-        probe.rest(isResting);
+        probe.setIdle(isResting);
         cluster.rest(isResting);
     }
 
@@ -173,14 +173,14 @@ public final class LabSession implements AutoCloseable {
     }
 
     private SentinelReports watched() {
-        SentinelReports told = watch.map(SentinelWatch::latest).orElse(SentinelReports.EMPTY);
+        SentinelReports reports = watch.map(SentinelWatch::latest).orElse(SentinelReports.EMPTY);
         List<String> removed =
                 lab.removed().stream().map(NodeAddress::hostAndPort).toList();
         return new SentinelReports(
-                told.all().stream()
+                reports.all().stream()
                         .filter(one -> !removed.contains(one.address().hostAndPort()))
                         .toList(),
-                told.trials());
+                reports.trials());
     }
 
     /** The deployment to show. */
@@ -212,7 +212,7 @@ public final class LabSession implements AutoCloseable {
     }
 
     private Surroundings surroundings() {
-        if (disturbances.areNew(lab.timeline())) {
+        if (disturbances.hasNew(lab.timeline())) {
             probe.forgetCheck();
         }
         return Surroundings.ofLab(lab.hosts(), lab.nodes(), lab.sentinels(), true, probe.report());
@@ -246,8 +246,8 @@ public final class LabSession implements AutoCloseable {
         }
 
         @Override
-        public void closeBorder() {
-            lab.closeBorder();
+        public void isolate() {
+            lab.isolate();
         }
 
         @Override
@@ -270,8 +270,8 @@ public final class LabSession implements AutoCloseable {
             eventMicros = startMicros;
         }
 
-        void untouched(boolean isSo) {
-            isUntouched = isSo;
+        void untouched(boolean value) {
+            isUntouched = value;
         }
 
         void event(long nowMicros) {

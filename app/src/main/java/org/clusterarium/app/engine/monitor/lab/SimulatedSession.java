@@ -61,7 +61,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     private final SimulationPace pace = new SimulationPace();
     private final StandbyRuns standby = new StandbyRuns(this::scenario);
     private final Thread thread;
-    private final AtomicInteger turning = new AtomicInteger();
+    private final AtomicInteger pendingBranches = new AtomicInteger();
     private volatile long busyNanos;
     private volatile boolean closed;
     /** True while the lab is being handed over, when its run may still be in the past. Used only by the simulation thread. */
@@ -98,12 +98,12 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
      * @param speed the initial speed; 0 for paused
      * @param progress receives how much of the common past has been simulated again, in percent; an exception from it aborts the attempt
      */
-    public SimulatedSession turnOff(
+    public SimulatedSession branch(
             VirtualLab.Options options, SessionWork.Maker worker, double speed, IntConsumer progress) {
         long sinceMicros = options.origin().orElseThrow().atMicros() - VirtualClock.START_MICROS;
         long restMicros =
                 speed > 0 || formed.join().lab().nodes().size() > MAX_NODES_FOR_THREE_RUNS ? 0 : SHOWN_AHEAD_MICROS;
-        turning.incrementAndGet();
+        pendingBranches.incrementAndGet();
         SimulatedSession future = start(
                 clock -> VirtualLab.ahead(
                         options, clock, standby.bringTo(options.scenario(), sinceMicros, restMicros, progress)),
@@ -111,7 +111,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
                 speed);
         future.formed.whenComplete((lab, failure) -> {
             busyNanos = System.nanoTime();
-            turning.decrementAndGet();
+            pendingBranches.decrementAndGet();
         });
         return future;
     }
@@ -121,11 +121,11 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
      *
      * @param micros of the lab's clock
      */
-    public void expectTurnAt(long micros) {
+    public void prepareBranchAt(long micros) {
         if (formed.isDone() && !formed.isCompletedExceptionally()) {
             VirtualLab lab = formed.join().lab();
             long shown = Math.min(micros, lab.nowMicros());
-            boolean isSettled = turning.get() == 0 && System.nanoTime() - busyNanos >= FIRST_PICTURES_NANOS;
+            boolean isSettled = pendingBranches.get() == 0 && System.nanoTime() - busyNanos >= FIRST_PICTURES_NANOS;
             // while a large cluster runs, a second run would take the processor that the window needs
             if (isSettled
                     && lab.nodes().size() <= (pace.speed() > 0 ? MAX_NODES_FOR_THREE_RUNS : MAX_NODES_FOR_TWO_RUNS)) {
@@ -150,9 +150,9 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
 
     /** Returns the scenario with everything that has happened so far. Simulating it again gives the same run. */
     public CompletionStage<Scenario> scenario() {
-        CompletableFuture<Scenario> told = new CompletableFuture<>();
-        lab().thenAccept(lab -> betweenEvents(() -> told.complete(lab.scenario())));
-        return told;
+        CompletableFuture<Scenario> result = new CompletableFuture<>();
+        lab().thenAccept(lab -> betweenEvents(() -> result.complete(lab.scenario())));
+        return result;
     }
 
     @Override
@@ -173,7 +173,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
             formed.complete(offer(lab, worker, folder.path()));
             isHolding = false;
             lab.catchUp();
-            letTimeGoBy(lab);
+            runLoop(lab);
         } catch (IOException | RuntimeException failure) {
             if (!formed.completeExceptionally(failure)) {
                 LoggerFactory.getLogger(SimulatedSession.class).error("The simulation stands still", failure);
@@ -183,18 +183,18 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
 
     private static Formed offer(VirtualLab lab, SessionWork.Maker worker, Path folder) {
         SessionWork work = worker.on(new SessionAccess(
-                new SimulatedGateway(lab.gateway(), lab.onlooker()),
+                new SimulatedGateway(lab.gateway(), lab.observerGateway()),
                 SecretSupplier.NONE,
                 new LabGuide(
                         lab, List::of, folder, lab::refresh, () -> lab.latest().sentinels(), lab::latest),
                 lab::nowMicros));
         SlotRounds slots = new SlotRounds(
-                lab.onlooker(), () -> lab.latest().topology(), (id, announced) -> announced, lab::nowMicros);
+                lab.observerGateway(), () -> lab.latest().topology(), (id, announced) -> announced, lab::nowMicros);
         lab.offer(work, Optional.of(slots));
         return new Formed(lab, work, slots);
     }
 
-    private void letTimeGoBy(VirtualLab lab) {
+    private void runLoop(VirtualLab lab) {
         WriteCheck check = new WriteCheck(lab::verifyWrites);
         DeploymentSnapshot seen = lab.latest();
         long last = System.nanoTime();
@@ -204,11 +204,11 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
                 work.run();
             }
             long now = System.nanoTime();
-            pace.letGoBy(lab, Math.min(MAX_NANOS, now - last));
+            pace.advance(lab, Math.min(MAX_NANOS, now - last));
             last = now;
             if (lab.latest().timeMicros() > seen.timeMicros()) {
                 seen = lab.latest();
-                check.consider(seen, lab.timeline());
+                check.startIfDue(seen, lab.timeline());
             }
         }
     }

@@ -1,7 +1,7 @@
 package org.clusterarium.app.engine.monitor.lab;
 
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.simulator.virtual.VirtualLab;
@@ -15,7 +15,7 @@ final class SimulationPace implements SimulationClock {
     /** A search for the next event gives up after ten virtual minutes. */
     private static final long SEARCH_MICROS = 600_000_000;
 
-    private final AtomicReference<Goal> wish = new AtomicReference<>(new Goal(1, Long.MAX_VALUE, lab -> false));
+    private final AtomicReference<Goal> goal = new AtomicReference<>(new Goal(1, Long.MAX_VALUE, lab -> false));
     private double owedMicros;
 
     /**
@@ -30,22 +30,22 @@ final class SimulationPace implements SimulationClock {
 
     @Override
     public double speed() {
-        return wish.get().speed();
+        return goal.get().speed();
     }
 
     @Override
     public void run(double speed) {
-        wish.set(speed > 0 ? new Goal(speed, Long.MAX_VALUE, lab -> false) : NOTHING);
+        goal.set(speed > 0 ? new Goal(speed, Long.MAX_VALUE, lab -> false) : NOTHING);
     }
 
     @Override
     public void step() {
-        searchFor(new Change(lab -> lab.timeline().moves()));
+        searchFor(new Change(lab -> lab.timeline().activityCount()));
     }
 
     @Override
-    public void toNextTurn() {
-        searchFor(new Change(lab -> lab.timeline().turns()));
+    public void runToNextEvent() {
+        searchFor(new Change(lab -> lab.timeline().eventCount()));
     }
 
     /** Becomes true when a counter differs from its value at the first test. */
@@ -69,12 +69,12 @@ final class SimulationPace implements SimulationClock {
 
     private void searchFor(Predicate<VirtualLab> what) {
         // a negative limit is relative: it counts from the simulated time at which the search begins
-        wish.set(new Goal(AS_FAST_AS_POSSIBLE, -SEARCH_MICROS, what));
+        goal.set(new Goal(AS_FAST_AS_POSSIBLE, -SEARCH_MICROS, what));
     }
 
     @Override
     public void runTo(long micros) {
-        wish.set(new Goal(AS_FAST_AS_POSSIBLE, micros, lab -> false));
+        goal.set(new Goal(AS_FAST_AS_POSSIBLE, micros, lab -> false));
     }
 
     /**
@@ -82,24 +82,24 @@ final class SimulationPace implements SimulationClock {
      *
      * @param elapsedNanos real time since the last call
      */
-    void letGoBy(VirtualLab lab, long elapsedNanos) {
-        Goal now = wish.get();
+    void advance(VirtualLab lab, long elapsedNanos) {
+        Goal now = goal.get();
         if (now.untilMicros() < 0) {
             Goal relative = now;
             now = new Goal(now.speed(), lab.nowMicros() - now.untilMicros(), now.isReached());
-            wish.compareAndSet(relative, now);
+            goal.compareAndSet(relative, now);
         }
         owedMicros = now.speed() == AS_FAST_AS_POSSIBLE
                 ? Double.MAX_VALUE
                 : owedMicros + now.speed() * TimeUnit.NANOSECONDS.toMicros(elapsedNanos);
         long sliceEnd = System.nanoTime() + SLICE_NANOS;
-        while (owedMicros >= 1 && wish.get() == now) {
+        while (owedMicros >= 1 && goal.get() == now) {
             long left = now.untilMicros() - lab.nowMicros();
             long step = (long) Math.min(Math.min(owedMicros, CHUNK_MICROS), Math.max(0, left));
             owedMicros -= step;
-            if (left <= 0 || lab.runTowards(now.isReached(), step)) {
+            if (left <= 0 || lab.tryRunUntil(now.isReached(), step)) {
                 owedMicros = 0;
-                wish.compareAndSet(now, NOTHING);
+                goal.compareAndSet(now, NOTHING);
                 return;
             }
             if (System.nanoTime() >= sliceEnd) {

@@ -60,7 +60,7 @@ final class StandbyRun implements AutoCloseable {
     }
 
     private void follow(Scenario past, long until) {
-        comeFrom(past, until);
+        ensureRun(past, until);
         boolean isOnTheWay = true;
         while (isOnTheWay && !closed) {
             isOnTheWay = step(until);
@@ -74,24 +74,24 @@ final class StandbyRun implements AutoCloseable {
         run = null;
     }
 
-    private synchronized void comeFrom(Scenario past, long until) {
-        VirtualRun there = run;
-        if (there == null || there.elapsedMicros() > until || !there.continueAs(past)) {
+    private synchronized void ensureRun(Scenario past, long until) {
+        VirtualRun current = run;
+        if (current == null || current.elapsedMicros() > until || !current.continueAs(past)) {
             run = null;
-            there = VirtualRun.of(past);
-            there.form();
-            run = there;
-            reachedMicros = there.elapsedMicros();
+            current = VirtualRun.of(past);
+            current.form();
+            run = current;
+            reachedMicros = current.elapsedMicros();
         }
     }
 
     private synchronized boolean step(long until) {
-        VirtualRun there = run;
-        if (there == null || there.elapsedMicros() >= until) {
+        VirtualRun current = run;
+        if (current == null || current.elapsedMicros() >= until) {
             return false;
         }
-        there.runFor(Math.min(STEP_MICROS, until - there.elapsedMicros()));
-        reachedMicros = there.elapsedMicros();
+        current.runFor(Math.min(STEP_MICROS, until - current.elapsedMicros()));
+        reachedMicros = current.elapsedMicros();
         return true;
     }
 
@@ -106,13 +106,13 @@ final class StandbyRun implements AutoCloseable {
      * @param atMicros the branch point, since the start of the simulation
      */
     synchronized Optional<VirtualRun> take(Scenario future, long atMicros) {
-        VirtualRun there = run;
-        if (there == null || there.elapsedMicros() > atMicros || !there.continueAs(future)) {
+        VirtualRun current = run;
+        if (current == null || current.elapsedMicros() > atMicros || !current.continueAs(future)) {
             return Optional.empty();
         }
         run = null;
         reachedMicros = NOWHERE;
-        return Optional.of(there);
+        return Optional.of(current);
     }
 
     @Override

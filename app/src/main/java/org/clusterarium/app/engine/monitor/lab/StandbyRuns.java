@@ -42,9 +42,9 @@ final class StandbyRuns implements AutoCloseable {
      * @param atMicros the branch point, since the start of the simulation
      */
     Optional<VirtualRun> take(Scenario future, long atMicros) {
-        boolean isFollowerOlder = follower.reachedMicros() >= atFault.reachedMicros();
-        StandbyRun first = isFollowerOlder ? follower : atFault;
-        StandbyRun second = isFollowerOlder ? atFault : follower;
+        boolean isFollowerAhead = follower.reachedMicros() >= atFault.reachedMicros();
+        StandbyRun first = isFollowerAhead ? follower : atFault;
+        StandbyRun second = isFollowerAhead ? atFault : follower;
         return first.take(future, atMicros).or(() -> second.take(future, atMicros));
     }
 

@@ -18,10 +18,10 @@ import org.clusterarium.simulator.twin.Twin;
 
 /** Copies a cluster, or masters with replicas and their Sentinels, into a simulation scenario: nodes, settings, writes per second, and network latency. */
 public final class TwinMaker {
-    private static final int FEWEST_WRITES = 100;
+    private static final int MIN_WRITES = 100;
     private static final int MAX_WRITES = 100_000;
-    private static final int FEWEST_SAMPLES = 10;
-    private static final long LONGEST_MICROS = 1_000_000;
+    private static final int MIN_SAMPLES = 10;
+    private static final long MAX_LATENCY_MICROS = 1_000_000;
 
     private TwinMaker() {}
 
@@ -41,7 +41,7 @@ public final class TwinMaker {
 
     private static Scenario.Stage stage(DeploymentSnapshot shown, Map<NodeId, Map<String, String>> configuration) {
         if (!shown.topology().has(Capability.SLOTS)) {
-            return new Scenario.Replicated(ReplicationTwin.of(shown, configuration));
+            return new Scenario.ReplicationCopy(ReplicationTwin.of(shown, configuration));
         }
         // take the settings of one node: they are the same on all nodes of a cluster, or the health check reports it
         Map<String, String> settings = configuration.values().stream()
@@ -51,7 +51,7 @@ public final class TwinMaker {
         // a simulated node has no use for the large buffers of a real one
         Map<String, String> copied = new HashMap<>(settings);
         ReplicaSettingCheck.PARAMETERS.forEach(copied::remove);
-        return new Scenario.Copied(Twin.of(shown, copied));
+        return new Scenario.ClusterCopy(Twin.of(shown, copied));
     }
 
     /** Returns the round-trip times of the logged polls, in microseconds. */
@@ -66,14 +66,14 @@ public final class TwinMaker {
      * Estimates the one-way latency as half the round-trip time. It uses the faster half of the samples, because in the others a server or this program was busy.
      * With too few samples, it assumes a quiet data centre.
      */
-    private static Fault.Weather network(LongStream roundTripsMicros) {
+    private static Fault.NetworkLatency network(LongStream roundTripsMicros) {
         List<Long> sorted = roundTripsMicros.sorted().boxed().toList();
-        if (sorted.size() < FEWEST_SAMPLES) {
-            return Fault.Weather.QUIET;
+        if (sorted.size() < MIN_SAMPLES) {
+            return Fault.NetworkLatency.QUIET;
         }
-        long least = Math.clamp(sorted.get(sorted.size() / 20) / 2, 1, LONGEST_MICROS);
-        long most = Math.clamp(sorted.get(sorted.size() / 2) / 2, least, LONGEST_MICROS);
-        return new Fault.Weather(least, most, 0);
+        long minMicros = Math.clamp(sorted.get(sorted.size() / 20) / 2, 1, MAX_LATENCY_MICROS);
+        long maxMicros = Math.clamp(sorted.get(sorted.size() / 2) / 2, minMicros, MAX_LATENCY_MICROS);
+        return new Fault.NetworkLatency(minMicros, maxMicros, 0);
     }
 
     /** Estimates the writes per second. All commands of the masters count as writes, because servers do not count them separately. */
@@ -85,6 +85,6 @@ public final class TwinMaker {
                 .mapToDouble(NodeStatus::opsPerSecond)
                 .filter(known -> !Double.isNaN(known))
                 .sum();
-        return (int) Math.clamp(Math.round(commands), FEWEST_WRITES, MAX_WRITES);
+        return (int) Math.clamp(Math.round(commands), MIN_WRITES, MAX_WRITES);
     }
 }

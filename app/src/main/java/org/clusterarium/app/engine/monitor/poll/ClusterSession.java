@@ -112,7 +112,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         listener = newListener;
     }
 
-    /** The listener gets each call of {@link #untouched}, and must not block. */
+    /** The listener gets each call of {@link #setUserIdle}, and must not block. */
     public void onTouch(Consumer<Boolean> newListener) {
         onTouch = newListener;
     }
@@ -134,12 +134,12 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     }
 
     /** Sets a supplier for the name, so that the name can change, for example with the language of the window. */
-    public void callIt(Supplier<String> changing) {
+    public void setNameSupplier(Supplier<String> changing) {
         name = changing;
     }
 
     /** Runs the callback once the first snapshot exists: immediately, or later on the poller's thread, where it must not block. */
-    public void onceSeen(Runnable shown) {
+    public void onFirstSnapshot(Runnable shown) {
         first.thenRun(shown);
     }
 
@@ -149,8 +149,8 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     }
 
     /** Sets the service for single keys. */
-    public void offer(KeyService desk) {
-        keys = Optional.of(desk);
+    public void offer(KeyService keyService) {
+        keys = Optional.of(keyService);
     }
 
     @Override
@@ -214,7 +214,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     }
 
     @Override
-    public void untouched(boolean isUntouched) {
+    public void setUserIdle(boolean isUntouched) {
         onTouch.accept(isUntouched);
     }
 

@@ -75,8 +75,8 @@ final class NodePolls {
         links.keySet().removeIf(id -> !snapshot.answers(id));
         linkTurns.removeIf(id -> !nodes.containsKey(id));
         nodes.keySet().stream().filter(id -> !linkTurns.contains(id)).forEach(linkTurns::addLast);
-        int most = nodes.size() < 2 ? 0 : Math.max(1, PAIRS / nodes.size());
-        for (int turn = 0, asked = 0; turn < nodes.size() && asked < most; turn++) {
+        int maxNodes = nodes.size() < 2 ? 0 : Math.max(1, PAIRS / nodes.size());
+        for (int turn = 0, asked = 0; turn < nodes.size() && asked < maxNodes; turn++) {
             NodeId id = linkTurns.removeFirst();
             linkTurns.addLast(id);
             ClusterNode node = nodes.get(id);

@@ -47,12 +47,14 @@ public record PollPlan(
 
         static final int NODES_AT_FULL_PACE = 60;
 
-        private static final Duration CROWD = Duration.ofSeconds(1);
+        private static final Duration LARGE_CLUSTER_INTERVAL = Duration.ofSeconds(1);
 
         /** The pause after a round. {@link PollTurns} chooses the nodes of a round. */
         Duration interval(boolean alarmed, boolean isResting, int nodes) {
             Duration base = alarmed ? alarm : isResting ? resting : calm;
-            return nodes > NODES_AT_FULL_PACE && base.compareTo(CROWD) < 0 ? CROWD : base;
+            return nodes > NODES_AT_FULL_PACE && base.compareTo(LARGE_CLUSTER_INTERVAL) < 0
+                    ? LARGE_CLUSTER_INTERVAL
+                    : base;
         }
     }
 }

@@ -21,7 +21,7 @@ final class PollTurns {
     /** Budget of CLUSTER NODES lines per second in a large cluster: as many as the largest cluster that is polled at full pace prints. */
     static final int LINES_PER_SECOND = PollRhythm.NODES_AT_FULL_PACE * PollRhythm.NODES_AT_FULL_PACE;
 
-    static final int SIGNS_PER_SECOND = 150;
+    static final int LIVENESS_CHECKS_PER_SECOND = 150;
 
     private static final double MICROS_PER_SECOND = 1_000_000;
 
@@ -29,7 +29,7 @@ final class PollTurns {
     private final Map<NodeAddress, Long> asked = new HashMap<>();
     private long lastMicros;
     private double views;
-    private double signs;
+    private double livenessChecks;
 
     /** What a node is asked. */
     enum Question {
@@ -48,20 +48,21 @@ final class PollTurns {
         Map<NodeAddress, Question> questions = new LinkedHashMap<>();
         viewed.keySet().retainAll(known);
         asked.keySet().retainAll(known);
-        boolean isCrowd = targets.size() > PollRhythm.NODES_AT_FULL_PACE;
+        boolean isLarge = targets.size() > PollRhythm.NODES_AT_FULL_PACE;
         targets.stream()
-                .filter(target -> !isCrowd || !known.contains(target))
+                .filter(target -> !isLarge || !known.contains(target))
                 .forEach(target -> questions.put(target, Question.VIEW));
-        if (isCrowd) {
-            List<NodeAddress> crowd = targets.stream().filter(known::contains).toList();
-            earn(nowMicros, targets.size());
-            crowd.stream()
+        if (isLarge) {
+            List<NodeAddress> answeringNodes =
+                    targets.stream().filter(known::contains).toList();
+            refillBudgets(nowMicros, targets.size());
+            answeringNodes.stream()
                     .sorted(Comparator.comparing(NodeAddress::hostAndPort))
                     .limit(WITNESSES)
                     .forEach(witness -> questions.put(witness, Question.VIEW));
             views = Math.max(0, views - WITNESSES);
-            views -= take(crowd, viewed, (int) views, Question.VIEW, questions);
-            signs -= take(crowd, asked, (int) signs, Question.SIGN, questions);
+            views -= take(answeringNodes, viewed, (int) views, Question.VIEW, questions);
+            livenessChecks -= take(answeringNodes, asked, (int) livenessChecks, Question.SIGN, questions);
         }
         questions.forEach((node, question) -> {
             asked.put(node, nowMicros);
@@ -73,25 +74,25 @@ final class PollTurns {
     }
 
     /** Refills the budgets of views and liveness checks. They hold at most one second's worth, so that there is no burst after a pause. */
-    private void earn(long nowMicros, int nodes) {
+    private void refillBudgets(long nowMicros, int nodes) {
         double seconds = Math.clamp((nowMicros - lastMicros) / MICROS_PER_SECOND, 0, 1);
         lastMicros = nowMicros;
         double viewsPerSecond = Math.max(WITNESSES + 1, LINES_PER_SECOND / (double) nodes);
         views = Math.min(viewsPerSecond, views + seconds * viewsPerSecond);
-        signs = Math.min(SIGNS_PER_SECOND, signs + seconds * SIGNS_PER_SECOND);
+        livenessChecks = Math.min(LIVENESS_CHECKS_PER_SECOND, livenessChecks + seconds * LIVENESS_CHECKS_PER_SECOND);
     }
 
     /** Assigns the question to the nodes that have waited longest for it, and returns their number. */
     private static int take(
-            List<NodeAddress> crowd,
+            List<NodeAddress> answeringNodes,
             Map<NodeAddress, Long> turns,
-            int most,
+            int maxNodes,
             Question question,
             Map<NodeAddress, Question> questions) {
-        List<NodeAddress> taken = crowd.stream()
+        List<NodeAddress> taken = answeringNodes.stream()
                 .filter(node -> !questions.containsKey(node))
                 .sorted(Comparator.comparingLong(node -> turns.getOrDefault(node, 0L)))
-                .limit(most)
+                .limit(maxNodes)
                 .toList();
         taken.forEach(node -> questions.put(node, question));
         return taken.size();

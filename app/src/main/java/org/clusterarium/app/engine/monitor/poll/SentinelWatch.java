@@ -21,7 +21,7 @@ import org.clusterarium.model.deployment.SentinelChannels;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.OrderTrial;
+import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.trace.TraceEvent;
@@ -47,13 +47,13 @@ public final class SentinelWatch implements AutoCloseable {
     private final LongSupplier nowMicros;
     private final Consumer<TraceEvent> events;
     private final Runnable changed;
-    private final Map<NodeId, Subscription> heard = new LinkedHashMap<>();
-    private final BlockingQueue<Boolean> news = new LinkedBlockingQueue<>(1);
+    private final Map<NodeId, Subscription> subscriptions = new LinkedHashMap<>();
+    private final BlockingQueue<Boolean> wakeUps = new LinkedBlockingQueue<>(1);
     private final Thread thread;
     private volatile SentinelReports latest = SentinelReports.EMPTY;
     private volatile boolean closed;
     private volatile BooleanSupplier isHidden = () -> false;
-    private volatile Map<NodeId, OrderTrial> trials = Map.of();
+    private volatile Map<NodeId, PromotionCheck> trials = Map.of();
     private volatile List<NodeAddress> unlisted = List.of();
     private long triedNanos = System.nanoTime() - TRIAL_NANOS;
     private long searchedNanos = System.nanoTime() - SEARCH_NANOS;
@@ -104,12 +104,12 @@ public final class SentinelWatch implements AutoCloseable {
     }
 
     private void run() {
-        boolean hasNews = false;
+        boolean hasEvent = false;
         while (!closed) {
             try {
-                tryLook(hasNews);
-                hasNews = awaitNews();
-                if (hasNews) {
+                tryPoll(hasEvent);
+                hasEvent = awaitEvent();
+                if (hasEvent) {
                     TimeUnit.MILLISECONDS.sleep(SHORTEST_PAUSE_MILLIS);
                 }
             } catch (InterruptedException e) {
@@ -119,14 +119,14 @@ public final class SentinelWatch implements AutoCloseable {
     }
 
     /** Waits until the next poll is due. Returns true if a Sentinel published an event before that. */
-    private boolean awaitNews() throws InterruptedException {
+    private boolean awaitEvent() throws InterruptedException {
         for (long waited = PAUSE_MILLIS;
-                news.poll(PAUSE_MILLIS, TimeUnit.MILLISECONDS) == null;
+                wakeUps.poll(PAUSE_MILLIS, TimeUnit.MILLISECONDS) == null;
                 waited += PAUSE_MILLIS) {
-            boolean hearsAll = !heard.isEmpty()
-                    && heard.size() == latest.all().size()
-                    && heard.values().stream().noneMatch(Subscription::isOver);
-            if (waited >= HIDDEN_PAUSE_MILLIS || !hearsAll || !isHidden.getAsBoolean()) {
+            boolean isSubscribedToAll = !subscriptions.isEmpty()
+                    && subscriptions.size() == latest.all().size()
+                    && subscriptions.values().stream().noneMatch(Subscription::isOver);
+            if (waited >= HIDDEN_PAUSE_MILLIS || !isSubscribedToAll || !isHidden.getAsBoolean()) {
                 return false;
             }
         }
@@ -134,10 +134,10 @@ public final class SentinelWatch implements AutoCloseable {
     }
 
     /** Polls once and logs any failure, so that the usual pause also follows a failure. */
-    private void tryLook(boolean hasNews) {
+    private void tryPoll(boolean hasEvent) {
         try {
-            look();
-            if (hasNews) {
+            pollSentinels();
+            if (hasEvent) {
                 changed.run();
             }
         } catch (RuntimeException e) {
@@ -145,7 +145,7 @@ public final class SentinelWatch implements AutoCloseable {
         }
     }
 
-    private void look() {
+    private void pollSentinels() {
         if (!latest.isEmpty()) {
             latest = survey.of(unlisted, latest).with(trials);
             tryOrders();
@@ -153,7 +153,7 @@ public final class SentinelWatch implements AutoCloseable {
         if (latest.all().stream().noneMatch(SentinelReport::answers)) {
             search();
         }
-        hear();
+        subscribeToAll();
     }
 
     /** Checks once a minute whether the servers would accept the Sentinels' commands. Runs in the background, so that a hanging server does not delay the polls. */
@@ -162,15 +162,17 @@ public final class SentinelWatch implements AutoCloseable {
             return;
         }
         triedNanos = System.nanoTime();
-        Map<NodeAddress, NodeId> ways = new LinkedHashMap<>();
+        Map<NodeAddress, NodeId> idsByAddress = new LinkedHashMap<>();
         latest.servers()
-                .forEach(server -> ways.put(routes.get().reachable(server).withoutBus(), AddressId.of(server)));
+                .forEach(server ->
+                        idsByAddress.put(routes.get().reachable(server).withoutBus(), AddressId.of(server)));
         Thread.ofVirtual().name("sentinel-trials").start(() -> {
-            Map<NodeId, OrderTrial> found = new LinkedHashMap<>();
-            SentinelTrials.ask(gateway.forPolling(), List.copyOf(ways.keySet()))
-                    .forEach((way, trial) -> found.put(ways.getOrDefault(way, AddressId.of(way)), trial));
+            Map<NodeId, PromotionCheck> found = new LinkedHashMap<>();
+            SentinelTrials.ask(gateway.forPolling(), List.copyOf(idsByAddress.keySet()))
+                    .forEach((reachableAddress, trial) -> found.put(
+                            idsByAddress.getOrDefault(reachableAddress, AddressId.of(reachableAddress)), trial));
             trials = Map.copyOf(found);
-            unlisted = survey.unlisted(List.copyOf(ways.keySet()), latest);
+            unlisted = survey.unlisted(List.copyOf(idsByAddress.keySet()), latest);
         });
     }
 
@@ -189,23 +191,24 @@ public final class SentinelWatch implements AutoCloseable {
         }
     }
 
-    private void hear() {
-        heard.values().removeIf(Subscription::isOver);
+    private void subscribeToAll() {
+        subscriptions.values().removeIf(Subscription::isOver);
         for (SentinelReport one : latest.all()) {
-            if (one.answers() && !closed && !heard.containsKey(one.key())) {
-                NodeAddress way = routes.get().reachable(one.address()).withoutBus();
+            if (one.answers() && !closed && !subscriptions.containsKey(one.key())) {
+                NodeAddress reachableAddress =
+                        routes.get().reachable(one.address()).withoutBus();
                 gateway.subscribe(
-                                way,
+                                reachableAddress,
                                 NodeCommand.of("PSUBSCRIBE", SentinelChannels.EVENTS.toArray(String[]::new)),
-                                (event, text) -> said(one.key(), event, text))
-                        .ifPresent(subscription -> heard.put(one.key(), subscription));
+                                (event, text) -> onEvent(one.key(), event, text))
+                        .ifPresent(subscription -> subscriptions.put(one.key(), subscription));
             }
         }
     }
 
-    private void said(NodeId sentinel, String event, String text) {
-        events.accept(new TraceEvent.SentinelSaid(nowMicros.getAsLong(), sentinel, event, text));
-        news.offer(true);
+    private void onEvent(NodeId sentinel, String event, String text) {
+        events.accept(new TraceEvent.SentinelPublished(nowMicros.getAsLong(), sentinel, event, text));
+        wakeUps.offer(true);
     }
 
     @Override
@@ -217,6 +220,6 @@ public final class SentinelWatch implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        heard.values().forEach(Subscription::close);
+        subscriptions.values().forEach(Subscription::close);
     }
 }

@@ -37,7 +37,7 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
         AddressMap routes();
 
         /** Adds the route to a future member that is reachable at another address than it announces. */
-        void reachedAt(AddressMap.Entry way);
+        void reachedAt(AddressMap.Entry route);
 
         /** Returns the host, that is the failure domain, of each node. For missing nodes, the host of their address applies. */
         Map<NodeId, String> hosts();
@@ -62,7 +62,7 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
     }
 
     /** Asks all nodes now. Blocks. */
-    public List<NodeObservation> look() {
+    public List<NodeObservation> pollAll() {
         return NodeObservation.inGroups(
                 new Survey(gateway.forPolling(), guide.routes()).of(guide.nodes()), guide.sentinels());
     }
@@ -75,7 +75,7 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
     public ClusterSurvey survey(Set<Measure> measures, SurveyProgress progress) {
         return new Inspector(gateway.forPolling(), guide.routes(), nowMicros)
                 .watchedBy(guide.sentinels())
-                .followedBy(progress)
+                .withProgress(progress)
                 .at(guide.nodes(), guide.hosts(), measures);
     }
 }

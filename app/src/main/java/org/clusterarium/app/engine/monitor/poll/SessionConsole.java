@@ -17,7 +17,7 @@ import org.clusterarium.model.watch.ServerConsole;
 public record SessionConsole(ServerGateway gateway) implements ServerConsole {
     @Override
     public CompletionStage<CommandTable> commands(NodeAddress node) {
-        return gateway.sendAll(node, CommandTable.QUESTIONS)
+        return gateway.sendAll(node, CommandTable.QUERIES)
                 .thenApply(replies -> CommandTable.parse(replies.getFirst(), replies.getLast()))
                 .exceptionally(closed -> CommandTable.EMPTY);
     }

@@ -65,7 +65,7 @@ public final class TopologyPoller implements AutoCloseable {
     private final Supplier<Surroundings> surroundings;
     private final Consumer<DeploymentSnapshot> sink;
     private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
-    private final Map<NodeAddress, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+    private final Map<NodeAddress, CompletableFuture<?>> inFlight = new ConcurrentHashMap<>();
     private final Map<NodeAddress, NodeObservation> latest = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> sinceMicros = new ConcurrentHashMap<>();
     private final AnswerDeadlines deadlines = new AnswerDeadlines();
@@ -161,7 +161,7 @@ public final class TopologyPoller implements AutoCloseable {
     /** Runs a round and logs any failure. The usual pause then follows, so that a recurring failure does not flood the servers. */
     private void tryRound(boolean isWanted) {
         try {
-            if (isWanted || !beats()) {
+            if (isWanted || !isHeartbeatEnough()) {
                 round();
             }
         } catch (RuntimeException e) {
@@ -170,7 +170,7 @@ public final class TopologyPoller implements AutoCloseable {
     }
 
     /** Sends a heartbeat instead of a poll if the deployment is hidden and calm. Returns whether that was enough. */
-    private boolean beats() {
+    private boolean isHeartbeatEnough() {
         long now = nowMicros.getAsLong();
         boolean isCalm = isHidden.getAsBoolean()
                 && now - changeMicros >= UNREST_MICROS
@@ -196,12 +196,12 @@ public final class TopologyPoller implements AutoCloseable {
         }
         DeploymentSnapshot before = snapshot;
         Set<NodeAddress> asked = targets();
-        look(plan.rhythm().timeout());
+        pollNodes(plan.rhythm().timeout());
         if (!asked.containsAll(targets())) {
             // a node that was only just found is asked before it counts as silent
-            look(FIRST_ANSWER);
+            pollNodes(FIRST_ANSWER);
         }
-        if (!SurveyResult.isAlike(before, snapshot) || !underWay.isEmpty()) {
+        if (!SurveyResult.isAlike(before, snapshot) || !inFlight.isEmpty()) {
             changeMicros = snapshot.timeMicros();
         }
         if (!closed) {
@@ -209,18 +209,18 @@ public final class TopologyPoller implements AutoCloseable {
         }
     }
 
-    private void look(Duration timeout) {
-        underWay.values().removeIf(CompletableFuture::isDone);
+    private void pollNodes(Duration timeout) {
+        inFlight.values().removeIf(CompletableFuture::isDone);
         turns.next(targets(), latest.keySet(), nowMicros.getAsLong())
-                .forEach((address, question) -> underWay.computeIfAbsent(address, free -> ask(free, question)));
+                .forEach((address, question) -> inFlight.computeIfAbsent(address, free -> ask(free, question)));
         long dueMicros = nowMicros.getAsLong() + TimeUnit.MICROSECONDS.convert(timeout);
-        CompletableFuture.allOf(underWay.values().toArray(CompletableFuture[]::new))
+        CompletableFuture.allOf(inFlight.values().toArray(CompletableFuture[]::new))
                 .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
-        underWay.values().removeIf(CompletableFuture::isDone);
+        inFlight.values().removeIf(CompletableFuture::isDone);
         long now = nowMicros.getAsLong();
         if (noticesHangs && now - dueMicros < HELD_UP_MICROS) {
-            deadlines.overdue(latest.keySet(), now).forEach(this::lose);
+            deadlines.overdue(latest.keySet(), now).forEach(this::markSilent);
         }
         assemble(now);
     }
@@ -249,17 +249,18 @@ public final class TopologyPoller implements AutoCloseable {
                                 : CompletableFuture.completedStage(answer))
                 .thenAccept(answer -> {
                     deadlines.ended(address, answer.isPresent(), nowMicros.getAsLong());
-                    answer.ifPresentOrElse(observation -> hear(address, observation), () -> lose(address, askedMicros));
+                    answer.ifPresentOrElse(
+                            observation -> recordReply(address, observation), () -> markSilent(address, askedMicros));
                 })
                 .toCompletableFuture();
     }
 
-    private void hear(NodeAddress address, NodeObservation answer) {
+    private void recordReply(NodeAddress address, NodeObservation answer) {
         answer.id().ifPresent(id -> sinceMicros.put(id, answer.timeMicros()));
         latest.put(address, answer);
     }
 
-    private void lose(NodeAddress address, long askedMicros) {
+    private void markSilent(NodeAddress address, long askedMicros) {
         Optional.ofNullable(latest.remove(address))
                 .flatMap(NodeObservation::id)
                 .ifPresent(id -> sinceMicros.put(id, askedMicros));
@@ -322,14 +323,14 @@ public final class TopologyPoller implements AutoCloseable {
 
         /** Whether all servers reply in time, with the same state as at the last heartbeat. Blocks for at most {@code timeout}. */
         boolean isSteady(Collection<NodeObservation> servers, Duration timeout) {
-            Map<NodeAddress, List<String>> said = new ConcurrentHashMap<>();
+            Map<NodeAddress, List<String>> currentLines = new ConcurrentHashMap<>();
             CompletableFuture.allOf(servers.stream()
                             .map(server -> gateway.send(
                                             server.address(),
                                             server.shape().has(Capability.BUS) ? OF_MEMBERS : OF_OTHERS)
                                     .thenAccept(reply -> {
                                         if (reply.answered()) {
-                                            said.put(server.address(), steadyLines(reply));
+                                            currentLines.put(server.address(), steadyLines(reply));
                                         }
                                     })
                                     .toCompletableFuture())
@@ -337,7 +338,7 @@ public final class TopologyPoller implements AutoCloseable {
                     .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
             Map<NodeAddress, List<String>> before = last;
-            last = Map.copyOf(said);
+            last = Map.copyOf(currentLines);
             return last.size() == servers.size() && last.equals(before);
         }
 

@@ -42,7 +42,7 @@ import org.clusterarium.model.topology.Shape;
 public final class ConnectionTester {
     private static final GatewayLimits LIMITS = new GatewayLimits(
             Duration.ofSeconds(3), Duration.ofSeconds(3), Duration.ofSeconds(30), Duration.ofSeconds(30));
-    private static final Duration KNOCK = Duration.ofSeconds(1);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     private final ConnectionSettings settings;
     private final ServerGateway gateway;
@@ -100,7 +100,7 @@ public final class ConnectionTester {
         refused = troubles.now().stream()
                 .filter(trouble -> trouble.kind() == TroubleKind.WRONG_PASSWORD)
                 .toList();
-        List<NodeAddress> speaking = direct.isEmpty() ? troubles.speaking(settings.seeds()) : List.of();
+        List<NodeAddress> speaking = direct.isEmpty() ? troubles.speakingResp(settings.seeds()) : List.of();
         SentinelReports watching =
                 speaking.isEmpty() ? SentinelReports.EMPTY : sentinels.of(speaking, SentinelReports.EMPTY);
         List<NodeAddress> watched = reachable(watching);
@@ -124,7 +124,7 @@ public final class ConnectionTester {
         AddressGuess guess = new AddressGuess(gateway.forPolling(), settings.seeds());
         // guess addresses only if nodes are reached elsewhere: otherwise a silent member is dead, and neighbouring
         // ports must not get the password
-        List<NodeRoute> ways = (found.isElsewhere() ? guess.complete(found) : found).ways();
+        List<NodeRoute> ways = (found.isInOtherNetwork() ? guess.complete(found) : found).routes();
         return new ConnectReport(shape, seeds, ways, denied, uncreated);
     }
 
@@ -166,21 +166,24 @@ public final class ConnectionTester {
                 .filter(trouble -> !hasLogin || trouble.kind() != TroubleKind.PASSWORD_NEEDED)
                 .filter(trouble -> trouble.node().hostAndPort().equals(seed.hostAndPort()))
                 .findFirst()
-                .orElseGet(() -> whatElse(seed));
-        return spoken(seed, known.kind())
+                .orElseGet(() -> diagnoseSeed(seed));
+        return tlsMismatch(seed, known.kind())
                 .map(kind -> new Trouble(seed, kind, known.detail(), known.sinceMicros()))
                 .orElse(known);
     }
 
     /** Probes for a TLS mismatch, because a timeout or a closed connection may mean that only one side speaks TLS. */
-    private Optional<TroubleKind> spoken(NodeAddress seed, TroubleKind kind) {
+    private Optional<TroubleKind> tlsMismatch(NodeAddress seed, TroubleKind kind) {
         boolean encrypted = settings.tls().enabled();
         if (!encrypted && (kind == TroubleKind.LOST || kind == TroubleKind.NOT_REDIS)) {
-            return knock(seed, way -> ProtocolProbe.expectsTls(way, KNOCK), TroubleKind.TLS_EXPECTED);
+            return probe(seed, endpoint -> ProtocolProbe.expectsTls(endpoint, PROBE_TIMEOUT), TroubleKind.TLS_EXPECTED);
         }
         if (encrypted
                 && (kind == TroubleKind.LOST || kind == TroubleKind.NO_ANSWER || kind == TroubleKind.TLS_FAILED)) {
-            return knock(seed, way -> ProtocolProbe.speaksPlain(way, KNOCK), TroubleKind.TLS_NOT_SPOKEN)
+            return probe(
+                            seed,
+                            endpoint -> ProtocolProbe.speaksPlain(endpoint, PROBE_TIMEOUT),
+                            TroubleKind.TLS_NOT_SPOKEN)
                     // since TLS 1.3, a client learns only after its own handshake that the server requires a
                     // certificate
                     .or(() -> Optional.of(kind == TroubleKind.LOST ? TroubleKind.TLS_CLIENT_CERTIFICATE : kind));
@@ -188,7 +191,7 @@ public final class ConnectionTester {
         return Optional.empty();
     }
 
-    private Optional<TroubleKind> knock(NodeAddress seed, Predicate<InetSocketAddress> test, TroubleKind kind) {
+    private Optional<TroubleKind> probe(NodeAddress seed, Predicate<InetSocketAddress> test, TroubleKind kind) {
         try {
             return test.test(tunnel.route(seed).toCompletableFuture().join()) ? Optional.of(kind) : Optional.empty();
         } catch (CompletionException e) {
@@ -197,7 +200,7 @@ public final class ConnectionTester {
     }
 
     /** Finds out what is wrong with a seed that answers, but not like a data node. */
-    private Trouble whatElse(NodeAddress seed) {
+    private Trouble diagnoseSeed(NodeAddress seed) {
         NodeReply info = gateway.forPolling().ask(seed, NodeCommand.of("INFO"));
         // redis_mode, or server_mode of Valkey 9
         if (info.text().orElse("").contains("_mode:sentinel")) {

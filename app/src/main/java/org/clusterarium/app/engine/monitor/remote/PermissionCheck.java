@@ -89,7 +89,7 @@ final class PermissionCheck {
         List<Permission> all = new ArrayList<>();
         asked.forEach((purpose, rights) -> rights.forEach(right -> all.add(new Permission(right, purpose))));
         List<NodeCommand> questions =
-                all.stream().map(one -> AclRights.question(user, one.command())).toList();
+                all.stream().map(one -> AclRights.dryRun(user, one.command())).toList();
         return gateway.sendAll(node, questions).thenApply(answers -> {
             if (!answers.stream().allMatch(NodeReply.Text.class::isInstance)) {
                 return Optional.empty();

@@ -39,28 +39,28 @@ final class RemoteAssembler {
     }
 
     /** Adds the route to a server that will become a member. */
-    synchronized void learn(AddressMap.Entry way) {
-        saved = saved.with(List.of(way));
-        know(known.with(List.of(way)));
+    synchronized void learn(AddressMap.Entry route) {
+        saved = saved.with(List.of(route));
+        updateRoutes(known.with(List.of(route)));
     }
 
     private synchronized void found(List<NodeObservation> seen) {
-        know(saved.with(AddressMap.of(NodeLocations.of(seen).ways()).entries()));
+        updateRoutes(saved.with(AddressMap.of(NodeLocations.of(seen).routes()).entries()));
     }
 
-    private void know(AddressMap ways) {
+    private void updateRoutes(AddressMap ways) {
         if (!ways.equals(known)) {
             known = ways;
             routes.accept(ways);
         }
     }
 
-    List<NodeObservation> look(List<NodeObservation> answers) {
+    List<NodeObservation> complete(List<NodeObservation> answers) {
         if (answers.isEmpty()) {
             return answers;
         }
         List<NodeObservation> seen =
-                replication.look(MemberViews.withoutRemoved(MemberViews.withoutStrangers(answers, seeds, members)));
+                replication.assemble(MemberViews.withoutRemoved(MemberViews.withoutStrangers(answers, seeds, members)));
         found(seen);
         return seen;
     }

@@ -87,7 +87,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private final AtomicBoolean askedPermissions = new AtomicBoolean();
     private volatile Optional<List<Permission>> missing = Optional.empty();
     private volatile Optional<EventLog> events = Optional.empty();
-    private volatile Tunnel historyWay = Tunnel.NONE;
+    private volatile Tunnel historyTunnel = Tunnel.NONE;
     private volatile long drawnNanos = System.nanoTime() - HIDDEN_NANOS;
     private volatile BooleanSupplier migrating = () -> false;
     private volatile PastEvents past = PastEvents.NONE;
@@ -136,7 +136,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                         PollRhythm.REMOTE,
                         (id, announced) -> assembler.known().reachable(id, announced),
                         reachable -> settings.addressMap().announced(reachable),
-                        answers -> witness.note(NodeObservation.inGroups(assembler.look(answers), watch.latest()))),
+                        answers -> witness.note(NodeObservation.inGroups(assembler.complete(answers), watch.latest()))),
                 WallClock::micros,
                 () -> Surroundings.REMOTE);
         cluster.watchedBy(watch::latest);
@@ -183,7 +183,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     }
 
     /** From now on polls less often and keeps fewer snapshots while no window draws the deployment. Failures are still detected within a second. */
-    public void saveWhileHidden() {
+    public void throttleWhileHidden() {
         cluster.hideWhile(this::isHidden);
         watch.hideWhile(this::isHidden);
     }
@@ -194,7 +194,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     }
 
     @Override
-    public void untouched(boolean isUntouched) {
+    public void setUserIdle(boolean isUntouched) {
         boolean wasHidden = isHidden();
         drawnNanos = System.nanoTime();
         if (wasHidden) {
@@ -216,10 +216,10 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     /**
      * Sets the source of the recorded history.
      *
-     * @param way the tunnel to that history; belongs to the session from now on
+     * @param route the tunnel to that history; belongs to the session from now on
      */
-    public void offer(History recorded, Tunnel way) {
-        historyWay = way;
+    public void offer(History recorded, Tunnel route) {
+        historyTunnel = route;
         history = Optional.of(recorded);
     }
 
@@ -249,7 +249,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                 .collect(Collectors.toMap(
                         ClusterNode::id,
                         node -> gateway.forPolling()
-                                .own(routes().reachable(node.id(), node.address()))
+                                .ownCommands(routes().reachable(node.id(), node.address()))
                                 .answered()));
     }
 
@@ -351,9 +351,9 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     @Override
     public List<Permission> missing() {
         List<Permission> known = missing.orElse(List.of());
-        List<String> told = known.stream().map(Permission::command).toList();
+        List<String> knownCommands = known.stream().map(Permission::command).toList();
         Stream<Permission> noticed = listeners.troubles().denied().stream()
-                .filter(command -> !told.contains(command) && !command.startsWith("acl"))
+                .filter(command -> !knownCommands.contains(command) && !command.startsWith("acl"))
                 .map(command -> new Permission(command, Permission.Purpose.WATCH));
         List<Permission> all = new ArrayList<>(known);
         noticed.forEach(all::add);
@@ -401,7 +401,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     @Override
     public void close() {
         work.ifPresent(SessionWork::close);
-        historyWay.close();
+        historyTunnel.close();
         watch.close();
         cluster.close();
         events.ifPresent(log -> log.finish(timeline(), latest()));
@@ -435,8 +435,8 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         }
 
         @Override
-        public void reachedAt(AddressMap.Entry way) {
-            assembler.learn(way);
+        public void reachedAt(AddressMap.Entry route) {
+            assembler.learn(route);
         }
 
         @Override

@@ -51,7 +51,7 @@ public final class AddressGuess {
                 .filter(candidate -> !found.containsValue(candidate))
                 .limit(MAX_TRIES)
                 .toList();
-        gateway.guessed(tried, true);
+        gateway.markGuessed(tried, true);
         Map<NodeId, NodeAddress> guessed = new LinkedHashMap<>();
         NodeQueries.each(tried, address -> idAt(address, sought))
                 .forEach((address, id) -> id.ifPresent(known -> guessed.put(known, address)));
@@ -102,7 +102,7 @@ public final class AddressGuess {
                             .filter(node -> node.has(NodeFlag.MYSELF) && sought.contains(node.id()))
                             .findFirst()
                             .map(ClusterNode::id);
-                    id.ifPresent(known -> gateway.heard(address, view, Set.of()));
+                    id.ifPresent(known -> gateway.reportView(address, view, Set.of()));
                     return id;
                 })
                 .exceptionally(nonsense -> Optional.empty());

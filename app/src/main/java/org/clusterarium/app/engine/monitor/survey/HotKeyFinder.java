@@ -22,7 +22,7 @@ import org.clusterarium.model.investigate.ClientConnection;
 import org.clusterarium.model.investigate.HotKey;
 import org.clusterarium.model.investigate.HotKeySearch;
 import org.clusterarium.model.investigate.HotKeys;
-import org.clusterarium.model.investigate.KeyPlaces;
+import org.clusterarium.model.investigate.KeyPositions;
 import org.clusterarium.model.investigate.RequestSample;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
@@ -46,7 +46,7 @@ final class HotKeyFinder {
     }
 
     /** Returns the cheapest method that all servers support. */
-    HotKeys.Method way() {
+    HotKeys.Method cheapestMethod() {
         Collection<List<NodeReply>> answers = questions.replies(nodes, List.of(GET, POLICY)).values().stream()
                 .filter(replies -> replies.getFirst().answered())
                 .toList();
@@ -102,19 +102,19 @@ final class HotKeyFinder {
             }
         });
         counted.forEach((node, reply) -> {
-            List<HotKey> told = HotKey.parse(node, reply.getFirst());
-            long bytes = told.stream().mapToLong(HotKey::networkBytes).sum();
+            List<HotKey> reported = HotKey.parse(node, reply.getFirst());
+            long bytes = reported.stream().mapToLong(HotKey::networkBytes).sum();
             boolean isWrong = begun.contains(node)
                     && wire(before, node)
                             .overstatement(wire(after, node), bytes)
                             .isPresent();
             keys.addAll(
                     isWrong
-                            ? told.stream()
+                            ? reported.stream()
                                     .filter(key -> key.load() > 0)
                                     .map(HotKey::withoutNetworkBytes)
                                     .toList()
-                            : told);
+                            : reported);
         });
         questions.replies(begun, List.of(NodeCommand.of("HOTKEYS", "STOP"), NodeCommand.of("HOTKEYS", "RESET")));
         return keys;
@@ -149,18 +149,18 @@ final class HotKeyFinder {
     }
 
     private List<HotKey> requested(HotKeySearch search) {
-        KeyPlaces places = questions.ask(nodes.subList(0, 1), List.of(KeyPlaces.QUESTION)).values().stream()
-                .map(replies -> KeyPlaces.parse(replies.getFirst()))
+        KeyPositions places = questions.ask(nodes.subList(0, 1), List.of(KeyPositions.QUESTION)).values().stream()
+                .map(replies -> KeyPositions.parse(replies.getFirst()))
                 .findFirst()
-                .orElse(KeyPlaces.NONE);
+                .orElse(KeyPositions.NONE);
         Map<NodeAddress, List<ClientConnection>> clients = questions.connections();
         return onEach(NodeCommand.of("MONITOR"), node -> {
-            RequestSample sample = new RequestSample(places, HotKeySearch.ENOUGH);
+            RequestSample sample = new RequestSample(places, HotKeySearch.SAMPLE_SIZE);
             long began = System.nanoTime();
             NodeReply reply = gateway.monitor(
                     node,
                     search.most(),
-                    (bytes, length) -> !search.isStopped().getAsBoolean() && sample.take(bytes, length));
+                    (bytes, length) -> !search.isStopped().getAsBoolean() && sample.feed(bytes, length));
             return new Part(
                     reply,
                     HotKey.of(
@@ -194,13 +194,13 @@ final class HotKeyFinder {
 
     /** Asks a node how often each of its keys is used. Blocks. Reads database 0, as {@code redis-cli --hotkeys} does. */
     static final class FrequencyScan {
-        private static final String AT_ONCE = "500";
+        private static final String SCAN_COUNT = "500";
         /** After each batch, the scan pauses this many times as long as the batch took, to leave the server time for other clients. */
         private static final int REST = 4;
 
         private final ClusterGateway gateway;
         private final NodeAddress node;
-        private final PriorityQueue<HotKey> most = new PriorityQueue<>(Comparator.comparingLong(HotKey::load));
+        private final PriorityQueue<HotKey> hottest = new PriorityQueue<>(Comparator.comparingLong(HotKey::load));
 
         FrequencyScan(ClusterGateway gateway, NodeAddress node) {
             this.gateway = gateway;
@@ -213,7 +213,7 @@ final class HotKeyFinder {
             NodeReply answer;
             do {
                 long began = System.nanoTime();
-                answer = gateway.ask(node, NodeCommand.of("SCAN", cursor, "COUNT", AT_ONCE));
+                answer = gateway.ask(node, NodeCommand.of("SCAN", cursor, "COUNT", SCAN_COUNT));
                 if (!(answer instanceof NodeReply.Array page && page.items().size() == 2)) {
                     return answer;
                 }
@@ -233,16 +233,16 @@ final class HotKeyFinder {
             for (int i = 0; i < frequencies.size(); i++) {
                 // keys that were deleted meanwhile have no frequency
                 if (frequencies.get(i) instanceof NodeReply.Int frequency) {
-                    most.add(HotKey.of(node, questions.get(i).text(2), frequency.value()));
-                    if (most.size() > HotKeys.MAX) {
-                        most.remove();
+                    hottest.add(HotKey.of(node, questions.get(i).text(2), frequency.value()));
+                    if (hottest.size() > HotKeys.MAX) {
+                        hottest.remove();
                     }
                 }
             }
         }
 
         List<HotKey> keys() {
-            return new ArrayList<>(most);
+            return new ArrayList<>(hottest);
         }
     }
 }

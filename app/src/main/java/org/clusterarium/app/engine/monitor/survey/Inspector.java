@@ -55,7 +55,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.OrderTrial;
+import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotLoad;
 import org.clusterarium.model.topology.SlotSet;
@@ -92,7 +92,7 @@ public final class Inspector {
     }
 
     /** Sets a listener for the progress. The survey ends with a {@link CancellationException} when the listener no longer wants its result. */
-    public Inspector followedBy(SurveyProgress follower) {
+    public Inspector withProgress(SurveyProgress follower) {
         progress = follower;
         return this;
     }
@@ -121,7 +121,7 @@ public final class Inspector {
         List<NodeView> views = MemberViews.of(answers);
         if (views.isEmpty()) {
             boolean isLockedOut =
-                    troubles.now().stream().anyMatch(trouble -> trouble.kind().isOfLogin());
+                    troubles.now().stream().anyMatch(trouble -> trouble.kind().isLoginFailure());
             throw new RefusedException(isLockedOut ? PlanObstacle.NO_LOGIN : PlanObstacle.NO_NODE_ANSWERS);
         }
         ClusterTopology merged = MergedView.of(views);
@@ -130,9 +130,9 @@ public final class Inspector {
                 : SlotSet.EMPTY;
         nodes = answers.size();
         List<Details> details = details(answers, answer -> {
-            Details told = look(answer, merged, inQuestion, measures);
+            Details reported = inspectNode(answer, merged, inQuestion, measures);
             progress.reached(new SurveyProgress.Counts(nodesDone.incrementAndGet(), nodes, asked.get()));
-            return told;
+            return reported;
         });
         Map<NodeId, ServerState> facts = new TreeMap<>();
         Map<NodeId, Long> epochs = new TreeMap<>();
@@ -160,18 +160,18 @@ public final class Inspector {
     }
 
     /** Checks whether the servers would accept the Sentinels' commands, and which replicas hold no data. */
-    private Map<NodeId, OrderTrial> trials(List<NodeObservation> answers, Map<NodeId, ServerState> facts) {
-        Map<NodeAddress, OrderTrial> asked = SentinelTrials.ask(
+    private Map<NodeId, PromotionCheck> trials(List<NodeObservation> answers, Map<NodeId, ServerState> facts) {
+        Map<NodeAddress, PromotionCheck> asked = SentinelTrials.ask(
                 watcher, answers.stream().map(NodeObservation::address).toList());
-        Map<NodeId, OrderTrial> trials = new TreeMap<>();
+        Map<NodeId, PromotionCheck> trials = new TreeMap<>();
         for (NodeObservation answer : answers) {
             NodeInfo info = answer.info();
             ServerState master = facts.getOrDefault(AddressId.of(info.masterAddress()), ServerState.UNKNOWN);
             boolean isEmpty = !info.master() && !info.masterLinkUp() && info.keys() == 0 && master.keys() > 0;
-            OrderTrial trial = asked.getOrDefault(answer.address(), OrderTrial.FINE);
+            PromotionCheck trial = asked.getOrDefault(answer.address(), PromotionCheck.FINE);
             answer.id()
                     .ifPresent(id ->
-                            trials.put(id, new OrderTrial(trial.user(), trial.denied(), trial.missing(), isEmpty)));
+                            trials.put(id, new PromotionCheck(trial.user(), trial.denied(), trial.missing(), isEmpty)));
         }
         return trials;
     }
@@ -189,11 +189,12 @@ public final class Inspector {
             Figures figures,
             Optional<Map<Integer, Long>> held) {}
 
-    private static List<Details> details(List<NodeObservation> answers, Function<NodeObservation, Details> look) {
+    private static List<Details> details(
+            List<NodeObservation> answers, Function<NodeObservation, Details> inspectNode) {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<Details>> underWay = answers.stream()
                     .filter(answer -> answer.id().isPresent())
-                    .map(answer -> CompletableFuture.supplyAsync(() -> look.apply(answer), threads))
+                    .map(answer -> CompletableFuture.supplyAsync(() -> inspectNode.apply(answer), threads))
                     .toList();
             return underWay.stream().map(CompletableFuture::join).toList();
         } catch (CompletionException failed) {
@@ -201,7 +202,8 @@ public final class Inspector {
         }
     }
 
-    private Details look(NodeObservation answer, ClusterTopology merged, SlotSet inQuestion, Set<Measure> measures) {
+    private Details inspectNode(
+            NodeObservation answer, ClusterTopology merged, SlotSet inQuestion, Set<Measure> measures) {
         NodeId id = answer.id().orElseThrow();
         Map<String, String> configuration = configuration(answer);
         SlotSet owned = merged.slotsOf(id);
@@ -212,7 +214,7 @@ public final class Inspector {
                 ? Figures.NONE
                 : new SlotMeasurement(questions, answer.address(), owned).take(measures, TrafficSample.LIVE);
         boolean hasStrays =
-                merged.has(Capability.SLOTS) && measures.contains(Measure.KEYS) && holdsMore(answer, owned, figures);
+                merged.has(Capability.SLOTS) && measures.contains(Measure.KEYS) && hasStrayKeys(answer, owned, figures);
         SlotSet toCount = hasStrays ? SlotSet.ALL.minus(owned).plus(inQuestion) : inQuestion;
         boolean mayHold = isMaster && !isEmpty && !toCount.isEmpty();
         boolean hidesKeys = isMaster
@@ -257,7 +259,7 @@ public final class Inspector {
     }
 
     /** Whether a node has keys that are in none of its slots. */
-    private static boolean holdsMore(NodeObservation answer, SlotSet owned, Figures figures) {
+    private static boolean hasStrayKeys(NodeObservation answer, SlotSet owned, Figures figures) {
         long counted = figures.keys().orElse(Map.of()).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();
@@ -291,7 +293,7 @@ public final class Inspector {
             if (!users.isEmpty()) {
                 configuration.put(ConfigurationCheck.USERS, users);
             }
-            configuration.putAll(ReplicaLogin.settings(questions.ask(node, ReplicaLogin.QUESTIONS)));
+            configuration.putAll(ReplicaLogin.settings(questions.ask(node, ReplicaLogin.COMMANDS)));
         }
         return configuration;
     }
@@ -299,7 +301,7 @@ public final class Inspector {
     /** Reads the configuration parameters. Servers before 7.0 accept only one per CONFIG GET, as do some that merely report a newer version. */
     private List<NodeReply> configGet(NodeObservation server) {
         List<String> parameters = Stream.concat(
-                        ConfigurationCheck.asked().stream(), ReplicaSettingCheck.PARAMETERS.stream())
+                        ConfigurationCheck.polledParameters().stream(), ReplicaSettingCheck.PARAMETERS.stream())
                 .toList();
         if (ReportedVersion.named(server.info().version())
                 .filter(version -> version.isAtLeast(7, 0))
@@ -357,11 +359,11 @@ public final class Inspector {
     private static Optional<SlotLoad> load(List<Figures> all, Function<Figures, Optional<Map<Integer, Long>>> which) {
         long[] perSlot = new long[HashSlot.COUNT];
         for (Figures one : all) {
-            Optional<Map<Integer, Long>> told = which.apply(one);
-            if (told.isEmpty()) {
+            Optional<Map<Integer, Long>> reported = which.apply(one);
+            if (reported.isEmpty()) {
                 return Optional.empty();
             }
-            told.get().forEach((slot, value) -> perSlot[slot] = Math.min(value, SlotLoad.MAX_PER_SLOT));
+            reported.get().forEach((slot, value) -> perSlot[slot] = Math.min(value, SlotLoad.MAX_PER_SLOT));
         }
         return all.isEmpty() ? Optional.empty() : Optional.of(SlotLoad.of(perSlot));
     }

@@ -28,7 +28,7 @@ import org.clusterarium.model.topology.NodeAddress;
 
 /** Checks whether servers can join a deployment, with the conditions of redis-cli ({@code redis-cli.c}, clusterManagerNodeIsEmpty). Blocks. */
 public final class JoinCandidates {
-    private static final Pattern ARRIVAL = Pattern.compile("\\bladdr=\\[?([0-9a-fA-F.:]+)]?:[0-9]+\\b");
+    private static final Pattern LOCAL_ADDRESS = Pattern.compile("\\bladdr=\\[?([0-9a-fA-F.:]+)]?:[0-9]+\\b");
 
     private final ClusterGateway watcher;
     private final AddressMap routes;
@@ -74,13 +74,13 @@ public final class JoinCandidates {
      */
     public EmptyNode ask(NodeAddress address, Function<NodeAddress, String> hostOf) {
         String where = address.hostAndPort();
-        ClusterNode self = lonely(where, view(address, where));
+        ClusterNode self = requireAlone(where, view(address, where));
         if (!self.slots().isEmpty()) {
             throw new RefusedException(PlanObstacle.HAS_SLOTS, where);
         }
         NodeReply size = reply(address, "DBSIZE");
         if (!(size instanceof NodeReply.Int keys)) {
-            throw tellsNothing(where, size);
+            throw unusableReply(where, size);
         }
         if (keys.value() > 0) {
             throw new RefusedException(PlanObstacle.NOT_EMPTY, where, keys.value());
@@ -95,7 +95,7 @@ public final class JoinCandidates {
      */
     public EmptyNode askReturning(NodeAddress address, Function<NodeAddress, String> hostOf) {
         String where = address.hostAndPort();
-        return newcomer(address, lonely(where, view(address, where)), hostOf);
+        return newcomer(address, requireAlone(where, view(address, where)), hostOf);
     }
 
     private EmptyNode newcomer(NodeAddress address, ClusterNode self, Function<NodeAddress, String> hostOf) {
@@ -114,11 +114,11 @@ public final class JoinCandidates {
      */
     private EmptyNode askServer(NodeAddress address, Function<NodeAddress, String> hostOf) {
         String where = address.hostAndPort();
-        NodeReply told = reply(address, "INFO");
-        if (told instanceof NodeReply.Unreachable lost) {
+        NodeReply infoReply = reply(address, "INFO");
+        if (infoReply instanceof NodeReply.Unreachable lost) {
             throw new RefusedException(PlanObstacle.SILENT, where, lost.reason());
         }
-        InfoReply info = InfoReply.parse(told.text().orElseThrow(() -> tellsNothing(where, told)));
+        InfoReply info = InfoReply.parse(infoReply.text().orElseThrow(() -> unusableReply(where, infoReply)));
         NodeInfo figures = NodeInfo.of(info);
         if (info.number("cluster_enabled").orElse(0) != 0) {
             throw new RefusedException(PlanObstacle.IS_CLUSTER_NODE, where);
@@ -142,22 +142,22 @@ public final class JoinCandidates {
             throw new RefusedException(PlanObstacle.NO_CLUSTER_NODE, where);
         }
         try {
-            return ClusterNodesParser.parse(nodes.text().orElseThrow(() -> tellsNothing(where, nodes)));
+            return ClusterNodesParser.parse(nodes.text().orElseThrow(() -> unusableReply(where, nodes)));
         } catch (MalformedReplyException e) {
             throw new RefusedException(PlanObstacle.UNREADABLE, where, String.valueOf(e.getMessage()));
         }
     }
 
-    private static RefusedException tellsNothing(String where, NodeReply reply) {
-        String said = reply.complaint();
-        return switch (TroubleKind.ofError(said)) {
+    private static RefusedException unusableReply(String where, NodeReply reply) {
+        String errorText = reply.complaint();
+        return switch (TroubleKind.ofError(errorText)) {
             case PASSWORD_NEEDED, WRONG_PASSWORD, PASSWORD_NOT_WANTED ->
                 new RefusedException(PlanObstacle.LOGS_IN_OTHERWISE, where);
-            default -> new RefusedException(PlanObstacle.TELLS_NOTHING, where, said);
+            default -> new RefusedException(PlanObstacle.TELLS_NOTHING, where, errorText);
         };
     }
 
-    private static ClusterNode lonely(String where, ClusterTopology view) {
+    private static ClusterNode requireAlone(String where, ClusterTopology view) {
         ClusterNode self =
                 view.myself().orElseThrow(() -> new RefusedException(PlanObstacle.TELLS_NOTHING, where, "MYSELF"));
         if (view.nodes().size() > 1) {
@@ -173,7 +173,7 @@ public final class JoinCandidates {
             return new NodeAddress(mapped.host(), mapped.port(), self.busPort());
         }
         int port = self.port() > 0 ? self.port() : address.port();
-        String host = configuredHost(address).or(() -> arrival(address)).orElse(address.host());
+        String host = configuredHost(address).or(() -> localAddress(address)).orElse(address.host());
         return self.busPort() > 0 ? new NodeAddress(host, port, self.busPort()) : NodeAddress.of(host, port);
     }
 
@@ -185,10 +185,10 @@ public final class JoinCandidates {
     }
 
     /** Returns the server's local address of our connection. A loopback address is ignored, unless the server is on this machine. */
-    private Optional<String> arrival(NodeAddress address) {
+    private Optional<String> localAddress(NodeAddress address) {
         return reply(address, "CLIENT", "INFO")
                 .text()
-                .map(ARRIVAL::matcher)
+                .map(LOCAL_ADDRESS::matcher)
                 .filter(Matcher::find)
                 .map(matcher -> matcher.group(1))
                 .filter(host -> NodeAddress.isLoopback(address.host()) || !NodeAddress.isLoopback(host));

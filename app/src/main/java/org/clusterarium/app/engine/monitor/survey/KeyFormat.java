@@ -61,7 +61,7 @@ public record KeyFormat(Optional<ReportedVersion> version, Optional<RdbVersions>
         KeyFormat writer = formats.getOrDefault(source, UNKNOWN);
         for (NodeAddress target : targets) {
             KeyFormat reader = formats.getOrDefault(target, UNKNOWN);
-            if (reader.cannotRead(writer, RdbVersions::takesKeysOf)) {
+            if (reader.cannotRead(writer, RdbVersions::acceptsKeysOf)) {
                 throw new RefusedException(
                         PlanObstacle.KEYS_TOO_NEW,
                         source.hostAndPort(),

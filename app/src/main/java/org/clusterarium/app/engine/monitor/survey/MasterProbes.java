@@ -49,12 +49,12 @@ public final class MasterProbes {
     private static final Pattern PAUSED_ONCE = Pattern.compile("(?m)^cmdstat_client(\\|pause)?:");
 
     /** Number of samples. Clients write and delete meanwhile, so only a difference that appears in every sample counts. */
-    private static final int LOOKS = 3;
+    private static final int SAMPLES = 3;
 
     private static final NodeCommand KEYSPACE = NodeCommand.of("INFO", "keyspace");
     private static final NodeCommand STATE = NodeCommand.of("CLUSTER", "INFO");
     /** CLUSTER INFO fields that show a running atomic slot migration or its cleanup. During these, keys are hidden on purpose. */
-    private static final List<String> AT_WORK =
+    private static final List<String> ACTIVE_TASK_FIELDS =
             List.of("cluster_slot_migration_active_tasks", "cluster_slot_migration_active_trim_running");
 
     /** A refused write counts for this long as a sign that a client still tries to write. */
@@ -73,7 +73,7 @@ public final class MasterProbes {
             return 0;
         }
         long hidden = Long.MAX_VALUE;
-        for (int look = 0; look < LOOKS && hidden > 0; look++) {
+        for (int sample = 0; sample < SAMPLES && hidden > 0; sample++) {
             hidden = Math.min(hidden, difference(gateway, address, master));
         }
         return hidden;
@@ -97,14 +97,14 @@ public final class MasterProbes {
                 .mapToLong(count -> gateway.ask(address, count) instanceof NodeReply.Int keys ? keys.value() : 0)
                 .sum();
         long after = InfoReply.of(gateway.ask(address, KEYSPACE)).keys();
-        return shown.isEmpty() || isAtWork(gateway, address)
+        return shown.isEmpty() || isMigrating(gateway, address)
                 ? 0
                 : Math.max(0, Math.min(before, after) - shown.get() - arriving);
     }
 
-    private static boolean isAtWork(ClusterGateway gateway, NodeAddress address) {
+    private static boolean isMigrating(ClusterGateway gateway, NodeAddress address) {
         InfoReply state = InfoReply.of(gateway.ask(address, STATE));
-        return AT_WORK.stream().anyMatch(task -> state.number(task).orElse(0) > 0);
+        return ACTIVE_TASK_FIELDS.stream().anyMatch(task -> state.number(task).orElse(0) > 0);
     }
 
     /** Returns what keeps this master from accepting writes. A pause must be probed: most servers do not report it, and blocked clients may just wait for data (BLPOP). */
@@ -155,7 +155,7 @@ public final class MasterProbes {
     /** Whether a probe script gets no reply in time. A write pause also blocks scripts, even one that only reads. */
     private static boolean isHeldBack(NodeQueries questions, NodeAddress node) {
         return questions
-                        .askAside(node, AclRights.script("ping"))
+                        .sendOnSeparateConnection(node, AclRights.script("ping"))
                         .exceptionally(refused -> NodeReply.Text.of(""))
                         .toCompletableFuture()
                         .join()

@@ -25,7 +25,7 @@ import org.clusterarium.model.investigate.ConfigurationComparison;
 import org.clusterarium.model.investigate.HotKeySearch;
 import org.clusterarium.model.investigate.HotKeys;
 import org.clusterarium.model.investigate.Investigator;
-import org.clusterarium.model.investigate.KeyPlaces;
+import org.clusterarium.model.investigate.KeyPositions;
 import org.clusterarium.model.investigate.LatencyComparison;
 import org.clusterarium.model.investigate.Participation;
 import org.clusterarium.model.investigate.SlowCommand;
@@ -43,7 +43,7 @@ public final class NodeInvestigator implements Investigator {
     private static final NodeCommand CLIENTS = NodeCommand.of("INFO", "clients");
     private static final long BETWEEN_SAMPLES_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Access ways;
+    private final Access access;
     private final List<NodeAddress> nodes;
     private final Map<NodeAddress, Participation.Refusal> refusals = new LinkedHashMap<>();
     private final Map<NodeAddress, Long> crowded = new LinkedHashMap<>();
@@ -57,8 +57,8 @@ public final class NodeInvestigator implements Investigator {
     public record Access(WorkGateway gateway, SecretSupplier secrets) {}
 
     /** @param nodes the reachable addresses of the nodes */
-    public NodeInvestigator(Access ways, Collection<NodeAddress> nodes) {
-        this.ways = ways;
+    public NodeInvestigator(Access access, Collection<NodeAddress> nodes) {
+        this.access = access;
         this.nodes = List.copyOf(nodes);
     }
 
@@ -83,26 +83,26 @@ public final class NodeInvestigator implements Investigator {
     }
 
     @Override
-    public KeyPlaces keysOf(SlowLog log) {
+    public KeyPositions keysOf(SlowLog log) {
         Set<String> commands =
                 log.entries().stream().map(SlowCommand::command).collect(Collectors.toCollection(TreeSet::new));
         if (commands.isEmpty()) {
-            return KeyPlaces.NONE;
+            return KeyPositions.NONE;
         }
         NodeAddress server = log.entries().getFirst().node();
-        NodeCommand question = KeyPlaces.question(commands);
-        NodeReply reply = ways.gateway().forPolling().ask(server, question);
+        NodeCommand question = KeyPositions.question(commands);
+        NodeReply reply = access.gateway().forPolling().ask(server, question);
         if (!reply.isOk()) {
             refused(server, question, reply);
         }
-        return KeyPlaces.parse(reply);
+        return KeyPositions.parse(reply);
     }
 
     @Override
-    public ClientList clients(boolean also) {
+    public ClientList clients(boolean includeCrowded) {
         List<NodeAddress> asked = new ArrayList<>(nodes);
-        if (!also) {
-            crowded.putAll(crowds());
+        if (!includeCrowded) {
+            crowded.putAll(crowdedNodes());
             asked.removeAll(crowded.keySet());
         }
         long began = System.nanoTime();
@@ -116,22 +116,22 @@ public final class NodeInvestigator implements Investigator {
     }
 
     /** Nodes with more than {@link #MAX_CLIENTS}, and how many they have. */
-    private Map<NodeAddress, Long> crowds() {
-        Map<NodeAddress, Long> crowds = new LinkedHashMap<>();
+    private Map<NodeAddress, Long> crowdedNodes() {
+        Map<NodeAddress, Long> crowdedNodes = new LinkedHashMap<>();
         ask(nodes, List.of(CLIENTS)).forEach((node, replies) -> {
             long clients =
                     InfoReply.of(replies.getFirst()).number("connected_clients").orElse(0);
             if (clients > MAX_CLIENTS) {
-                crowds.put(node, clients);
+                crowdedNodes.put(node, clients);
             }
         });
-        return crowds;
+        return crowdedNodes;
     }
 
     /** The connections of each node that has few enough clients to ask for them. */
     Map<NodeAddress, List<ClientConnection>> connections() {
         List<NodeAddress> asked = new ArrayList<>(nodes);
-        asked.removeAll(crowds().keySet());
+        asked.removeAll(crowdedNodes().keySet());
         Map<NodeAddress, List<ClientConnection>> connections = new LinkedHashMap<>();
         samples(asked).forEach((node, sample) -> connections.put(node, sample.clients()));
         return connections;
@@ -146,10 +146,10 @@ public final class NodeInvestigator implements Investigator {
 
     @Override
     public ConfigurationComparison configuration() {
-        Map<NodeAddress, Map<String, String>> told = new LinkedHashMap<>();
+        Map<NodeAddress, Map<String, String>> byNode = new LinkedHashMap<>();
         ask(nodes, List.of(ConfigurationComparison.QUESTION))
-                .forEach((node, replies) -> told.put(node, ConfigurationComparison.parse(replies.getFirst())));
-        return ConfigurationComparison.of(told);
+                .forEach((node, replies) -> byNode.put(node, ConfigurationComparison.parse(replies.getFirst())));
+        return ConfigurationComparison.of(byNode);
     }
 
     @Override
@@ -167,7 +167,7 @@ public final class NodeInvestigator implements Investigator {
         int closed = 0;
         Map<NodeAddress, String> refused = new LinkedHashMap<>();
         for (ClientConnection client : clients) {
-            NodeReply reply = ways.gateway()
+            NodeReply reply = access.gateway()
                     .forSteps()
                     .ask(client.node(), NodeCommand.of("CLIENT", "KILL", "ID", client.text("id")));
             if (reply instanceof NodeReply.Error refusal) {
@@ -179,13 +179,13 @@ public final class NodeInvestigator implements Investigator {
     }
 
     @Override
-    public HotKeys.Method hotKeyWay() {
-        return new HotKeyFinder(this, ways.gateway(), nodes).way();
+    public HotKeys.Method hotKeyMethod() {
+        return new HotKeyFinder(this, access.gateway(), nodes).cheapestMethod();
     }
 
     @Override
     public HotKeys hotKeys(HotKeySearch search) {
-        return new HotKeyFinder(this, ways.gateway(), nodes).find(search);
+        return new HotKeyFinder(this, access.gateway(), nodes).find(search);
     }
 
     private <T> List<T> merged(List<NodeCommand> questions, BiFunction<NodeAddress, List<NodeReply>, List<T>> reading) {
@@ -216,15 +216,15 @@ public final class NodeInvestigator implements Investigator {
     }
 
     Map<NodeAddress, List<NodeReply>> replies(Collection<NodeAddress> asked, List<NodeCommand> questions) {
-        return NodeQueries.each(asked, node -> ways.gateway().forPolling().sendAll(node, questions));
+        return NodeQueries.each(asked, node -> access.gateway().forPolling().sendAll(node, questions));
     }
 
     private void refused(NodeAddress node, NodeCommand question, NodeReply reply) {
         Set<String> rights = new TreeSet<>();
         if (reply instanceof NodeReply.Error failure && failure.forbidsCommand()) {
-            rights.add(question.right());
+            rights.add(question.aclName());
         }
-        String user = ways.secrets().secretFor(node).flatMap(NodeSecret::user).orElse("default");
+        String user = access.secrets().secretFor(node).flatMap(NodeSecret::user).orElse("default");
         refusals.merge(node, new Participation.Refusal(user, rights, reply.complaint()), (before, now) -> {
             rights.addAll(before.rights());
             return new Participation.Refusal(user, rights, before.reason());

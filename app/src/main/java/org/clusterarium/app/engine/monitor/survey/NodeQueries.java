@@ -28,12 +28,12 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 public final class NodeQueries implements ClusterGateway {
     /** Maximum batch size. It is small, so that clients of the server hardly wait, and the gateway's queue still has room for the poller. */
-    private static final int AT_ONCE = 128;
+    private static final int MAX_BATCH = 128;
 
     private final ClusterGateway gateway;
     private final ExchangeListener listener;
     private final RequestPace pace;
-    private final IntConsumer asking;
+    private final IntConsumer beforeBatch;
 
     /** @param gateway not closed by this class */
     NodeQueries(ClusterGateway gateway, ExchangeListener listener) {
@@ -43,13 +43,13 @@ public final class NodeQueries implements ClusterGateway {
     /**
      * Creates rate-limited queries.
      *
-     * @param asking receives the size of each batch before it is sent, and may abort the work with an exception
+     * @param beforeBatch receives the size of each batch before it is sent, and may abort the work with an exception
      */
-    NodeQueries(ClusterGateway gateway, ExchangeListener listener, RequestPace pace, IntConsumer asking) {
+    NodeQueries(ClusterGateway gateway, ExchangeListener listener, RequestPace pace, IntConsumer beforeBatch) {
         this.gateway = gateway;
         this.listener = listener;
         this.pace = pace;
-        this.asking = asking;
+        this.beforeBatch = beforeBatch;
     }
 
     /** Begins the work for all nodes, then waits for each. The results are in the order of the nodes. */
@@ -86,15 +86,15 @@ public final class NodeQueries implements ClusterGateway {
     private List<NodeReply> inGroups(
             List<NodeCommand> questions, Function<List<NodeCommand>, Stream<NodeReply>> answers) {
         List<NodeReply> replies = new ArrayList<>();
-        int atOnce = Math.min(AT_ONCE, pace.atOnce());
+        int batchSize = Math.min(MAX_BATCH, pace.batchSize());
         while (replies.size() < questions.size()) {
             int from = replies.size();
-            int to = from == 0 ? 1 : Math.min(questions.size(), from + atOnce);
+            int to = from == 0 ? 1 : Math.min(questions.size(), from + batchSize);
             List<NodeCommand> group = questions.subList(from, to);
             pace.await(group.size());
-            asking.accept(group.size());
-            for (Iterator<NodeReply> told = answers.apply(group).iterator(); told.hasNext(); ) {
-                NodeReply reply = told.next();
+            beforeBatch.accept(group.size());
+            for (Iterator<NodeReply> received = answers.apply(group).iterator(); received.hasNext(); ) {
+                NodeReply reply = received.next();
                 if (!reply.answered()) {
                     return replies;
                 }
@@ -114,7 +114,7 @@ public final class NodeQueries implements ClusterGateway {
 
     @Override
     public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
-        ExchangeListener.Exchange exchange = ExchangeListener.Exchange.look(0, gateway.mode(), node, command);
+        ExchangeListener.Exchange exchange = ExchangeListener.Exchange.poll(0, gateway.mode(), node, command);
         return gateway.send(node, command).thenApply(reply -> {
             listener.answeredAll(List.of(exchange), List.of(reply));
             return reply;
@@ -126,7 +126,7 @@ public final class NodeQueries implements ClusterGateway {
         return gateway.sendAll(node, commands).thenApply(replies -> {
             listener.answeredAll(
                     commands.stream()
-                            .map(command -> ExchangeListener.Exchange.look(0, gateway.mode(), node, command))
+                            .map(command -> ExchangeListener.Exchange.poll(0, gateway.mode(), node, command))
                             .toList(),
                     replies);
             return replies;
@@ -134,8 +134,8 @@ public final class NodeQueries implements ClusterGateway {
     }
 
     @Override
-    public CompletionStage<NodeReply> askAside(NodeAddress node, NodeCommand question) {
-        return gateway.askAside(node, question);
+    public CompletionStage<NodeReply> sendOnSeparateConnection(NodeAddress node, NodeCommand question) {
+        return gateway.sendOnSeparateConnection(node, question);
     }
 
     @Override
@@ -149,33 +149,33 @@ public final class NodeQueries implements ClusterGateway {
         static final RequestPace FREE = new RequestPace(0, Integer.MAX_VALUE, () -> 0, nanos -> {});
 
         private final long nanosEach;
-        private final int atOnce;
+        private final int batchSize;
         private final LongSupplier nowNanos;
         private final LongConsumer sleep;
         private long nextNanos = Long.MIN_VALUE;
 
-        private RequestPace(long nanosEach, int atOnce, LongSupplier nowNanos, LongConsumer sleep) {
+        private RequestPace(long nanosEach, int batchSize, LongSupplier nowNanos, LongConsumer sleep) {
             this.nanosEach = nanosEach;
-            this.atOnce = atOnce;
+            this.batchSize = batchSize;
             this.nowNanos = nowNanos;
             this.sleep = sleep;
         }
 
         /**
-         * @param atOnce maximum number of commands per batch
+         * @param batchSize maximum number of commands per batch
          * @param nowNanos a monotonic clock
          * @param sleep waits for the given nanoseconds
          */
-        static RequestPace of(int perSecond, int atOnce, LongSupplier nowNanos, LongConsumer sleep) {
-            return new RequestPace(TimeUnit.SECONDS.toNanos(1) / perSecond, atOnce, nowNanos, sleep);
+        static RequestPace of(int perSecond, int batchSize, LongSupplier nowNanos, LongConsumer sleep) {
+            return new RequestPace(TimeUnit.SECONDS.toNanos(1) / perSecond, batchSize, nowNanos, sleep);
         }
 
-        public static RequestPace of(int perSecond, int atOnce) {
-            return of(perSecond, atOnce, System::nanoTime, LockSupport::parkNanos);
+        public static RequestPace of(int perSecond, int batchSize) {
+            return of(perSecond, batchSize, System::nanoTime, LockSupport::parkNanos);
         }
 
-        int atOnce() {
-            return atOnce;
+        int batchSize() {
+            return batchSize;
         }
 
         /** Blocks until this number of commands may be sent. */

@@ -33,11 +33,11 @@ public final class NodeTroubles implements ExchangeListener {
     }
 
     /** Returns the nodes that speak RESP, even if they refuse this user's login: a Sentinel may be among them. */
-    public List<NodeAddress> speaking(List<NodeAddress> nodes) {
+    public List<NodeAddress> speakingResp(List<NodeAddress> nodes) {
         return nodes.stream()
                 .filter(node -> {
                     Trouble trouble = troubles.get(node.withoutBus());
-                    return trouble == null || trouble.kind().isOfLogin();
+                    return trouble == null || trouble.kind().isLoginFailure();
                 })
                 .toList();
     }
@@ -46,7 +46,7 @@ public final class NodeTroubles implements ExchangeListener {
     public Optional<Trouble> ofLogin(List<NodeAddress> nodes) {
         return nodes.stream()
                 .map(node -> troubles.get(node.withoutBus()))
-                .filter(trouble -> trouble != null && trouble.kind().isOfLogin())
+                .filter(trouble -> trouble != null && trouble.kind().isLoginFailure())
                 .findFirst();
     }
 
@@ -80,7 +80,7 @@ public final class NodeTroubles implements ExchangeListener {
         TroubleKind kind = TroubleKind.ofError(failure.message());
         switch (kind) {
             case NO_PERMISSION -> {
-                denied.add(exchange.command().right());
+                denied.add(exchange.command().aclName());
                 answers(node, exchange);
             }
             case OTHER -> answers(node, exchange);

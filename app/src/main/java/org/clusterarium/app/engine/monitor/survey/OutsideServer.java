@@ -39,12 +39,12 @@ public final class OutsideServer {
      * @throws RefusedException if the server does not answer, or refuses INFO
      */
     public static SortedMap<Integer, Long> databases(ClusterGateway watcher, NodeAddress server) {
-        NodeReply told = watcher.ask(server, NodeCommand.of("INFO"));
-        return told.text()
+        NodeReply reply = watcher.ask(server, NodeCommand.of("INFO"));
+        return reply.text()
                 .map(info -> InfoReply.parse(info).keysByDatabase())
                 .orElseThrow(() -> new RefusedException(
-                        told instanceof NodeReply.Unreachable ? PlanObstacle.SILENT : PlanObstacle.TELLS_NOTHING,
+                        reply instanceof NodeReply.Unreachable ? PlanObstacle.SILENT : PlanObstacle.TELLS_NOTHING,
                         server.hostAndPort(),
-                        told.complaint()));
+                        reply.complaint()));
     }
 }

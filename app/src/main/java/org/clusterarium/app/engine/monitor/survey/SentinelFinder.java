@@ -30,7 +30,7 @@ public final class SentinelFinder {
 
     private static final long HELLO_MILLIS = 3_000;
     /** Maximum number of servers on which to listen for hello messages. */
-    private static final int MAX_HEARD = 2;
+    private static final int MAX_LISTENED_SERVERS = 2;
 
     private static final int MAX_PORT = 65_535;
     private static final NodeCommand CLIENTS = NodeCommand.of("CLIENT", "LIST");
@@ -53,7 +53,7 @@ public final class SentinelFinder {
     public List<NodeAddress> at(Collection<NodeAddress> servers) {
         Map<String, String> hosts = new LinkedHashMap<>();
         Set<Hello> greeted = new CopyOnWriteArraySet<>();
-        int heard = 0;
+        int listenedServers = 0;
         int expected = 0;
         for (NodeAddress server : servers) {
             NodeReply reply = gateway.forPolling()
@@ -70,10 +70,10 @@ public final class SentinelFinder {
                     && refused.message().startsWith("ERR unknown command");
             if (!connected.isEmpty() || isRenamed) {
                 listen(server, expected, greeted);
-                heard++;
+                listenedServers++;
             }
             // a server that pauses or refuses writes blocks hello messages too; then listen on another server
-            if (heard == MAX_HEARD || heard > 0 && greeted.size() >= expected) {
+            if (listenedServers == MAX_LISTENED_SERVERS || listenedServers > 0 && greeted.size() >= expected) {
                 break;
             }
         }
@@ -132,8 +132,8 @@ public final class SentinelFinder {
         });
         // these are only guesses: any client can name itself a Sentinel, and publish a hello message with any address
         // if it may publish
-        gateway.forPolling().guessed(greeted, false);
-        gateway.forPolling().guessed(connected, false);
+        gateway.forPolling().markGuessed(greeted, false);
+        gateway.forPolling().markGuessed(connected, false);
         Set<NodeAddress> found = new LinkedHashSet<>(connected);
         found.addAll(greeted);
         return new ArrayList<>(found);

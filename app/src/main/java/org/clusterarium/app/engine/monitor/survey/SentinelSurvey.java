@@ -75,7 +75,7 @@ public final class SentinelSurvey {
         Map<String, NodeAddress> next = new LinkedHashMap<>();
         before.all().forEach(one -> next.put(one.address().hostAndPort(), one.address()));
         first.forEach(address -> next.putIfAbsent(address.hostAndPort(), address));
-        Map<String, Optional<NodeId>> told = new LinkedHashMap<>();
+        Map<String, Optional<NodeId>> listedIds = new LinkedHashMap<>();
         while (!next.isEmpty() && reports.size() < MAX_SENTINELS) {
             List<NodeAddress> asked =
                     next.values().stream().limit(MAX_SENTINELS - reports.size()).toList();
@@ -83,8 +83,8 @@ public final class SentinelSurvey {
             NodeQueries.each(asked, this::read).forEach((address, answer) -> {
                 Optional<SentinelReport> report = answer.or(
                                 () -> Optional.ofNullable(earlier.get(address.hostAndPort()))
-                                        .map(SentinelReport::fallenSilent))
-                        .or(() -> Optional.ofNullable(told.get(address.hostAndPort()))
+                                        .map(SentinelReport::asUnreachable))
+                        .or(() -> Optional.ofNullable(listedIds.get(address.hostAndPort()))
                                 .map(id -> SentinelReport.silent(address, id)));
                 report.ifPresent(one -> reports.put(address.hostAndPort(), one));
             });
@@ -92,7 +92,7 @@ public final class SentinelSurvey {
                 for (InstanceReport other : others(one)) {
                     String address = other.address().hostAndPort();
                     if (!reports.containsKey(address)) {
-                        told.put(address, id(other.id()));
+                        listedIds.put(address, id(other.id()));
                         next.put(address, other.address());
                     }
                 }
@@ -166,51 +166,53 @@ public final class SentinelSurvey {
 
     /** Reads the report of one Sentinel. The result is empty if there is no reply, or the server is not a Sentinel. */
     private CompletionStage<Optional<SentinelReport>> read(NodeAddress address) {
-        NodeAddress way = routes.get().reachable(address).withoutBus();
-        return ask(way).thenCompose(replies -> reader.report(address, way, replies))
+        NodeAddress target = routes.get().reachable(address).withoutBus();
+        return ask(target)
+                .thenCompose(replies -> reader.report(address, target, replies))
                 .thenApply(found -> {
-                    found.ifPresent(report -> gateway.forPolling().heard(way, SentinelViews.known(report), Set.of()));
+                    found.ifPresent(
+                            report -> gateway.forPolling().reportView(target, SentinelViews.known(report), Set.of()));
                     return found;
                 })
                 .exceptionally(nonsense -> Optional.empty());
     }
 
     /** Asks without a login first: most Sentinels have no password even if the servers have one, and then they must not receive it. */
-    private CompletionStage<List<NodeReply>> ask(NodeAddress way) {
-        Long since = refused.get(way.hostAndPort());
+    private CompletionStage<List<NodeReply>> ask(NodeAddress target) {
+        Long since = refused.get(target.hostAndPort());
         if (since != null && nowMicros.getAsLong() - since < REFUSED_MICROS) {
             return CompletableFuture.completedStage(List.of(new NodeReply.Nil()));
         }
-        if (known.add(way.hostAndPort())) {
-            gateway.logIn(way, Optional.empty());
+        if (known.add(target.hostAndPort())) {
+            gateway.logIn(target, Optional.empty());
         }
         return gateway.forPolling()
-                .sendAll(way, SentinelReader.QUESTIONS)
+                .sendAll(target, SentinelReader.QUESTIONS)
                 .thenCompose(replies -> {
                     boolean wantsLogin = kind(replies) == TroubleKind.PASSWORD_NEEDED;
-                    return wantsLogin ? askWithLogin(way) : CompletableFuture.completedFuture(replies);
+                    return wantsLogin ? askWithLogin(target) : CompletableFuture.completedFuture(replies);
                 })
                 .thenApply(replies -> {
                     if (replies.getFirst() instanceof NodeReply.Array) {
-                        proven.add(way.hostAndPort());
-                    } else if (!proven.contains(way.hostAndPort())) {
+                        proven.add(target.hostAndPort());
+                    } else if (!proven.contains(target.hostAndPort())) {
                         // it may be a server that did not answer, or whose login is wrong
-                        known.remove(way.hostAndPort());
-                        gateway.logInAsUsual(way);
+                        known.remove(target.hostAndPort());
+                        gateway.logInAsUsual(target);
                     }
                     return replies;
                 });
     }
 
-    private CompletionStage<List<NodeReply>> askWithLogin(NodeAddress way) {
+    private CompletionStage<List<NodeReply>> askWithLogin(NodeAddress target) {
         if (login.isPresent()) {
-            gateway.logIn(way, login);
+            gateway.logIn(target, login);
         } else {
-            gateway.logInAsUsual(way);
+            gateway.logInAsUsual(target);
         }
-        return gateway.forPolling().sendAll(way, SentinelReader.QUESTIONS).thenApply(replies -> {
+        return gateway.forPolling().sendAll(target, SentinelReader.QUESTIONS).thenApply(replies -> {
             if (kind(replies) == TroubleKind.WRONG_PASSWORD) {
-                refused.put(way.hostAndPort(), nowMicros.getAsLong());
+                refused.put(target.hostAndPort(), nowMicros.getAsLong());
             }
             return replies;
         });

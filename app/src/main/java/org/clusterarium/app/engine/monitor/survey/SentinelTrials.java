@@ -14,7 +14,7 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.model.topology.OrderTrial;
+import org.clusterarium.model.topology.PromotionCheck;
 
 /**
  * Checks whether servers would accept the commands of the Sentinels that are connected to them. It uses ACL DRYRUN (since 7.0) and COMMAND INFO; neither changes
@@ -42,7 +42,7 @@ public final class SentinelTrials {
     private SentinelTrials() {}
 
     /** Checks all servers in parallel. Blocks. */
-    public static Map<NodeAddress, OrderTrial> ask(ClusterGateway gateway, List<NodeAddress> servers) {
+    public static Map<NodeAddress, PromotionCheck> ask(ClusterGateway gateway, List<NodeAddress> servers) {
         return NodeQueries.each(servers, server -> ask(gateway, server, FAILOVER));
     }
 
@@ -51,17 +51,17 @@ public final class SentinelTrials {
      *
      * @param rights command names as in ACL rules
      */
-    public static CompletionStage<OrderTrial> ask(ClusterGateway gateway, NodeAddress server, List<String> rights) {
+    public static CompletionStage<PromotionCheck> ask(ClusterGateway gateway, NodeAddress server, List<String> rights) {
         return gateway.sendAll(server, QUESTIONS)
                 .thenCompose(replies -> {
                     Set<String> missing = missing(replies.get(1));
                     Matcher user = USER.matcher(replies.get(0).text().orElse(""));
                     return user.find()
                             ? denied(gateway, server, user.group(1), rights)
-                                    .thenApply(denied -> new OrderTrial(user.group(1), denied, missing, false))
-                            : CompletableFuture.completedStage(new OrderTrial("", Set.of(), missing, false));
+                                    .thenApply(denied -> new PromotionCheck(user.group(1), denied, missing, false))
+                            : CompletableFuture.completedStage(new PromotionCheck("", Set.of(), missing, false));
                 })
-                .exceptionally(refused -> OrderTrial.FINE);
+                .exceptionally(refused -> PromotionCheck.FINE);
     }
 
     private static Set<String> missing(NodeReply commands) {
@@ -80,7 +80,7 @@ public final class SentinelTrials {
     private static CompletionStage<Set<String>> denied(
             ClusterGateway gateway, NodeAddress server, String user, List<String> rights) {
         List<NodeCommand> questions =
-                rights.stream().map(right -> AclRights.question(user, right)).toList();
+                rights.stream().map(right -> AclRights.dryRun(user, right)).toList();
         return gateway.send(server, questions.getFirst())
                 .thenCompose(first -> first instanceof NodeReply.Text
                         ? gateway.sendAll(server, questions)

@@ -38,7 +38,7 @@ final class SlotMeasurement {
     /** Up to this average number of keys per slot, all keys are measured, because one big key can outweigh all others together. */
     private static final long FEW_KEYS_PER_SLOT = 4;
     /** A slot whose estimate exceeds the median by this factor is measured key by key. Otherwise one sampled big key would count for all its keys. */
-    private static final int STANDS_OUT = 10;
+    private static final int OUTLIER_FACTOR = 10;
 
     /** Maximum number of keys sampled per slot; observe mode permits no more. */
     private static final long MAX_SAMPLED_KEYS = 1_000;
@@ -174,7 +174,7 @@ final class SlotMeasurement {
             return Optional.empty();
         }
         if (!isFew) {
-            perKey.putAll(bytesPerKey(standingOut(keys, perKey), slot -> keys.getOrDefault(slot, 0L)));
+            perKey.putAll(bytesPerKey(outliers(keys, perKey), slot -> keys.getOrDefault(slot, 0L)));
         }
         double average = perKey.values().stream()
                 .mapToDouble(Double::doubleValue)
@@ -185,7 +185,7 @@ final class SlotMeasurement {
         return Optional.of(bytes);
     }
 
-    private static List<Integer> standingOut(Map<Integer, Long> keys, Map<Integer, Double> perKey) {
+    private static List<Integer> outliers(Map<Integer, Long> keys, Map<Integer, Double> perKey) {
         Map<Integer, Double> bytes = new TreeMap<>();
         perKey.forEach((slot, each) -> bytes.put(slot, each * keys.getOrDefault(slot, 0L)));
         double usual = bytes.values().stream()
@@ -194,7 +194,7 @@ final class SlotMeasurement {
                 .findFirst()
                 .orElse(0.0);
         return bytes.keySet().stream()
-                .filter(slot -> bytes.getOrDefault(slot, 0.0) > STANDS_OUT * usual)
+                .filter(slot -> bytes.getOrDefault(slot, 0.0) > OUTLIER_FACTOR * usual)
                 .filter(slot -> keys.getOrDefault(slot, 0L) <= MAX_SAMPLED_KEYS)
                 .toList();
     }
@@ -260,11 +260,11 @@ final class SlotMeasurement {
         /**
          * Returns the bytes per second of each slot.
          *
-         * @param look reads the cumulative bytes of all slots
+         * @param readSums reads the cumulative bytes of all slots
          * @return empty if a reading failed, or a counter was reset meanwhile
          */
-        Optional<Map<Integer, Long>> take(Supplier<Optional<Map<Integer, Long>>> look) {
-            Optional<Map<Integer, Long>> before = look.get();
+        Optional<Map<Integer, Long>> take(Supplier<Optional<Map<Integer, Long>>> readSums) {
+            Optional<Map<Integer, Long>> before = readSums.get();
             if (before.isEmpty()) {
                 return Optional.empty();
             }
@@ -272,7 +272,7 @@ final class SlotMeasurement {
             for (long left = NANOS; left > 0; left = NANOS - (nowNanos.getAsLong() - began)) {
                 sleep.accept(left);
             }
-            Map<Integer, Long> after = look.get().orElse(Map.of());
+            Map<Integer, Long> after = readSums.get().orElse(Map.of());
             long micros = TimeUnit.NANOSECONDS.toMicros(nowNanos.getAsLong() - began);
             Map<Integer, Long> rates = new TreeMap<>();
             before.get()

@@ -56,11 +56,11 @@ final class SlotRound {
     /**
      * Measures every slot once. Blocks.
      *
-     * @param goesOn asked before every stretch
+     * @param shouldContinue asked before every stretch
      */
-    void walk(List<Owner> owners, BooleanSupplier goesOn) {
+    void walk(List<Owner> owners, BooleanSupplier shouldContinue) {
         for (Owner stretch : inTurns(owners)) {
-            if (!goesOn.getAsBoolean()) {
+            if (!shouldContinue.getAsBoolean()) {
                 return;
             }
             boolean isSilent = troubles.now().stream()
@@ -74,9 +74,9 @@ final class SlotRound {
 
     private static List<Owner> inTurns(List<Owner> owners) {
         List<List<Owner>> stretches = owners.stream().map(SlotRound::stretches).toList();
-        int most = stretches.stream().mapToInt(List::size).max().orElse(0);
+        int maxTurns = stretches.stream().mapToInt(List::size).max().orElse(0);
         List<Owner> turns = new ArrayList<>();
-        for (int turn = 0; turn < most; turn++) {
+        for (int turn = 0; turn < maxTurns; turn++) {
             for (List<Owner> one : stretches) {
                 if (turn < one.size()) {
                     turns.add(one.get(turn));
@@ -107,7 +107,7 @@ final class SlotRound {
             board.miss(isDenied("cluster|slot-stats") ? Gap.DENIED : Gap.NOT_OFFERED);
             return;
         }
-        Optional<Map<Integer, Long>> told = switch (measure) {
+        Optional<Map<Integer, Long>> measured = switch (measure) {
             case KEYS -> slots.take(EnumSet.of(measure), stats).keys();
             case BYTES -> slots.take(EnumSet.of(measure), stats).bytes();
             case TRAFFIC -> stats.flatMap(slots::trafficSums);
@@ -116,10 +116,10 @@ final class SlotRound {
         int any = stretch.slots().ranges().getFirst().first();
         boolean isSampled = measure == Measure.BYTES
                 && stats.filter(known -> known.bytes(any).isPresent()).isEmpty();
-        told.ifPresent(values -> board.write(values, nowMicros.getAsLong(), isSampled));
-        if (told.isEmpty() && measure == Measure.TRAFFIC) {
+        measured.ifPresent(values -> board.write(values, nowMicros.getAsLong(), isSampled));
+        if (measured.isEmpty() && measure == Measure.TRAFFIC) {
             board.miss(Gap.SWITCHED_OFF);
-        } else if (told.isEmpty() && (isDenied("cluster|countkeysinslot") || isDenied("memory|usage"))) {
+        } else if (measured.isEmpty() && (isDenied("cluster|countkeysinslot") || isDenied("memory|usage"))) {
             board.miss(Gap.DENIED);
         }
     }
@@ -137,13 +137,13 @@ final class SlotRound {
         private final long[] sumMicros = new long[HashSlot.COUNT];
         private boolean estimate;
         private Optional<Gap> gap = Optional.empty();
-        private SlotReadings told;
+        private SlotReadings measured;
         private boolean isNewer;
 
         SlotBoard(Measure measure) {
             this.measure = measure;
             Arrays.fill(values, SlotReadings.UNKNOWN);
-            told = SlotReadings.none(measure);
+            measured = SlotReadings.none(measure);
         }
 
         Measure measure() {
@@ -153,10 +153,10 @@ final class SlotRound {
         /** The latest readings. Returns the same object while nothing was written. */
         synchronized SlotReadings readings() {
             if (isNewer) {
-                told = new SlotReadings(measure, values, takenMicros, estimate, gap);
+                measured = new SlotReadings(measure, values, takenMicros, estimate, gap);
                 isNewer = false;
             }
-            return told;
+            return measured;
         }
 
         /**

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Measures all slots repeatedly while a view shows them, and otherwise not at all. Each master gets at most {@link #PER_MASTER} cheap commands per second, in
- * batches of at most {@link #AT_ONCE}.
+ * batches of at most {@link #MAX_BATCH}.
  */
 public final class SlotRounds implements SlotGauge, AutoCloseable {
     /** Commands per second and master: about a hundredth of what one redis-server answers without a pipeline. */
@@ -38,7 +38,7 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
      */
     private static final int CENSUS_PER_SECOND = 500;
 
-    static final int AT_ONCE = 64;
+    static final int MAX_BATCH = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(SlotRounds.class);
     private static final long REST_MILLIS = 2_000;
@@ -51,7 +51,7 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     /** Empty until a view asks: a board takes almost a megabyte. */
     private volatile Optional<SlotBoard> board = Optional.empty();
 
-    private volatile long glancedMicros;
+    private volatile long lastRequestMicros;
     private volatile boolean closed;
     private boolean walking;
 
@@ -73,8 +73,8 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     }
 
     @Override
-    public synchronized SlotReadings look(Measure measure) {
-        glancedMicros = nowMicros.getAsLong();
+    public synchronized SlotReadings poll(Measure measure) {
+        lastRequestMicros = nowMicros.getAsLong();
         if (board.filter(known -> known.measure() == measure).isEmpty()) {
             board = Optional.of(new SlotBoard(measure));
             wakeUps.offer(true);
@@ -92,7 +92,7 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
      */
     public SlotSample census(DeploymentSnapshot now) {
         SlotBoard counts = new SlotBoard(Measure.KEYS);
-        new SlotRound(counts, watcher, RequestPace.of(CENSUS_PER_SECOND, AT_ONCE), nowMicros)
+        new SlotRound(counts, watcher, RequestPace.of(CENSUS_PER_SECOND, MAX_BATCH), nowMicros)
                 .walk(
                         SlotRound.owners(now.topology(), reachable),
                         () -> !Thread.currentThread().isInterrupted());
@@ -106,7 +106,7 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     }
 
     private void walk() {
-        while (goesOn()) {
+        while (shouldContinue()) {
             try {
                 board.ifPresent(this::round);
             } catch (RuntimeException e) {
@@ -120,19 +120,19 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
         }
     }
 
-    private synchronized boolean goesOn() {
+    private synchronized boolean shouldContinue() {
         walking = isWatched();
         return walking;
     }
 
     private boolean isWatched() {
-        return !closed && nowMicros.getAsLong() - glancedMicros <= GLANCE_MICROS;
+        return !closed && nowMicros.getAsLong() - lastRequestMicros <= IDLE_TIMEOUT_MICROS;
     }
 
     private void round(SlotBoard wanted) {
         List<SlotRound.Owner> owners = SlotRound.owners(topology.get(), reachable);
         int perSecond = Math.min(MAX_PER_SECOND, PER_MASTER * Math.max(1, owners.size()));
-        new SlotRound(wanted, watcher, RequestPace.of(perSecond, AT_ONCE), nowMicros)
+        new SlotRound(wanted, watcher, RequestPace.of(perSecond, MAX_BATCH), nowMicros)
                 .walk(owners, () -> isWatched() && board.equals(Optional.of(wanted)));
     }
 }

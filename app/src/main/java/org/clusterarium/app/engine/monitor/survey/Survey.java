@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 
 /** Discovers the nodes of a deployment: asks the seeds, then the nodes that they name, until no new one is named. Blocks. */
 public final class Survey {
-    private static final int LARGEST_DEPLOYMENT = 1_000;
+    private static final int MAX_NODES = 1_000;
 
     private final NodeReader reader;
     private final AddressMap routes;
@@ -49,13 +49,13 @@ public final class Survey {
         Set<NodeAddress> asked = new LinkedHashSet<>();
         Collection<NodeAddress> next =
                 seeds.stream().map(NodeAddress::withoutBus).distinct().toList();
-        while (!next.isEmpty() && asked.size() < LARGEST_DEPLOYMENT) {
+        while (!next.isEmpty() && asked.size() < MAX_NODES) {
             asked.addAll(next);
             NodeQueries.each(next, address -> reader.read(address, Optional.empty()))
                     .forEach((address, answer) -> answer.ifPresent(observation -> answers.put(address, observation)));
             next = unasked(asked);
         }
-        return new ReplicationAssembler().look(List.copyOf(answers.values()));
+        return new ReplicationAssembler().assemble(List.copyOf(answers.values()));
     }
 
     private Collection<NodeAddress> unasked(Set<NodeAddress> asked) {
@@ -66,8 +66,8 @@ public final class Survey {
             for (ClusterNode node : answer.view().nodes()) {
                 NodeAddress address =
                         routes.reachable(node.id(), node.address()).withoutBus();
-                boolean somewhere = !address.host().isEmpty() && address.port() > 0;
-                if (somewhere && !known.contains(node.id()) && !asked.contains(address)) {
+                boolean hasAddress = !address.host().isEmpty() && address.port() > 0;
+                if (hasAddress && !known.contains(node.id()) && !asked.contains(address)) {
                     next.add(address);
                 }
             }
@@ -90,20 +90,20 @@ public final class Survey {
          * @param watcher a gateway that takes reachable addresses
          */
         public static MappedSurvey of(ClusterGateway watcher, List<NodeAddress> seeds, AddressMap given) {
-            List<NodeObservation> answers = look(watcher, seeds, given);
+            List<NodeObservation> answers = surveyMembers(watcher, seeds, given);
             NodeLocations found = NodeLocations.of(answers);
-            AddressMap routes = given.with(AddressMap.of(found.ways()).entries());
-            if (!found.isElsewhere() || !found.isIncomplete()) {
+            AddressMap routes = given.with(AddressMap.of(found.routes()).entries());
+            if (!found.isInOtherNetwork() || !found.isIncomplete()) {
                 return new MappedSurvey(answers, routes, AddressMap.EMPTY);
             }
             List<AddressMap.Entry> guessed = new ArrayList<>(AddressMap.of(
-                            new AddressGuess(watcher, seeds).complete(found).ways())
+                            new AddressGuess(watcher, seeds).complete(found).routes())
                     .entries());
             guessed.removeAll(routes.entries());
             AddressMap all = routes.with(guessed);
             return guessed.isEmpty()
                     ? new MappedSurvey(answers, routes, AddressMap.EMPTY)
-                    : new MappedSurvey(look(watcher, seeds, all), all, new AddressMap(guessed));
+                    : new MappedSurvey(surveyMembers(watcher, seeds, all), all, new AddressMap(guessed));
         }
 
         /** Where the seeds and all members are reached, whether they answer or not, as {@code host:port}. */
@@ -125,9 +125,9 @@ public final class Survey {
         public List<NodeAddress> unvisited(AddressMap given) {
             NodeLocations found = NodeLocations.of(answers);
             List<NodeAddress> unvisited = new ArrayList<>();
-            for (NodeRoute way : found.isElsewhere() ? List.<NodeRoute>of() : found.ways()) {
-                if (way.isMapped() && given.reachable(way.announced()).equals(way.announced())) {
-                    unvisited.add(way.announced());
+            for (NodeRoute route : found.isInOtherNetwork() ? List.<NodeRoute>of() : found.routes()) {
+                if (route.isMapped() && given.reachable(route.announced()).equals(route.announced())) {
+                    unvisited.add(route.announced());
                 }
             }
             return unvisited;
@@ -141,7 +141,8 @@ public final class Survey {
                     .toList();
         }
 
-        private static List<NodeObservation> look(ClusterGateway watcher, List<NodeAddress> seeds, AddressMap routes) {
+        private static List<NodeObservation> surveyMembers(
+                ClusterGateway watcher, List<NodeAddress> seeds, AddressMap routes) {
             return MemberViews.withoutStrangers(
                     new Survey(watcher, routes).of(seeds),
                     seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toSet()),

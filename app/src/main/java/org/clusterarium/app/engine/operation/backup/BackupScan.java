@@ -92,7 +92,7 @@ public final class BackupScan {
     }
 
     /** Keys of a file that have not expired by now. */
-    static long livingKeys(BackupFiles.Shard shard, boolean withoutModules) throws IOException {
+    static long unexpiredKeys(BackupFiles.Shard shard, boolean withoutModules) throws IOException {
         Shard found = Shard.read(shard, System.currentTimeMillis());
         return withoutModules ? found.keys : found.modules.values().stream().reduce(found.keys, Long::sum);
     }
@@ -120,7 +120,7 @@ public final class BackupScan {
     private static final class Shard {
         private static final int MAX_VERSIONS = 256;
         /** Estimated memory overhead per key in bytes, for files that lack the {@code used-mem} field. */
-        private static final int BESIDE = 60;
+        private static final int KEY_OVERHEAD_BYTES = 60;
 
         private final long[] versions = new long[MAX_VERSIONS];
         private final String[] examples = new String[MAX_VERSIONS];
@@ -151,7 +151,7 @@ public final class BackupScan {
                 String memory = file.aux().getOrDefault("used-mem", "");
                 found.memoryBytes = memory.matches("[0-9]{1,18}")
                         ? Long.parseLong(memory)
-                        : Arrays.stream(found.bytes).sum() + BESIDE * found.keys;
+                        : Arrays.stream(found.bytes).sum() + KEY_OVERHEAD_BYTES * found.keys;
                 return found;
             }
         }

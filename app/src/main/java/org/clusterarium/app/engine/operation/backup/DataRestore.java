@@ -40,10 +40,10 @@ public final class DataRestore {
     /** How long a server may be silent while it is at work on a large value. */
     private static final long SILENCE_MILLIS = 30_000;
 
-    private static final List<String> MOVED = List.of("MOVED", "ASK", "READONLY");
+    private static final List<String> REDIRECT_CODES = List.of("MOVED", "ASK", "READONLY");
 
     /** Obstacles that are transient during a failover. */
-    private static final Set<PlanObstacle> PASSING = Set.of(PlanObstacle.NO_OWNER, PlanObstacle.GIVES_NO_ANSWER);
+    private static final Set<PlanObstacle> TRANSIENT = Set.of(PlanObstacle.NO_OWNER, PlanObstacle.GIVES_NO_ANSWER);
 
     private final TargetCluster cluster;
     private final DataSource data;
@@ -56,7 +56,7 @@ public final class DataRestore {
 
     private volatile boolean isStopping;
     /** Whether the pipelines to all masters have failed, so that reading on is useless. */
-    private volatile boolean isVain;
+    private volatile boolean allPipelinesFailed;
 
     private volatile Optional<Reason> awaited = Optional.empty();
 
@@ -116,7 +116,7 @@ public final class DataRestore {
                 cluster.loadFunctions(functions(shards), owners);
                 trouble = send(shards, wanted, owners);
             } catch (RefusedException refused) {
-                if (!PASSING.contains(refused.reason().what())) {
+                if (!TRANSIENT.contains(refused.reason().what())) {
                     throw refused;
                 }
                 trouble = Optional.of(refused.reason());
@@ -156,8 +156,8 @@ public final class DataRestore {
     }
 
     private void waitFor(Reason trouble, long sinceNanos) throws IOException {
-        Reason why = PASSING.contains(trouble.what()) ? trouble : Reason.of(PlanObstacle.TARGET_SAYS, trouble);
-        boolean isTransient = trouble.what() != PlanObstacle.SAID || passes(new NodeReply.Error(trouble.text()));
+        Reason why = TRANSIENT.contains(trouble.what()) ? trouble : Reason.of(PlanObstacle.TARGET_SAYS, trouble);
+        boolean isTransient = trouble.what() != PlanObstacle.SAID || isRetryable(new NodeReply.Error(trouble.text()));
         if (!isTransient || System.nanoTime() - sinceNanos > TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS)) {
             throw new RefusedException(why);
         }
@@ -166,8 +166,9 @@ public final class DataRestore {
         pause();
     }
 
-    private static boolean passes(NodeReply.Error error) {
-        return MigrateCommand.Outcome.of(error) == MigrateCommand.Outcome.TRY_AGAIN || MOVED.contains(error.code());
+    private static boolean isRetryable(NodeReply.Error error) {
+        return MigrateCommand.Outcome.of(error) == MigrateCommand.Outcome.TRY_AGAIN
+                || REDIRECT_CODES.contains(error.code());
     }
 
     private static void pause() throws IOException {
@@ -195,15 +196,15 @@ public final class DataRestore {
         try {
             read(shards, wanted, Arrays.stream(owners).map(pipelines::get).toList(), List.copyOf(pipelines.values()));
             for (MasterPipeline pipeline : pipelines.values()) {
-                while (!isStopping && !pipeline.isOver(PAUSE_MILLIS)) {
-                    pipeline.mustMove(SILENCE_MILLIS);
+                while (!isStopping && !pipeline.awaitFinished(PAUSE_MILLIS)) {
+                    pipeline.failIfStalled(SILENCE_MILLIS);
                     progressed.run();
                 }
             }
             wanted.stream()
                     .filter(slot -> !isStopping
                             && Objects.requireNonNull(pipelines.get(owners[slot]))
-                                    .isWhole())
+                                    .isHealthy())
                     .forEach(slot -> holders[slot] = owners[slot]);
             return pipelines.values().stream()
                     .flatMap(pipeline -> pipeline.failure().stream())
@@ -216,18 +217,18 @@ public final class DataRestore {
     private void read(
             List<BackupFiles.Shard> shards, BitSet wanted, List<MasterPipeline> bySlot, List<MasterPipeline> all)
             throws IOException {
-        isVain = false;
+        allPipelinesFailed = false;
         try (WorkerPool workers = new WorkerPool()) {
             List<Future<ShardUpload.Sent>> reads = new ArrayList<>();
             for (BackupFiles.Shard shard : shards) {
-                ShardUpload upload =
-                        new ShardUpload(shard, wanted, step.withoutModules(), bySlot, () -> isStopping || isVain);
+                ShardUpload upload = new ShardUpload(
+                        shard, wanted, step.withoutModules(), bySlot, () -> isStopping || allPipelinesFailed);
                 reads.add(workers.submit(upload::run));
             }
             for (Future<ShardUpload.Sent> read : reads) {
                 while (!WorkerPool.isDone(read, PAUSE_MILLIS)) {
-                    all.forEach(pipeline -> pipeline.mustMove(SILENCE_MILLIS));
-                    isVain = all.stream().noneMatch(MasterPipeline::isWhole);
+                    all.forEach(pipeline -> pipeline.failIfStalled(SILENCE_MILLIS));
+                    allPipelinesFailed = all.stream().noneMatch(MasterPipeline::isHealthy);
                     progressed.run();
                 }
                 ShardUpload.Sent now = WorkerPool.result(read);
@@ -249,7 +250,7 @@ public final class DataRestore {
                     .sum();
             long expected = Arrays.stream(shard.counts()).asLongStream().sum();
             if (there < expected && shard.expires()) {
-                expected = BackupScan.livingKeys(shard.shard(), step.withoutModules());
+                expected = BackupScan.unexpiredKeys(shard.shard(), step.withoutModules());
             }
             if (there < expected) {
                 String file = shard.shard().file().getFileName().toString();

@@ -22,21 +22,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class MasterPipeline {
     /** Queue capacity in batches, so that the server never waits for us. */
-    private static final int WAITING = 4;
+    private static final int QUEUE_CAPACITY = 4;
 
-    private static final Load END = new Load(new CommandBuffer(), 0, 0, 0);
+    private static final Batch END = new Batch(new CommandBuffer(), 0, 0, 0);
 
     /** Approximate size of a batch. */
-    static final int LOAD_BYTES = 128 << 10;
+    static final int BATCH_BYTES = 128 << 10;
 
     private static final long IDLE = Long.MIN_VALUE;
 
     private final KeyWriter writer;
     private final AtomicLong sentKeys;
-    private final BlockingQueue<Load> loads = new ArrayBlockingQueue<>(WAITING);
-    private final BlockingQueue<CommandBuffer> empty = new ArrayBlockingQueue<>(2 * WAITING);
+    private final BlockingQueue<Batch> batches = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
+    private final BlockingQueue<CommandBuffer> empty = new ArrayBlockingQueue<>(2 * QUEUE_CAPACITY);
     /** Held while one command is split over several batches. */
-    private final ReentrantLock turn = new ReentrantLock();
+    private final ReentrantLock writeLock = new ReentrantLock();
 
     private final Thread thread;
     private boolean isEnding;
@@ -50,7 +50,7 @@ final class MasterPipeline {
      * @param replies number of replies expected
      * @param keys number of keys that the commands write
      */
-    record Load(CommandBuffer commands, int replies, long keys, int database) {}
+    record Batch(CommandBuffer commands, int replies, long keys, int database) {}
 
     /** @param sentKeys counter that is increased by the keys that the server confirms */
     MasterPipeline(KeyWriter writer, AtomicLong sentKeys) {
@@ -62,24 +62,24 @@ final class MasterPipeline {
     /** An empty buffer; it comes back with {@link #put}. */
     CommandBuffer buffer() {
         CommandBuffer known = empty.poll();
-        return known == null ? new CommandBuffer(2 * LOAD_BYTES) : known;
+        return known == null ? new CommandBuffer(2 * BATCH_BYTES) : known;
     }
 
     /** The lock to hold while a command spans several batches. It keeps out the batches of other threads. */
-    ReentrantLock turn() {
-        return turn;
+    ReentrantLock writeLock() {
+        return writeLock;
     }
 
     /** Queues a batch. Blocks while the queue is full. */
-    void put(Load load) throws IOException {
-        turn.lock();
+    void put(Batch batch) throws IOException {
+        writeLock.lock();
         try {
-            loads.put(load);
+            batches.put(batch);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("Interrupted", e);
         } finally {
-            turn.unlock();
+            writeLock.unlock();
         }
     }
 
@@ -88,12 +88,12 @@ final class MasterPipeline {
         return Optional.ofNullable(failure);
     }
 
-    boolean isWhole() {
+    boolean isHealthy() {
         return failure == null;
     }
 
     /** Fails the pipeline if the server has been busy with one batch for longer than the timeout. */
-    void mustMove(long timeoutMillis) {
+    void failIfStalled(long timeoutMillis) {
         long since = busySinceNanos;
         if (since != IDLE && System.nanoTime() - since > TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
             fail("no answer within " + timeoutMillis + " ms");
@@ -101,9 +101,9 @@ final class MasterPipeline {
     }
 
     /** Ends the input and waits up to {@code millis}. Returns whether everything has been sent and answered. */
-    boolean isOver(long millis) throws IOException {
+    boolean awaitFinished(long millis) throws IOException {
         try {
-            isEnding = isEnding || loads.offer(END, millis, TimeUnit.MILLISECONDS);
+            isEnding = isEnding || batches.offer(END, millis, TimeUnit.MILLISECONDS);
             return isEnding && thread.join(Duration.ofMillis(millis));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -130,14 +130,14 @@ final class MasterPipeline {
     }
 
     private void work() {
-        Load before = END;
+        Batch before = END;
         try {
             while (true) {
-                Load load = loads.take();
+                Batch batch = batches.take();
                 busySinceNanos = System.nanoTime();
-                before = failure == null ? exchange(load, before) : load;
+                before = failure == null ? exchange(batch, before) : batch;
                 busySinceNanos = IDLE;
-                if (load == END) {
+                if (batch == END) {
                     writer.close();
                     return;
                 }
@@ -148,43 +148,43 @@ final class MasterPipeline {
     }
 
     /** Sends commands, and only then waits for the replies to those before. */
-    private Load exchange(Load load, Load before) {
+    private Batch exchange(Batch batch, Batch before) {
         try {
-            Load sent = load == END ? END : send(load);
-            hear(before);
+            Batch sent = batch == END ? END : send(batch);
+            readReplies(before);
             return sent;
         } catch (IOException e) {
             fail(String.valueOf(e.getMessage()));
-            return load;
+            return batch;
         }
     }
 
-    private Load send(Load load) throws IOException {
-        int replies = load.replies();
-        if (load.database() != database) {
+    private Batch send(Batch batch) throws IOException {
+        int replies = batch.replies();
+        if (batch.database() != database) {
             CommandBuffer select = new CommandBuffer();
-            select.add(NodeCommand.of("SELECT", Integer.toString(load.database())));
+            select.add(NodeCommand.of("SELECT", Integer.toString(batch.database())));
             writer.write(select);
-            database = load.database();
+            database = batch.database();
             replies++;
         }
-        boolean isUsual = load.commands().length() <= 2 * LOAD_BYTES;
-        writer.write(load.commands());
+        boolean isUsual = batch.commands().length() <= 2 * BATCH_BYTES;
+        writer.write(batch.commands());
         if (isUsual) {
             // a buffer that has grown for a large value would keep its memory
-            empty.offer(load.commands());
+            empty.offer(batch.commands());
         }
-        return new Load(load.commands(), replies, load.keys(), database);
+        return new Batch(batch.commands(), replies, batch.keys(), database);
     }
 
-    private void hear(Load load) throws IOException {
-        for (int i = 0; i < load.replies(); i++) {
+    private void readReplies(Batch batch) throws IOException {
+        for (int i = 0; i < batch.replies(); i++) {
             NodeReply reply = writer.reply();
             if (!reply.isOk()) {
-                fail(Reason.said(reply));
+                fail(Reason.fromReply(reply));
                 return;
             }
         }
-        sentKeys.addAndGet(load.keys());
+        sentKeys.addAndGet(batch.keys());
     }
 }

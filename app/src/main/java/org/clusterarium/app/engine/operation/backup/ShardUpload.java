@@ -27,7 +27,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
     private static final byte[] RESTORE = bytes(SlotRelay.COPY.name());
     private static final byte[] REPLACE = bytes("REPLACE");
     private static final byte[] ABSOLUTE = bytes("ABSTTL");
-    private static final byte[] FOREVER = bytes("0");
+    private static final byte[] NO_TTL = bytes("0");
 
     private final BackupFiles.Shard shard;
     private final BitSet wanted;
@@ -121,26 +121,26 @@ final class ShardUpload implements SlotGroups.CommandSink {
         } else {
             texts.add(slot, file.key(), text);
             if (texts.isFull()) {
-                texts.leave(this);
+                texts.flushTo(this);
             }
         }
     }
 
     private void restore(RdbFile file, int slot) throws IOException {
         MasterPipeline pipeline = pipelines.get(slot);
-        boolean isLong = file.valueBytes() > MasterPipeline.LOAD_BYTES;
+        boolean isLong = file.valueBytes() > MasterPipeline.BATCH_BYTES;
         if (isLong) {
             flush(pipeline);
-            pipeline.turn().lock();
+            pipeline.writeLock().lock();
         }
         try {
             CommandBuffer to = to(slot);
             to.begin(file.expires() ? 6 : 5);
             to.word(RESTORE);
             to.word(file.key());
-            to.word(file.expires() ? bytes(Long.toString(file.expireAtMillis())) : FOREVER);
+            to.word(file.expires() ? bytes(Long.toString(file.expireAtMillis())) : NO_TTL);
             CommandBuffer end = file.payload(to, full -> {
-                pipeline.put(new MasterPipeline.Load(full, 0, 0, database));
+                pipeline.put(new MasterPipeline.Batch(full, 0, 0, database));
                 return pipeline.buffer();
             });
             part(pipeline).commands = end;
@@ -154,7 +154,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
             }
         } finally {
             if (isLong) {
-                pipeline.turn().unlock();
+                pipeline.writeLock().unlock();
             }
         }
     }
@@ -174,7 +174,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
         Part part = part(pipeline);
         part.replies++;
         part.keys += keys;
-        if (part.commands.length() > MasterPipeline.LOAD_BYTES) {
+        if (part.commands.length() > MasterPipeline.BATCH_BYTES) {
             flush(pipeline);
         }
     }
@@ -182,12 +182,12 @@ final class ShardUpload implements SlotGroups.CommandSink {
     private void flush(MasterPipeline pipeline) throws IOException {
         Part part = parts.remove(pipeline);
         if (part != null && part.commands.length() > 0) {
-            pipeline.put(new MasterPipeline.Load(part.commands, part.replies, part.keys, database));
+            pipeline.put(new MasterPipeline.Batch(part.commands, part.replies, part.keys, database));
         }
     }
 
     private void sendAll() throws IOException {
-        texts.leave(this);
+        texts.flushTo(this);
         for (MasterPipeline pipeline : List.copyOf(parts.keySet())) {
             flush(pipeline);
         }

@@ -18,7 +18,7 @@ final class SlotGroups {
 
     private static final int MAX_STRINGS = 1 << 17;
     /** Maximum keys per MSET, because other clients wait while it runs. */
-    private static final int MAX_TOGETHER = 200;
+    private static final int MAX_KEYS_PER_MSET = 200;
 
     private static final byte[] SET = "MSET".getBytes(StandardCharsets.US_ASCII);
     private static final int NONE = -1;
@@ -67,20 +67,20 @@ final class SlotGroups {
     }
 
     /** Sends everything, slot by slot. */
-    void leave(CommandSink way) throws IOException {
+    void flushTo(CommandSink sink) throws IOException {
         for (int slot = 0; slot < HashSlot.COUNT; slot++) {
             int left = counts[slot];
             int at = first[slot];
             while (left > 0) {
-                int together = Math.min(left, MAX_TOGETHER);
-                CommandBuffer to = way.to(slot);
+                int together = Math.min(left, MAX_KEYS_PER_MSET);
+                CommandBuffer to = sink.to(slot);
                 to.begin(1 + 2 * together);
                 to.word(SET);
                 for (int i = 0; i < together; i++) {
                     to.add(words, starts[at], starts[at + 1]);
                     at = next[at];
                 }
-                way.added(slot, together);
+                sink.added(slot, together);
                 left -= together;
             }
             counts[slot] = 0;

@@ -1,6 +1,5 @@
 package org.clusterarium.app.engine.operation.backup;
 
-import org.clusterarium.app.engine.operation.BlockingGateway;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.BlockingGateway;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.app.engine.operation.SlotKeys;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -52,12 +52,14 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
         List<ClusterNode> masters = MergedView.of(views).masters().stream()
                 .filter(master -> master.isUsable() && !master.slots().isEmpty())
                 .toList();
-        List<NodeReply> told = ServerQuery.askEach(gateway, masters.stream().map(ClusterNode::address), SERVER);
+        List<NodeReply> infoReplies =
+                ServerQuery.askEach(gateway, masters.stream().map(ClusterNode::address), SERVER);
         Owner[] owners = new Owner[HashSlot.COUNT];
         SlotSet missing = SlotSet.ALL;
         for (int i = 0; i < masters.size(); i++) {
             ClusterNode master = masters.get(i);
-            String runId = told.get(i)
+            String runId = infoReplies
+                    .get(i)
                     .text()
                     .flatMap(info -> InfoReply.parse(info).text("run_id"))
                     .orElse("");
@@ -85,7 +87,7 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
             NodeId node = masters.get(i).node();
             NodeReply reply = replies.get(i);
             if (reply.text().isEmpty()) {
-                throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, node, Reason.said(reply));
+                throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, node, Reason.fromReply(reply));
             }
             long keys = NodeInfo.parse(reply.text().orElseThrow()).keys();
             if (keys > 0) {
@@ -108,14 +110,14 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
             for (int i = 0; i < replies.size(); i++) {
                 if (!replies.get(i).answered()) {
                     throw new RefusedException(
-                            PlanObstacle.GIVES_NO_ANSWER, masters.get(i).node(), Reason.said(replies.get(i)));
+                            PlanObstacle.GIVES_NO_ANSWER, masters.get(i).node(), Reason.fromReply(replies.get(i)));
                 }
                 if (!replies.get(i).isOk()) {
                     throw new RefusedException(
                             PlanObstacle.FUNCTION_NOT_TAKEN,
                             masters.get(i).node(),
                             code.lines().findFirst().orElse(""),
-                            Reason.said(replies.get(i)));
+                            Reason.fromReply(replies.get(i)));
                 }
             }
         }
@@ -128,11 +130,11 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
         IntStream.range(0, owners.length)
                 .boxed()
                 .collect(Collectors.groupingBy(slot -> owners[slot]))
-                .forEach((owner, its) -> slots.put(owner, SlotSet.ofSlots(its)));
+                .forEach((owner, ownedSlots) -> slots.put(owner, SlotSet.ofSlots(ownedSlots)));
         long[] keys = new long[HashSlot.COUNT];
         SlotKeys counter = new SlotKeys(BlockingGateway.of(gateway), databases);
-        slots.forEach((owner, its) -> counter.at(owner.address(), its)
-                .forEach((slot, count) -> keys[slot] = count));
+        slots.forEach((owner, ownedSlots) ->
+                counter.at(owner.address(), ownedSlots).forEach((slot, count) -> keys[slot] = count));
         return keys;
     }
 }

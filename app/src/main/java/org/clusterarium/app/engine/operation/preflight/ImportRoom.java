@@ -23,15 +23,16 @@ final class ImportRoom {
      */
     static void require(ClusterGateway gateway, PlanStep.ImportKeys step, ClusterTopology now) {
         InfoReply source = InfoReply.of(gateway.ask(step.source(), INFO));
-        double ofDatabase =
+        double databaseShare =
                 (double) source.keysByDatabase().getOrDefault(step.database(), 0L) / Math.max(1, source.keys());
-        long ofKeys = source.number("used_memory").orElse(0)
+        long dataBytes = source.number("used_memory").orElse(0)
                 - source.number("used_memory_startup").orElse(0);
         for (ClusterNode master : now.owners()) {
             InfoReply own = InfoReply.of(gateway.ask(master.address(), INFO));
             long limit = own.number("maxmemory").orElse(0);
             long room = Math.max(0, limit - own.number("used_memory").orElse(0));
-            long arriving = Math.round(ofKeys * ofDatabase * master.slots().size() / HashSlot.COUNT);
+            long arriving =
+                    Math.round(dataBytes * databaseShare * master.slots().size() / HashSlot.COUNT);
             if (limit > 0
                     && arriving > room
                     && !own.text("maxmemory_policy").orElse("").equals("noeviction")) {

@@ -36,7 +36,7 @@ record LoginGuard(ClusterGateway gateway, ClusterTopology now) {
 
     private Map<String, String> login(NodeId server) {
         List<NodeReply> replies = ServerQuery.send(
-                        gateway, now.node(server).orElseThrow().address(), ReplicaLogin.QUESTIONS)
+                        gateway, now.node(server).orElseThrow().address(), ReplicaLogin.COMMANDS)
                 .toCompletableFuture()
                 .join();
         return ReplicaLogin.settings(replies);

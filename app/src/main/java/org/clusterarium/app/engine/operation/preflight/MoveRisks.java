@@ -1,7 +1,5 @@
 package org.clusterarium.app.engine.operation.preflight;
 
-import org.clusterarium.model.topology.NodeAddress;
-import org.clusterarium.app.engine.operation.BlockingGateway;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,6 +13,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.clusterarium.app.engine.operation.BlockingGateway;
 import org.clusterarium.app.engine.operation.KeyWeights;
 import org.clusterarium.app.engine.operation.KeyWeights.ScanPace;
 import org.clusterarium.app.engine.operation.OperationContext;
@@ -31,6 +30,7 @@ import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotLoad;
 import org.clusterarium.model.topology.SlotSet;
@@ -42,7 +42,7 @@ public final class MoveRisks {
     /** Maximum keys measured on a node where one key could block it for longer than the node timeout. */
     private static final long MAX_KEYS = 100_000;
     /** The most keys of a node that are measured if a big key only causes a short pause. */
-    private static final long SOME_KEYS = 10_000;
+    private static final long MAX_KEYS_IF_NO_STALL = 10_000;
     /** Keys sampled per slot where only the size of the slots matters. */
     private static final long KEYS_PER_SLOT = 3;
     /** More big keys than this are not named one by one. */
@@ -82,10 +82,13 @@ public final class MoveRisks {
      * @throws IllegalStateException naming a key that would stop its master for longer than the node timeout
      */
     static void requireNoStall(StepContext context) {
-        MoveRisks look = new MoveRisks(context);
+        MoveRisks scan = new MoveRisks(context);
         ServerCapabilities capabilities = context.capabilities();
         ScanPace pace = new ScanPace(Long.MAX_VALUE, SurveyProgress.NONE, 0);
-        look.weigh(look.slots(move -> look.isByUs(move) && capabilities.mayStall(move.source())), Long.MAX_VALUE, pace)
+        scan.weigh(
+                        scan.slots(move -> scan.usesMigrate(move) && capabilities.mayStall(move.source())),
+                        Long.MAX_VALUE,
+                        pace)
                 .forEach((source, found) -> found.stalling(capabilities.nodeTimeoutMillis(source))
                         .ifPresent(key -> {
                             throw new RefusedException(PlanObstacle.KEY_STALLS, key.facts(source));
@@ -95,21 +98,21 @@ public final class MoveRisks {
     /**
      * Refuses moves for which a target has no room, for callers that did not show the risks to a person.
      *
-     * @param narrow targets that have no room for all that their sources hold
+     * @param tightTargets targets that have no room for all that their sources hold
      * @throws IllegalStateException naming a target that has no room for what the slots hold
      */
-    static void requireRoom(StepContext context, Set<NodeId> narrow) {
-        MoveRisks look = new MoveRisks(context);
-        Map<NodeId, SlotSet> slots = look.slots(move -> narrow.contains(move.target()));
+    static void requireRoom(StepContext context, Set<NodeId> tightTargets) {
+        MoveRisks scan = new MoveRisks(context);
+        Map<NodeId, SlotSet> slots = scan.slots(move -> tightTargets.contains(move.target()));
         ScanPace pace = new ScanPace(KEYS_PER_SECOND, SurveyProgress.NONE, 0);
         Map<NodeId, KeyWeights.Weights> found = new TreeMap<>();
         slots.forEach(
-                (source, moved) -> found.putAll(look.weigh(Map.of(source, moved), KEYS_PER_SLOT * moved.size(), pace)));
+                (source, moved) -> found.putAll(scan.weigh(Map.of(source, moved), KEYS_PER_SLOT * moved.size(), pace)));
         SlotLoad bytes = load(found.values(), KeyWeights.Weights::bytes);
-        for (NodeId target : narrow) {
-            look.capabilities.requireRoom(
+        for (NodeId target : tightTargets) {
+            scan.capabilities.requireRoom(
                     target,
-                    look.plan.moves().stream()
+                    scan.plan.moves().stream()
                             .filter(move -> move.target().equals(target))
                             .mapToLong(move -> bytes.sum(move.slots()))
                             .sum());
@@ -137,32 +140,33 @@ public final class MoveRisks {
                         move.source(), move.target(), String.join(", ", capabilities.replacedFunctions(move))))
                 .distinct()
                 .forEach(risks::add);
-        waiting(now).ifPresent(risks::add);
-        Rights.slowerWay(context).ifPresent(risks::add);
-        Map<NodeId, SlotSet> byUs = slots(move -> isByUs(move) && capabilities.hasRoomForBigKeys(move.source()));
+        replicaWaitRisk(now).ifPresent(risks::add);
+        Rights.slowerMoveRisk(context).ifPresent(risks::add);
+        Map<NodeId, SlotSet> migrated =
+                slots(move -> usesMigrate(move) && capabilities.hasRoomForBigKeys(move.source()));
         Map<NodeId, SlotSet> all = slots(move -> true);
         ScanPace pace = new ScanPace(KEYS_PER_SECOND, progress, all.size());
         Map<NodeId, CompletableFuture<KeyWeights.Weights>> asked = new TreeMap<>();
         all.forEach((source, slots) -> {
-            long most = !byUs.containsKey(source)
+            long max = !migrated.containsKey(source)
                     ? KEYS_PER_SLOT * slots.size()
-                    : capabilities.mayStall(source) ? MAX_KEYS : SOME_KEYS;
-            asked.put(source, weigh(source, slots, most, pace));
+                    : capabilities.mayStall(source) ? MAX_KEYS : MAX_KEYS_IF_NO_STALL;
+            asked.put(source, weigh(source, slots, max, pace));
         });
         Map<NodeId, KeyWeights.Weights> found = joined(asked);
         if (!progress.isWanted()) {
             throw new CancellationException("The look was called off");
         }
         long seen = 0;
-        long there = 0;
-        for (Map.Entry<NodeId, SlotSet> one : byUs.entrySet()) {
+        long total = 0;
+        for (Map.Entry<NodeId, SlotSet> one : migrated.entrySet()) {
             KeyWeights.Weights keys = Objects.requireNonNull(found.get(one.getKey()));
             seen += keys.seen();
-            there += keys.all();
-            name(one.getKey(), one.getValue(), keys.heavy());
+            total += keys.all();
+            addBigKeyRisks(one.getKey(), one.getValue(), keys.heavy());
         }
-        if (seen < there) {
-            risks.add(new Risk.KeysUnseen(seen, there));
+        if (seen < total) {
+            risks.add(new Risk.KeysUnseen(seen, total));
         }
         return new MoveContents(figures(found.values()), risks);
     }
@@ -185,7 +189,7 @@ public final class MoveRisks {
     }
 
     /** The extra time for masters that wait for replicas on SETSLOT. A node takes part in one move at a time, so the busiest node sets the time. */
-    private Optional<Risk> waiting(ClusterTopology now) {
+    private Optional<Risk> replicaWaitRisk(ClusterTopology now) {
         Map<NodeId, SlotSet> busy = new TreeMap<>();
         SlotSet all = SlotSet.EMPTY;
         for (SlotMove move : plan.moves()) {
@@ -196,11 +200,11 @@ public final class MoveRisks {
             }
         }
         long each = capabilities.databases() > 1 ? WAITING_MILLIS_OF_MORE_DATABASES : WAITING_MILLIS;
-        int most = busy.values().stream().mapToInt(SlotSet::size).max().orElse(0);
-        return most == 0 ? Optional.empty() : Optional.of(new Risk.WaitsForReplicas(all, most * each));
+        int max = busy.values().stream().mapToInt(SlotSet::size).max().orElse(0);
+        return max == 0 ? Optional.empty() : Optional.of(new Risk.WaitsForReplicas(all, max * each));
     }
 
-    private boolean isByUs(SlotMove move) {
+    private boolean usesMigrate(SlotMove move) {
         return !capabilities.driver(move).isAtomic();
     }
 
@@ -229,11 +233,11 @@ public final class MoveRisks {
         return found;
     }
 
-    private void name(NodeId source, SlotSet byUs, List<KeyWeights.Heavy> heavy) {
+    private void addBigKeyRisks(NodeId source, SlotSet migrated, List<KeyWeights.BigKey> heavy) {
         long timeout = capabilities.nodeTimeoutMillis(source);
         heavy.stream()
-                .filter(one -> byUs.contains(one.place().slot()))
-                .sorted(Comparator.comparingLong(KeyWeights.Heavy::bytes).reversed())
+                .filter(one -> migrated.contains(one.place().slot()))
+                .sorted(Comparator.comparingLong(KeyWeights.BigKey::bytes).reversed())
                 .limit(MAX_NAMED)
                 .forEach(one -> risks.add(new Risk.BigKey(
                         source, one.place().slot(), one.name(), one.bytes(), one.millis(), one.millis() >= timeout)));

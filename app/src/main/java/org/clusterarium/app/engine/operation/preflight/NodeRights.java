@@ -2,12 +2,8 @@ package org.clusterarium.app.engine.operation.preflight;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.clusterarium.app.engine.operation.step.RequiredRights.Need;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -27,7 +23,7 @@ final class NodeRights {
     private final Need need;
     private final Set<String> lacking = new TreeSet<>();
     private final Set<String> unknown = new TreeSet<>();
-    private final Set<String> untold = new TreeSet<>();
+    private final Set<String> undetermined = new TreeSet<>();
     private String user;
     private boolean hasSelectors;
 
@@ -65,7 +61,11 @@ final class NodeRights {
     }
 
     private List<NodeReply> send(int database, List<NodeCommand> commands) {
-        return commands.isEmpty() ? List.of() : gateway.sendAll(node, database, commands).toCompletableFuture().join();
+        return commands.isEmpty()
+                ? List.of()
+                : gateway.sendAll(node, database, commands)
+                        .toCompletableFuture()
+                        .join();
     }
 
     private Answer answer() {
@@ -93,10 +93,12 @@ final class NodeRights {
 
     /** Asks with ACL DRYRUN, and with a script where that gives no answer. */
     private void askAbout(int database, List<String> rights) {
-        List<NodeReply> replies = send(database, rights.stream().map(right -> AclRights.question(user, right)).toList());
+        List<NodeReply> replies = send(
+                database,
+                rights.stream().map(right -> AclRights.dryRun(user, right)).toList());
         List<String> unanswered = new ArrayList<>();
         for (int i = 0; i < rights.size(); i++) {
-            if (!isNoted(rights.get(i), replies.get(i), database)) {
+            if (!recordReply(rights.get(i), replies.get(i), database)) {
                 unanswered.add(rights.get(i));
             }
         }
@@ -104,7 +106,8 @@ final class NodeRights {
     }
 
     private void askByScript(int database, List<String> rights) {
-        List<NodeReply> replies = send(database, rights.stream().map(AclRights::script).toList());
+        List<NodeReply> replies =
+                send(database, rights.stream().map(AclRights::script).toList());
         for (int i = 0; i < rights.size(); i++) {
             if (replies.get(i) instanceof NodeReply.Int allowed) {
                 hasSelectors = true;
@@ -112,24 +115,24 @@ final class NodeRights {
                     lacking.add(rights.get(i));
                 }
             } else {
-                untold.add(rights.get(i));
+                undetermined.add(rights.get(i));
             }
         }
     }
 
-    private boolean isNoted(String right, NodeReply reply, int database) {
-        String said = reply instanceof NodeReply.Error failure
+    private boolean recordReply(String right, NodeReply reply, int database) {
+        String message = reply instanceof NodeReply.Error failure
                 ? failure.message()
                 : reply.text().orElse("");
         // errors name the denied subcommand ("acl|...") since the version that added selectors
-        hasSelectors |= reply instanceof NodeReply.Text || said.contains("acl|");
+        hasSelectors |= reply instanceof NodeReply.Text || message.contains("acl|");
         if (reply instanceof NodeReply.Text) {
-            if (!said.equals("OK")) {
+            if (!message.equals("OK")) {
                 lacking.add(right);
             }
-        } else if (said.startsWith("ERR Command ") && said.endsWith(" not found")) {
+        } else if (message.startsWith("ERR Command ") && message.endsWith(" not found")) {
             unknown.add(right);
-        } else if (database > 0 && isDenied(reply) && !said.contains("acl")) {
+        } else if (database > 0 && isDenied(reply) && !message.contains("acl")) {
             // access to the database was denied, not the ACL command
             lacking.add(SELECT);
         } else {
@@ -140,8 +143,14 @@ final class NodeRights {
 
     /** Tests the rights that are still open, each with a command that changes nothing. */
     private void tryHarmlessCommands() {
-        List<String> tried = untold.stream().filter(right -> AclRights.harmless(right).isPresent()).toList();
-        List<NodeReply> replies = send(0, tried.stream().flatMap(right -> AclRights.harmless(right).stream()).toList());
+        List<String> tried = undetermined.stream()
+                .filter(right -> AclRights.harmless(right).isPresent())
+                .toList();
+        List<NodeReply> replies = send(
+                0,
+                tried.stream()
+                        .flatMap(right -> AclRights.harmless(right).stream())
+                        .toList());
         for (int i = 0; i < tried.size(); i++) {
             if (isDenied(replies.get(i))) {
                 lacking.add(tried.get(i));

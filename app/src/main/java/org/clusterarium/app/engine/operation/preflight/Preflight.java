@@ -41,7 +41,7 @@ public final class Preflight {
         requireLivingMasters(plan, views);
         boolean repairs = plan.kind() == PlanKind.FIX || plan.kind() == PlanKind.UNDO;
         if (!repairs && plan.steps().stream().anyMatch(PlanStep.MoveSlots.class::isInstance)) {
-            requireWhole(views);
+            requireHealthy(views);
         }
     }
 
@@ -79,9 +79,9 @@ public final class Preflight {
                 ImportRoom.require(servers.gateway(), keys, now);
             }
         }
-        Set<NodeId> narrow = context.capabilities().targetsThatMayFill(plan);
-        if (!narrow.isEmpty() && !options.accepted().contains(PlanObstacle.TARGET_EVICTS)) {
-            MoveRisks.requireRoom(context, narrow);
+        Set<NodeId> tightTargets = context.capabilities().targetsThatMayFill(plan);
+        if (!tightTargets.isEmpty() && !options.accepted().contains(PlanObstacle.TARGET_EVICTS)) {
+            MoveRisks.requireRoom(context, tightTargets);
         }
         boolean mayStall = plan.moves().stream().map(SlotMove::source).anyMatch(context.capabilities()::mayStall);
         if (mayStall && !options.accepted().contains(PlanObstacle.KEY_STALLS)) {
@@ -138,7 +138,7 @@ public final class Preflight {
      *
      * @throws DamagedClusterException with the damages
      */
-    public static void requireWhole(List<NodeView> views) {
+    public static void requireHealthy(List<NodeView> views) {
         ClusterTopology now = MergedView.of(views);
         Set<NodeId> answering = answering(views);
         List<String> silentMasters = new ArrayList<>();
@@ -155,7 +155,7 @@ public final class Preflight {
     }
 
     /** Failed nodes that own no slots, such as replicas. They do not block slot moves. */
-    public static List<NodeId> deadAside(ClusterTopology now) {
+    public static List<NodeId> failedWithoutSlots(ClusterTopology now) {
         return now.nodes().stream()
                 .filter(node -> node.has(NodeFlag.FAIL) && node.slots().isEmpty())
                 .map(ClusterNode::id)

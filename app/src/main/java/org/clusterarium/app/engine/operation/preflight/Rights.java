@@ -71,7 +71,7 @@ public final class Rights {
     public static void require(StepContext context, List<PlanStep> steps) {
         require(context.gateway(), context.servers().secrets(), RequiredRights.of(context, steps));
         if (steps.stream().anyMatch(PlanStep.OfSentinels.class::isInstance)) {
-            SentinelGuard.requireObedience(context.gateway(), steps, context.now());
+            SentinelGuard.requireSentinelRights(context.gateway(), steps, context.now());
         }
     }
 
@@ -90,7 +90,7 @@ public final class Rights {
     private static void require(ClusterGateway gateway, SecretSupplier secrets, Map<NodeAddress, Need> needed) {
         Map<NodeAddress, CompletableFuture<NodeRights.Answer>> answers = new LinkedHashMap<>();
         needed.forEach((node, need) -> answers.put(node, ask(gateway, secrets, node, need)));
-        Map<String, Lack> lacks = new LinkedHashMap<>();
+        Map<String, MissingRights> lacks = new LinkedHashMap<>();
         answers.forEach((node, asked) -> {
             NodeRights.Answer answer = asked.join();
             // servers without functions have none to copy
@@ -101,7 +101,8 @@ public final class Rights {
                 throw new RefusedException(PlanObstacle.NO_COMMAND, node.hostAndPort(), String.join(", ", unknown));
             }
             if (!answer.lacking().isEmpty()) {
-                lacks.computeIfAbsent(answer.user(), first -> new Lack()).add(node, answer);
+                lacks.computeIfAbsent(answer.user(), first -> new MissingRights())
+                        .add(node, answer);
             }
         });
         if (!lacks.isEmpty()) {
@@ -114,7 +115,7 @@ public final class Rights {
     }
 
     /** The risk of a slower move for want of rights. Empty if no right is missing, or if another reason rules a relay out as well. */
-    public static Optional<Risk> slowerWay(StepContext context) {
+    public static Optional<Risk> slowerMoveRisk(StepContext context) {
         ServerCapabilities capabilities = context.capabilities();
         Optional<SlotMove> slow = context.plan().moves().stream()
                 .filter(move -> !capabilities.driver(move).isAtomic() && !capabilities.canRelay(move))
@@ -125,15 +126,15 @@ public final class Rights {
         List<NodeAddress> ends = Stream.of(slow.get().source(), slow.get().target())
                 .map(context.routes()::addressOf)
                 .toList();
-        boolean couldDo = ends.stream()
+        boolean supportsRelay = ends.stream()
                 .allMatch(end -> context.gateway()
-                        .sendAll(end, List.of(RelayCommands.FIRST_QUESTION, RelayCommands.QUESTIONS.get(0)))
-                        .thenApply(told -> RelayCommands.versionSupportsRelay(told.get(0))
-                                && RelayCommands.isPossible(told.get(1)))
+                        .sendAll(end, List.of(RelayCommands.VERSION_CHECK, RelayCommands.SUPPORT_CHECKS.get(0)))
+                        .thenApply(replies -> RelayCommands.versionSupportsRelay(replies.get(0))
+                                && RelayCommands.isPossible(replies.get(1)))
                         .exceptionally(refused -> false)
                         .toCompletableFuture()
                         .join());
-        if (!couldDo) {
+        if (!supportsRelay) {
             return Optional.empty();
         }
         SecretSupplier secrets = context.servers().secrets();
@@ -142,7 +143,7 @@ public final class Rights {
                 ask(context.gateway(), secrets, end, Need.of(FOR_RELAY)).join().lacking()));
         return lacking.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Risk.SlowerWay(AclRights.grant(login(secrets, ends.getFirst()), lacking, true)));
+                : Optional.of(new Risk.SlowerMethod(AclRights.grant(login(secrets, ends.getFirst()), lacking, true)));
     }
 
     private static String login(SecretSupplier secrets, NodeAddress node) {
@@ -152,12 +153,13 @@ public final class Rights {
     private static CompletableFuture<NodeRights.Answer> ask(
             ClusterGateway gateway, SecretSupplier secrets, NodeAddress node, Need need) {
         String login = login(secrets, node);
-        return CompletableFuture.supplyAsync(() -> NodeRights.ask(gateway, node, login, need), Thread::startVirtualThread)
+        return CompletableFuture.supplyAsync(
+                        () -> NodeRights.ask(gateway, node, login, need), Thread::startVirtualThread)
                 .exceptionally(silent -> new NodeRights.Answer(login, Set.of(), Set.of(), true));
     }
 
     /** The rights that one user lacks, and on which nodes. All nodes of a cluster have the same users, so one ACL line fixes them all. */
-    private static final class Lack {
+    private static final class MissingRights {
         private final Set<String> rights = new TreeSet<>();
         private final Set<String> nodes = new TreeSet<>();
         private boolean selectors = true;

@@ -22,7 +22,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.OrderTrial;
+import org.clusterarium.model.topology.PromotionCheck;
 
 /**
  * Preflight checks for servers that Sentinels monitor. Blocks.
@@ -41,25 +41,25 @@ final class SentinelGuard {
      * @throws RefusedException naming the Sentinel's host, and what to do instead
      */
     static void require(ClusterGateway gateway, Plan plan, ClusterTopology now) {
-        boolean isTheirs = plan.steps().stream().anyMatch(SentinelStep.FailOver.class::isInstance);
-        if (plan.kind() == PlanKind.UNDO || isTheirs) {
+        boolean isSentinelFailover = plan.steps().stream().anyMatch(SentinelStep.FailOver.class::isInstance);
+        if (plan.kind() == PlanKind.UNDO || isSentinelFailover) {
             return;
         }
         Set<NodeId> promoted = new LinkedHashSet<>();
-        Set<NodeId> led = new LinkedHashSet<>();
+        Set<NodeId> repointed = new LinkedHashSet<>();
         for (PlanStep step : plan.steps()) {
             if (step instanceof PlanStep.Failover failover) {
                 Stream.of(failover.master(), failover.replica()).forEach(promoted::add);
             } else if (step instanceof PlanStep.Detach detach) {
-                led.add(detach.node());
+                repointed.add(detach.node());
             } else if (step instanceof PlanStep.Replicate replicate
                     && !now.follows(replicate.node(), replicate.master())) {
                 // a replica that is restarted and keeps its master is what the Sentinels want, too
-                led.add(replicate.node());
+                repointed.add(replicate.node());
             }
         }
         promoted.forEach(node -> require(gateway, now, node, PlanObstacle.SENTINEL_PROMOTES));
-        led.forEach(node -> require(gateway, now, node, PlanObstacle.SENTINEL_LEADS));
+        repointed.forEach(node -> require(gateway, now, node, PlanObstacle.SENTINEL_LEADS));
     }
 
     private static void require(ClusterGateway gateway, ClusterTopology now, NodeId node, PlanObstacle obstacle) {
@@ -80,7 +80,7 @@ final class SentinelGuard {
     }
 
     /** @throws RefusedException naming a server that would reject the Sentinels' commands, and the rights that they lack */
-    static void requireObedience(ClusterGateway gateway, List<PlanStep> steps, ClusterTopology now) {
+    static void requireSentinelRights(ClusterGateway gateway, List<PlanStep> steps, ClusterTopology now) {
         List<NodeAddress> servers = steps.stream()
                 .flatMap(step -> step instanceof SentinelStep.FailOver failover ? Stream.of(failover) : Stream.empty())
                 .flatMap(failover -> now.nodes().stream()
@@ -93,9 +93,9 @@ final class SentinelGuard {
                 .map(ClusterNode::address)
                 .distinct()
                 .toList();
-        for (Map.Entry<NodeAddress, OrderTrial> asked :
+        for (Map.Entry<NodeAddress, PromotionCheck> asked :
                 SentinelTrials.ask(gateway, servers).entrySet()) {
-            OrderTrial trial = asked.getValue();
+            PromotionCheck trial = asked.getValue();
             if (!trial.denied().isEmpty()) {
                 throw new RefusedException(
                         PlanObstacle.SENTINELS_LACK_RIGHTS, asked.getKey().hostAndPort(), trial.user(), trial.grant());

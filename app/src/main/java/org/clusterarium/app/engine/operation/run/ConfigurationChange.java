@@ -32,14 +32,14 @@ public final class ConfigurationChange {
      * Asks the nodes for their values, and plans.
      *
      * @param nodes the reachable nodes that should get the value
-     * @param isMeant whether a member that does not answer should get it too
+     * @param isIncluded whether a member that does not answer should get it too
      * @throws RefusedException if the option is a secret, no server has it, or only nodes that cannot be asked may need the change
      */
     public static Plan plan(
             ClusterGateway watcher,
             ClusterPicture picture,
             Collection<NodeObservation> nodes,
-            Predicate<NodeId> isMeant,
+            Predicate<NodeId> isIncluded,
             String option,
             String value) {
         ConfigurationPlanner.requireNoSecret(option);
@@ -47,21 +47,21 @@ public final class ConfigurationChange {
         List<NodeId> unreached = picture.topology().nodes().stream()
                 .filter(ClusterNode::isMember)
                 .map(ClusterNode::id)
-                .filter(isMeant.and(id -> !picture.facts().containsKey(id)))
+                .filter(isIncluded.and(id -> !picture.facts().containsKey(id)))
                 .collect(Collectors.toCollection(ArrayList::new));
         for (NodeObservation node : nodes) {
             // a server of another version can lack the option
-            NodeReply told = watcher.ask(node.address(), NodeCommand.of("CONFIG", "GET", option));
-            Optional.ofNullable(ConfigurationComparison.parse(told).get(option))
+            NodeReply reply = watcher.ask(node.address(), NodeCommand.of("CONFIG", "GET", option));
+            Optional.ofNullable(ConfigurationComparison.parse(reply).get(option))
                     .ifPresent(now -> before.put(node.id().orElseThrow(), now));
-            if (!told.isOk()) {
+            if (!reply.isOk()) {
                 unreached.add(node.id().orElseThrow());
             }
         }
         if (before.isEmpty() && unreached.isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_SUCH_OPTION, option);
         }
-        Plan plan = ConfigurationPlanner.plan(picture, option, value, before).missing(unreached);
+        Plan plan = ConfigurationPlanner.plan(picture, option, value, before).withUnreached(unreached);
         boolean harms = PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks().stream()
                 .anyMatch(risk -> risk instanceof Risk.Setting && risk.level() == Risk.Level.HIGH);
         return harms ? plan.withoutTrial() : plan;

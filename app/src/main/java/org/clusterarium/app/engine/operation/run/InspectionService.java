@@ -42,7 +42,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param isOperating whether the session has an operation that is not over
  */
 record InspectionService(
-        SessionAccess place,
+        SessionAccess session,
         OperationContext context,
         SessionFiles files,
         BackgroundTasks tasks,
@@ -56,7 +56,7 @@ record InspectionService(
 
     @Override
     public CompletionStage<ClusterSurvey> survey(Set<Measure> measures, SurveyProgress progress) {
-        return tasks.submit(() -> files.addTo(place.survey(measures, progress), isOperating.getAsBoolean()));
+        return tasks.submit(() -> files.addTo(session.survey(measures, progress), isOperating.getAsBoolean()));
     }
 
     @Override
@@ -67,8 +67,8 @@ record InspectionService(
     @Override
     public <T> CompletionStage<T> investigate(Function<Investigator, T> questions) {
         return tasks.submit(() -> questions.apply(new NodeInvestigator(
-                new NodeInvestigator.Access(place.gateway(), place.secrets()),
-                place.guide().nodes())));
+                new NodeInvestigator.Access(session.gateway(), session.secrets()),
+                session.guide().nodes())));
     }
 
     @Override
@@ -78,16 +78,16 @@ record InspectionService(
             case KeyOrigin.Files dumps -> reading.ofFiles(dumps);
             case KeyOrigin.Servers servers ->
                 reading.ofServers(
-                        servers, place.survey(Set.of(), SurveyProgress.NONE).picture(), place.gateway());
+                        servers, session.survey(Set.of(), SurveyProgress.NONE).picture(), session.gateway());
         });
     }
 
     @Override
     public CompletionStage<Plan> configure(String option, String value, Set<String> nodes) {
         return tasks.submit(() -> ConfigurationChange.plan(
-                place.gateway().forPolling(),
-                place.survey(Set.of(), SurveyProgress.NONE).picture(),
-                place.look().stream()
+                session.gateway().forPolling(),
+                session.survey(Set.of(), SurveyProgress.NONE).picture(),
+                session.pollAll().stream()
                         .filter(node -> nodes.contains(node.address().hostAndPort()))
                         .toList(),
                 // the form offers only nodes that answer
@@ -99,20 +99,20 @@ record InspectionService(
     @Override
     public CompletionStage<EmptyNode> candidate(NodeAddress address) {
         return tasks.submit(() -> {
-            place.gateway().logInAsUsual(address);
-            return newcomers().ask(MergedView.of(MemberViews.of(place.look())), address, place.guide()::hostOf);
+            session.gateway().logInAsUsual(address);
+            return newcomers().ask(MergedView.of(MemberViews.of(session.pollAll())), address, session.guide()::hostOf);
         });
     }
 
     @Override
     public CompletionStage<SortedMap<Integer, Long>> databases(NodeAddress source, String user, Secrets secrets) {
         return tasks.submit(() -> {
-            boolean isMember = place.guide().nodes().stream()
+            boolean isMember = session.guide().nodes().stream()
                     .anyMatch(node -> node.hostAndPort().equals(source.hostAndPort()));
             // a member keeps its login; the planner refuses it as a source
             return isMember
-                    ? OutsideServer.databases(place.gateway().forPolling(), source)
-                    : OutsideServer.databases(place.gateway(), source, NodeSecret.given(user, secrets.servers()));
+                    ? OutsideServer.databases(session.gateway().forPolling(), source)
+                    : OutsideServer.databases(session.gateway(), source, NodeSecret.given(user, secrets.servers()));
         });
     }
 
@@ -120,13 +120,14 @@ record InspectionService(
     public CompletionStage<RestoreFacts> backup(String folder) {
         return tasks.submit(() -> {
             BackupScan.Result found = BackupScan.of(folder.isEmpty() ? context.backups() : Path.of(folder));
-            return NodeReaders.ask(place.gateway().forPolling(), MergedView.of(views()), found.content());
+            return NodeReaders.ask(session.gateway().forPolling(), MergedView.of(views()), found.content());
         });
     }
 
     /** Questions for servers that are to join the cluster. */
     JoinCandidates newcomers() {
-        return new JoinCandidates(place.gateway().forPolling(), place.guide().routes(), place.guide()::reachedAt);
+        return new JoinCandidates(
+                session.gateway().forPolling(), session.guide().routes(), session.guide()::reachedAt);
     }
 
     /**
@@ -135,7 +136,7 @@ record InspectionService(
      * @throws RefusedException if no node answers
      */
     List<NodeView> views() {
-        List<NodeView> views = MemberViews.of(place.look());
+        List<NodeView> views = MemberViews.of(session.pollAll());
         if (views.isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_NODE_ANSWERS);
         }

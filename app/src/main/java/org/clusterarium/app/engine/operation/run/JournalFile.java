@@ -29,7 +29,7 @@ public final class JournalFile implements AutoCloseable {
     private final ProcessLock lock;
     private final FileChannel channel;
     /** Lines that are not on disk yet; written with the next event. */
-    private final StringBuilder owed = new StringBuilder();
+    private final StringBuilder pending = new StringBuilder();
 
     private JournalFile(Path path, ProcessLock lock, FileChannel channel) {
         this.path = path;
@@ -62,7 +62,7 @@ public final class JournalFile implements AutoCloseable {
             if (lock != null) {
                 lock.close();
             }
-            throw unwritten(path, e);
+            throw writeFailure(path, e);
         }
     }
 
@@ -98,7 +98,7 @@ public final class JournalFile implements AutoCloseable {
     }
 
     /** Moves the journal of an ended operation to where it is not read at each start; it stays if it is in use, or cannot be moved. */
-    static void putAway(Path path) {
+    static void archive(Path path) {
         if (isInUse(path)) {
             return;
         }
@@ -145,13 +145,13 @@ public final class JournalFile implements AutoCloseable {
 
     /** Writes an event and forces it to the disk, after those that could not be written before. */
     public void append(OperationEvent event, long timeMillis) throws IOException {
-        write(owed + line(event, timeMillis));
-        owed.setLength(0);
+        write(pending + line(event, timeMillis));
+        pending.setLength(0);
     }
 
     /** Keeps an event, to write it with the next one: the disk is full now, or the event can wait. */
-    public void owe(OperationEvent event, long timeMillis) {
-        owed.append(line(event, timeMillis));
+    public void appendLater(OperationEvent event, long timeMillis) {
+        pending.append(line(event, timeMillis));
     }
 
     private static String line(OperationEvent event, long timeMillis) {
@@ -180,13 +180,13 @@ public final class JournalFile implements AutoCloseable {
             }
             channel.force(false);
         } catch (IOException e) {
-            takeBack(end, e);
-            throw unwritten(path, e);
+            truncateTo(end, e);
+            throw writeFailure(path, e);
         }
     }
 
     /** Truncates a partly written line, as on a full disk. It would corrupt the next line. */
-    private void takeBack(long end, IOException cause) {
+    private void truncateTo(long end, IOException cause) {
         try {
             channel.truncate(end);
         } catch (IOException stays) {
@@ -194,7 +194,7 @@ public final class JournalFile implements AutoCloseable {
         }
     }
 
-    private static IOException unwritten(Path path, IOException cause) {
+    private static IOException writeFailure(Path path, IOException cause) {
         return new IOException(
                 "The journal " + path + " cannot be written: " + cause.getMessage()
                         + ". Nothing begins without it; make room, then cluster resume goes on.",

@@ -25,7 +25,7 @@ final class KeySpaceReading {
     private final ReadingProgress progress;
     private final KeyReading reading = new KeyReading(this::reached);
     private volatile int number;
-    private volatile int of;
+    private volatile int sourceCount;
 
     KeySpaceReading(ReadingProgress progress) {
         this.progress = progress;
@@ -33,7 +33,7 @@ final class KeySpaceReading {
 
     private void reached(String source, long bytes, long size) {
         if (progress.isWanted()) {
-            progress.reached(new ReadingProgress.Place(source, number, of, bytes));
+            progress.reached(new ReadingProgress.ReadPosition(source, number, sourceCount, bytes));
         } else {
             reading.stop();
         }
@@ -49,7 +49,7 @@ final class KeySpaceReading {
                 all.add(file);
             }
         }
-        of = all.size();
+        sourceCount = all.size();
         for (Path file : all) {
             number++;
             reading.read(file);
@@ -70,7 +70,7 @@ final class KeySpaceReading {
                             .map(master -> master.address().hostAndPort())
                             .collect(Collectors.joining(", ")));
         }
-        of = shards.readers().size();
+        sourceCount = shards.readers().size();
         for (ClusterNode server : shards.readers()) {
             number++;
             reached(server.address().hostAndPort(), 0, Long.MAX_VALUE);

@@ -35,7 +35,7 @@ public final class OperationJournals {
 
     private final Path folder;
     private final Consumer<String> complaints;
-    private final Optional<Path> instead;
+    private final Optional<Path> replacedJournal;
     private final List<Path> unreadable = new ArrayList<>();
 
     /**
@@ -46,10 +46,10 @@ public final class OperationJournals {
         this(folder, complaints, Optional.empty());
     }
 
-    private OperationJournals(Path folder, Consumer<String> complaints, Optional<Path> instead) {
+    private OperationJournals(Path folder, Consumer<String> complaints, Optional<Path> replacedJournal) {
         this.folder = folder;
         this.complaints = complaints;
-        this.instead = instead;
+        this.replacedJournal = replacedJournal;
     }
 
     /** Returns a copy that ignores this unfinished journal, for an operation that replaces it. */
@@ -73,8 +73,8 @@ public final class OperationJournals {
     }
 
     /** Archives the unreadable journals so that they are not read again. Returns those that were moved. */
-    public List<Path> leaveUnreadable() {
-        unreadable.forEach(JournalFile::putAway);
+    public List<Path> archiveUnreadable() {
+        unreadable.forEach(JournalFile::archive);
         return unreadable.stream().filter(Files::notExists).toList();
     }
 
@@ -93,7 +93,7 @@ public final class OperationJournals {
     public JournalFile begin(Operation operation) throws IOException {
         OwnerOnly.folder(folder);
         try (ProcessLock ignored = ProcessLock.await(folder.resolve("begin"))) {
-            requireNothingLeft(
+            requireNoUnfinished(
                     operation.plan().madeFor().nodes()::contains,
                     operation.plan().kind());
             return JournalFile.create(folder, operation);
@@ -104,9 +104,9 @@ public final class OperationJournals {
      * @param next the kind of plan that is about to start
      * @throws RefusedException naming the unfinished operation that blocks it, and the process that runs it
      */
-    public void requireNothingLeft(Predicate<NodeId> isHere, PlanKind next) throws IOException {
+    public void requireNoUnfinished(Predicate<NodeId> isHere, PlanKind next) throws IOException {
         for (Path path : unfinished(isHere)) {
-            if (!instead.equals(Optional.of(path)) && !waitsFor(path, next)) {
+            if (!replacedJournal.equals(Optional.of(path)) && !waitsFor(path, next)) {
                 String name = String.valueOf(path.getFileName());
                 throw JournalFile.holder(path)
                         .map(holder -> new RefusedException(PlanObstacle.OTHER_PROCESS, name, holder))
@@ -136,7 +136,7 @@ public final class OperationJournals {
                 boolean isHere =
                         state.operation().plan().madeFor().nodes().stream().anyMatch(isMember);
                 if (isOver(state.phase()) || state.phase() == OperationPhase.READY && !JournalFile.isInUse(path)) {
-                    JournalFile.putAway(path);
+                    JournalFile.archive(path);
                 } else if (isHere) {
                     found.add(path);
                 }

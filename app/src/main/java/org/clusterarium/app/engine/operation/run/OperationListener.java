@@ -55,9 +55,9 @@ public interface OperationListener {
         }
 
         /** Returns a copy with another reason for waiting, or none. */
-        Progress awaiting(Optional<Reason> whom) {
+        Progress awaiting(Optional<Reason> reason) {
             return new Progress(
-                    state, slots, foundSlots, allSlots, slotsByStep, count, travelling, waitsForPerson, whom);
+                    state, slots, foundSlots, allSlots, slotsByStep, count, travelling, waitsForPerson, reason);
         }
 
         /** Whether the keys are an estimate. */

@@ -64,9 +64,9 @@ public final class OperationRun implements AutoCloseable {
     private List<Reason> stillRunning = List.of();
 
     /** The capabilities queried during preflight, kept for the first attempt, which follows at once. */
-    private volatile @Nullable ServerCapabilities justAsked;
+    private volatile @Nullable ServerCapabilities preflightCapabilities;
 
-    private Optional<Risk> slowerWay = Optional.empty();
+    private Optional<Risk> slowerMoveRisk = Optional.empty();
 
     /** The steps of the last attempt by their numbers, with the nodes that took part in them. */
     private Map<Integer, PlanStep> carriedOut = Map.of();
@@ -107,8 +107,8 @@ public final class OperationRun implements AutoCloseable {
         Operation operation = OperationJournals.prepare(plan, now, pace.slotsPerStep(capabilities.slotsPerStep()));
         OperationRun run = new OperationRun(
                 context, journals.begin(operation), OperationState.of(operation), options, pace, listener);
-        run.justAsked = capabilities;
-        run.slowerWay = Rights.slowerWay(asked);
+        run.preflightCapabilities = capabilities;
+        run.slowerMoveRisk = Rights.slowerMoveRisk(asked);
         return run;
     }
 
@@ -149,8 +149,8 @@ public final class OperationRun implements AutoCloseable {
     }
 
     /** The risk that missing ACL rights make the moves slower; empty for reopened operations. */
-    public Optional<Risk> slowerWay() {
-        return slowerWay;
+    public Optional<Risk> slowerMoveRisk() {
+        return slowerMoveRisk;
     }
 
     public Path journal() {
@@ -199,11 +199,11 @@ public final class OperationRun implements AutoCloseable {
     /** Prepares the first attempt. */
     Attempt attempt(ClusterTopology now) {
         stopWanted = false;
-        progress.startsAnew();
+        progress.resetCarryOver();
         carriedOut = state.operation().steps().stream()
                 .collect(Collectors.toMap(OperationStep::number, OperationStep::step));
-        ServerCapabilities known = justAsked;
-        justAsked = null;
+        ServerCapabilities known = preflightCapabilities;
+        preflightCapabilities = null;
         Plan plan = state.operation().plan();
         return attempt(
                 known == null
@@ -215,7 +215,7 @@ public final class OperationRun implements AutoCloseable {
     /** Prepares an attempt that resumes after a pause, failure or interruption. */
     Attempt attempt(List<NodeView> views) {
         stopWanted = false;
-        progress.startsAnew();
+        progress.resetCarryOver();
         return nextAttempt(views);
     }
 
@@ -239,7 +239,7 @@ public final class OperationRun implements AutoCloseable {
                 plan,
                 now,
                 ServerCapabilities.ask(context, plan, steps, now),
-                unfinished(now).goingOn(options));
+                unfinished(now).resumeOptions(options));
         Rights.require(next, steps);
         return attempt(next, one -> one.resume(recovery));
     }
@@ -254,20 +254,20 @@ public final class OperationRun implements AutoCloseable {
      *
      * @param recovery the recovery of this operation, from fresh views
      */
-    public OperationRun wayBack(
-            OperationJournals journals, Recovery recovery, ClusterTopology now, OperationListener ofWayBack)
+    public OperationRun beginRollback(
+            OperationJournals journals, Recovery recovery, ClusterTopology now, OperationListener rollbackListener)
             throws IOException {
         if (!stillRunning.isEmpty()) {
-            throw Recovery.noWayBack(stillRunning.getFirst());
+            throw Recovery.rollBackRefused(stillRunning.getFirst());
         }
         OperationRun back = begin(
                 context,
                 journals.insteadOf(journal.path()),
-                recovery.wayBack(),
+                recovery.requireRollBack(),
                 now,
-                unfinished(now).goingOn(options),
+                unfinished(now).resumeOptions(options),
                 pace,
-                ofWayBack);
+                rollbackListener);
         try {
             state.losses().forEach(loss -> back.doubt(0, Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
             cancel();
@@ -282,12 +282,12 @@ public final class OperationRun implements AutoCloseable {
     private void doubt(int step, Reason why) {
         OperationEvent doubt =
                 new OperationEvent.Verified(step, new Verification(Verification.Outcome.UNVERIFIED, why));
-        journal.owe(doubt, System.currentTimeMillis());
+        journal.appendLater(doubt, System.currentTimeMillis());
         state = state.after(doubt);
     }
 
     /** Starts a runner, by {@code run} or {@code resume}. */
-    private interface Go {
+    private interface Starter {
         OperationState go(OperationRunner one) throws IOException;
     }
 
@@ -295,10 +295,10 @@ public final class OperationRun implements AutoCloseable {
         return new UnfinishedWork(context.gateway(), state, now);
     }
 
-    private Attempt attempt(StepContext steps, Go go) {
+    private Attempt attempt(StepContext steps, Starter go) {
         OperationRunner one = new OperationRunner(steps, journal, state, progress, openChecks);
         one.pace(pace);
-        progress.begins();
+        progress.attemptStarted();
         runner = one;
         if (stopWanted) {
             one.pause();
@@ -309,7 +309,7 @@ public final class OperationRun implements AutoCloseable {
                 go.go(one);
             } finally {
                 state = one.state();
-                progress.ends();
+                progress.attemptEnded();
                 runner = null;
             }
             return state.phase() == OperationPhase.FAILED ? afterFailover(steps.now(), steps.capabilities()) : state;
@@ -324,7 +324,7 @@ public final class OperationRun implements AutoCloseable {
         if (views.isEmpty()) {
             return state;
         }
-        progress.goesOn();
+        progress.carryOver();
         return nextAttempt(views.get()).run();
     }
 
@@ -359,7 +359,7 @@ public final class OperationRun implements AutoCloseable {
      * @return what could not be cleaned up
      * @throws IOException if the journal cannot be written
      */
-    public List<Reason> leave(List<NodeView> views) throws IOException {
+    public List<Reason> abandon(List<NodeView> views) throws IOException {
         List<Reason> left = new ArrayList<>(stillRunning);
         left.addAll(unfinished(MergedView.of(views)).removeCopies());
         cancel();

@@ -62,7 +62,7 @@ public final class OperationRunner {
 
     private OperationState state;
     /** The state at the last search for steps that are ready to start. */
-    private @Nullable OperationState searched;
+    private @Nullable OperationState lastSearchedState;
 
     private Map<Integer, StepAdvice> advice = Map.of();
     private @Nullable OperationEvent request;
@@ -70,7 +70,7 @@ public final class OperationRunner {
     private int doneSlots;
     private int foundSlots;
     /** Slots moved, or found moved, of each step begun, by its number; without those of steps that run. */
-    private final Map<Integer, Integer> partly = new TreeMap<>();
+    private final Map<Integer, Integer> slotsByStep = new TreeMap<>();
 
     private long movedKeys;
     private long foundKeys;
@@ -78,7 +78,7 @@ public final class OperationRunner {
     private long lastMoveNanos;
     private int lastMoveSlots;
     /** Whether a move is ready, and waits for its turn in a pace of slots. */
-    private boolean isHeld;
+    private boolean isWaitingForPace;
 
     private boolean hasTimer;
 
@@ -128,14 +128,14 @@ public final class OperationRunner {
             note(new OperationEvent.Copying());
         }
         startReady();
-        tell();
-        while (!running.isEmpty() || isHeld) {
+        reportProgress();
+        while (!running.isEmpty() || isWaitingForPace) {
             work();
             noteRequests();
             startReady();
             // report after starting steps: one that waits for the user sends nothing, so no reply would trigger a
             // report later
-            tell();
+            reportProgress();
         }
         if (unwritable != null) {
             throw unwritable;
@@ -241,8 +241,8 @@ public final class OperationRunner {
 
     /** Starts all steps that are ready. Searches only if the state has changed or a move waits for the pace. */
     private void startReady() {
-        boolean again = state != searched || isHeld;
-        isHeld = false;
+        boolean again = state != lastSearchedState || isWaitingForPace;
+        isWaitingForPace = false;
         while (again && unwritable == null) {
             again = false;
             for (OperationStep step : state.ready(context.capabilities().concurrency())) {
@@ -252,7 +252,7 @@ public final class OperationRunner {
                 if (!note(new OperationEvent.Begun(step.number()))) {
                     return;
                 }
-                Optional<PlanStep> todo = whatToDo(step);
+                Optional<PlanStep> todo = remainingWork(step);
                 if (todo.isPresent()) {
                     start(step.number(), todo.get());
                 } else {
@@ -262,7 +262,7 @@ public final class OperationRunner {
                 }
             }
         }
-        searched = state;
+        lastSearchedState = state;
     }
 
     /** Whether a move may begin now. If not, this thread wakes up when it may. */
@@ -274,7 +274,7 @@ public final class OperationRunner {
             lastMoveSlots = slots;
             return true;
         }
-        isHeld = true;
+        isWaitingForPace = true;
         if (!hasTimer) {
             hasTimer = true;
             context.servers().time().after(waitNanos, () -> inbox.add(() -> hasTimer = false));
@@ -306,14 +306,14 @@ public final class OperationRunner {
     }
 
     /** Empty if recovery has found the step done. */
-    private Optional<PlanStep> whatToDo(OperationStep step) {
+    private Optional<PlanStep> remainingWork(OperationStep step) {
         StepAdvice known = advice.get(step.number());
         if (known == null) {
             return Optional.of(step.step());
         }
         int found = slots(step) - (known.isOpen() ? slots(known.resumeAs()) : 0);
         foundSlots += found;
-        partly.put(step.number(), found);
+        slotsByStep.put(step.number(), found);
         return known.isOpen() ? Optional.of(known.resumeAs()) : Optional.empty();
     }
 
@@ -343,7 +343,7 @@ public final class OperationRunner {
     private void finish(int number, RunningStep step) {
         StepProgress done = step.progress();
         doneSlots += done.doneSlots();
-        partly.merge(number, done.doneSlots(), Integer::sum);
+        slotsByStep.merge(number, done.doneSlots(), Integer::sum);
         movedKeys += done.movedKeys();
         foundKeys += done.foundKeys();
         done.openChecks().forEach(check -> openChecks.put(check, number));
@@ -366,13 +366,13 @@ public final class OperationRunner {
     /** Records the verification of a step. It is written to disk together with the end of the step. */
     private void verified(int number, Verification result) {
         OperationEvent event = new OperationEvent.Verified(number, result);
-        journal.owe(event, System.currentTimeMillis());
+        journal.appendLater(event, System.currentTimeMillis());
         state = state.after(event);
     }
 
-    private void tell() {
+    private void reportProgress() {
         int slots = doneSlots;
-        Map<Integer, Integer> byStep = new TreeMap<>(partly);
+        Map<Integer, Integer> byStep = new TreeMap<>(slotsByStep);
         long keys = movedKeys;
         long found = foundKeys;
         long expected = 0;
@@ -426,7 +426,7 @@ public final class OperationRunner {
             state = after;
         }
         if (unwritable != null && !mustBeWritten) {
-            journal.owe(event, System.currentTimeMillis());
+            journal.appendLater(event, System.currentTimeMillis());
         }
         return unwritable == null;
     }

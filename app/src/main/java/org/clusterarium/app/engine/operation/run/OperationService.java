@@ -38,44 +38,44 @@ public final class OperationService implements SessionWork {
     private static final Logger LOG = LoggerFactory.getLogger(OperationService.class);
     private static final Duration TIMEOUT_AT_THE_END = Duration.ofSeconds(15);
 
-    private final SessionAccess place;
+    private final SessionAccess session;
     private final OperationContext context;
     private final OperationJournals journals;
     private final SessionFiles files;
     private final BackgroundTasks tasks = new BackgroundTasks();
     private final InspectionService inspection;
     /** Lock that keeps an operation from being resumed and cancelled at the same time. */
-    private final Object turn = new Object();
+    private final Object controlLock = new Object();
 
     private @Nullable OperationRun run;
     private @Nullable Thread running;
     private boolean starting;
     private boolean closed;
 
-    public OperationService(SessionAccess place, OperationContext context, OperationJournals journals) {
-        this.place = place;
+    public OperationService(SessionAccess session, OperationContext context, OperationJournals journals) {
+        this.session = session;
         this.context = context;
         this.journals = journals;
-        files = new SessionFiles(place, journals);
+        files = new SessionFiles(session, journals);
         inspection = new InspectionService(
-                place,
+                session,
                 context,
                 files,
                 tasks,
-                () -> known().filter(one -> !one.isOver()).isPresent());
+                () -> currentRun().filter(one -> !one.isOver()).isPresent());
     }
 
     /** Creates the service for the servers of a session. Backups go to a folder next to the journal folder. */
-    public static SessionWork on(SessionAccess place, Path journals) {
+    public static SessionWork on(SessionAccess session, Path journals) {
         OperationContext context = new OperationContext(
-                place.gateway().forSteps(), place.secrets(), place.gateway(), journals.resolveSibling("backups"));
+                session.gateway().forSteps(), session.secrets(), session.gateway(), journals.resolveSibling("backups"));
         return new OperationService(
-                place, context, new OperationJournals(journals, problem -> LOG.warn("A journal: {}", problem)));
+                session, context, new OperationJournals(journals, problem -> LOG.warn("A journal: {}", problem)));
     }
 
     /** Creates the service for a lab. Its journals are in the lab's folder and end with it. */
-    public static SessionWork onLab(SessionAccess place) {
-        return on(place, place.guide().ownFolder().orElseThrow().resolve("operations"));
+    public static SessionWork onLab(SessionAccess session) {
+        return on(session, session.guide().ownFolder().orElseThrow().resolve("operations"));
     }
 
     @Override
@@ -85,18 +85,18 @@ public final class OperationService implements SessionWork {
 
     @Override
     public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace) {
-        return tasks.submit(() -> leaveFailed(plan)).thenCompose(next -> begin(() -> startNext(next, pace)));
+        return tasks.submit(() -> abandonFailed(plan)).thenCompose(next -> begin(() -> startNext(next, pace)));
     }
 
-    /** Abandons a failed operation, as {@link #leave} does, if the next plan passes the preflight checks. */
-    private Plan leaveFailed(Plan next) throws IOException, InterruptedException {
-        OperationRun failed = known().filter(OperationRun::hasFailed).orElse(null);
+    /** Abandons a failed operation, as {@link #abandon} does, if the next plan passes the preflight checks. */
+    private Plan abandonFailed(Plan next) throws IOException, InterruptedException {
+        OperationRun failed = currentRun().filter(OperationRun::hasFailed).orElse(null);
         if (failed != null) {
             requireMayChange();
             Preflight.require(next, inspection.views());
             endWaiting(failed);
-            synchronized (turn) {
-                failed.leave(failed.settle(inspection.views()));
+            synchronized (controlLock) {
+                failed.abandon(failed.settle(inspection.views()));
                 release(failed);
             }
         }
@@ -106,7 +106,7 @@ public final class OperationService implements SessionWork {
     private OperationProgress startNext(Plan plan, OperationPace pace) throws IOException {
         List<NodeView> views = inspection.views();
         ClusterTopology now = MergedView.of(views);
-        journals.requireNothingLeft(node -> now.node(node).isPresent(), plan.kind());
+        journals.requireNoUnfinished(node -> now.node(node).isPresent(), plan.kind());
         Preflight.require(plan, views);
         if (plan.kind() == PlanKind.CREATE) {
             inspection.newcomers().requireEmpty(plan);
@@ -123,7 +123,7 @@ public final class OperationService implements SessionWork {
 
     @Override
     public void pause() {
-        known().ifPresent(OperationRun::pause);
+        currentRun().ifPresent(OperationRun::pause);
     }
 
     @Override
@@ -136,7 +136,7 @@ public final class OperationService implements SessionWork {
             }
             starting = true;
         }
-        tasks.submit(() -> goOn(one)).whenComplete((progress, failure) -> {
+        tasks.submit(() -> resumeRun(one)).whenComplete((progress, failure) -> {
             synchronized (this) {
                 starting = false;
             }
@@ -146,11 +146,11 @@ public final class OperationService implements SessionWork {
         });
     }
 
-    private OperationProgress goOn(OperationRun one) throws IOException, InterruptedException {
+    private OperationProgress resumeRun(OperationRun one) throws IOException, InterruptedException {
         requireMayChange();
         endWaiting(one);
         List<NodeView> views = inspection.views();
-        synchronized (turn) {
+        synchronized (controlLock) {
             return one.isOver() ? one.progress() : launch(one, one.attempt(views));
         }
     }
@@ -169,28 +169,29 @@ public final class OperationService implements SessionWork {
 
     @Override
     public void cancel() {
-        known().ifPresent(one -> tasks.submit(() -> {
-                    endWaiting(one);
-                    synchronized (turn) {
-                        one.cancel();
-                        release(one);
-                    }
-                    return one.state();
-                })
-                .exceptionally(failure -> {
-                    one.problem(Optional.of(Reason.of(failure)));
-                    return one.state();
-                }));
+        currentRun()
+                .ifPresent(one -> tasks.submit(() -> {
+                            endWaiting(one);
+                            synchronized (controlLock) {
+                                one.cancel();
+                                release(one);
+                            }
+                            return one.state();
+                        })
+                        .exceptionally(failure -> {
+                            one.problem(Optional.of(Reason.of(failure)));
+                            return one.state();
+                        }));
     }
 
     @Override
     public void setPace(OperationPace pace) {
-        known().ifPresent(one -> one.setPace(pace));
+        currentRun().ifPresent(one -> one.setPace(pace));
     }
 
     @Override
     public void proceed() {
-        known().ifPresent(OperationRun::proceed);
+        currentRun().ifPresent(OperationRun::proceed);
     }
 
     @Override
@@ -234,22 +235,22 @@ public final class OperationService implements SessionWork {
                 List<NodeView> views = one.settle(found);
                 ClusterTopology now = MergedView.of(views);
                 Recovery recovery = one.recovery(views);
-                if (recovery.wayBack().isEmpty()) {
-                    one.leave(views);
+                if (recovery.requireRollBack().isEmpty()) {
+                    one.abandon(views);
                     return one.progress();
                 }
-                OperationRun back = one.wayBack(journals, recovery, now, OperationListener.NONE);
+                OperationRun back = one.beginRollback(journals, recovery, now, OperationListener.NONE);
                 return launch(back, back.attempt(now));
             }
         });
     }
 
     @Override
-    public CompletionStage<Void> leave(String id) {
+    public CompletionStage<Void> abandon(String id) {
         return tasks.submit(() -> {
                     List<NodeView> views = inspection.views();
                     try (OperationRun one = reopen(id, MergedView.of(views), OperationPace.FULL)) {
-                        one.leave(one.settle(views));
+                        one.abandon(one.settle(views));
                         return one.state();
                     }
                 })
@@ -320,8 +321,8 @@ public final class OperationService implements SessionWork {
         }
         release(one);
         files.note(one.state());
-        place.guide().stopped(one.state());
-        place.guide().refresh();
+        session.guide().stopped(one.state());
+        session.guide().refresh();
     }
 
     private void release(OperationRun one) {
@@ -355,7 +356,7 @@ public final class OperationService implements SessionWork {
     }
 
     private void requireMayChange() {
-        if (place.gateway().mode() == ConnectionMode.OBSERVE) {
+        if (session.gateway().mode() == ConnectionMode.OBSERVE) {
             throw new RefusedException(PlanObstacle.ONLY_OBSERVES);
         }
     }
@@ -369,7 +370,7 @@ public final class OperationService implements SessionWork {
         throw new RefusedException(PlanObstacle.NOT_LEFT, id);
     }
 
-    private synchronized Optional<OperationRun> known() {
+    private synchronized Optional<OperationRun> currentRun() {
         return Optional.ofNullable(run);
     }
 }

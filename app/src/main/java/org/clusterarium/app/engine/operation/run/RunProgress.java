@@ -46,25 +46,25 @@ final class RunProgress implements OperationListener {
     }
 
     /** The user requested the next attempt, so the listener's counts start from zero. */
-    void startsAnew() {
+    void resetCarryOver() {
         earlier = null;
     }
 
     /** The next attempt continues the last one automatically, so the listener's counts carry over. */
-    void goesOn() {
+    void carryOver() {
         Progress last = latest;
-        earlier = last == null ? null : toTell(last);
+        earlier = last == null ? null : withEarlier(last);
     }
 
     /** An attempt begins. */
-    void begins() {
+    void attemptStarted() {
         first = latest;
         runningSinceNanos = System.nanoTime();
         runs = true;
     }
 
     /** The attempt is over, and the operation has its new state. */
-    void ends() {
+    void attemptEnded() {
         Progress last = latest;
         long keys = last == null || last == first ? 0 : last.keys();
         past = new Past(past.nanos() + System.nanoTime() - runningSinceNanos, past.keys() + keys);
@@ -74,7 +74,7 @@ final class RunProgress implements OperationListener {
     @Override
     public void progressed(Progress progress) {
         latest = progress;
-        listener.progressed(toTell(progress));
+        listener.progressed(withEarlier(progress));
     }
 
     /** Reports what the operation waits for between two attempts; empty when the wait is over. */
@@ -85,7 +85,7 @@ final class RunProgress implements OperationListener {
         }
     }
 
-    private Progress toTell(Progress progress) {
+    private Progress withEarlier(Progress progress) {
         Progress before = earlier;
         return before == null ? progress : progress.after(before);
     }

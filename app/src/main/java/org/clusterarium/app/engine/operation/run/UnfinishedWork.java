@@ -47,13 +47,13 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** The options for resuming. Copies at the target of an open slot count as this operation's own, unless it has met foreign keys. */
-    RunnerOptions goingOn(RunnerOptions options) {
+    RunnerOptions resumeOptions(RunnerOptions options) {
         return options.withMove(options.move().withOwnCopies(!state.metForeignKeys()))
-                .withRelayed(unbroken());
+                .withRelayed(uninterruptedMasters());
     }
 
     /** Masters whose keys this operation may have copied, and that have been masters ever since. Their slot marks are reliable. */
-    private Set<NodeId> unbroken() {
+    private Set<NodeId> uninterruptedMasters() {
         // a replica that took over lacks its master's slot marks; a changed config epoch reveals such a takeover
         return state.operation().before().masters().stream()
                 .filter(master -> state.copies()
@@ -148,7 +148,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
 
     /** The slots of which each target has copies. */
     private Map<NodeId, SlotSet> copies() {
-        Set<NodeId> sources = unbroken();
+        Set<NodeId> sources = uninterruptedMasters();
         Map<NodeId, SlotSet> slots = new TreeMap<>();
         for (SlotMove move : state.operation().plan().moves()) {
             Optional<ClusterNode> source = now.node(move.source()).filter(node -> sources.contains(node.id()));
@@ -184,7 +184,7 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
                 .join();
         for (NodeReply reply : replies) {
             if (!reply.isOk()) {
-                throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, target, Reason.said(reply));
+                throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, target, Reason.fromReply(reply));
             }
         }
         return replies.getFirst();

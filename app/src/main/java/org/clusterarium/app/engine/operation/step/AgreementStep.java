@@ -53,7 +53,7 @@ final class AgreementStep implements Step {
      * How long the agreement must hold. After a MEET, nodes accept a banned node for a moment, up to three seconds on a busy machine.
      * Then a PING from another node renews the ban (seen on Valkey 9.1 and redis 7.0). PINGs come at least every half node timeout, 7.5 s by default.
      */
-    private static final Duration LASTING = Duration.ofSeconds(10);
+    private static final Duration STABLE_FOR = Duration.ofSeconds(10);
 
     /** Maximum MEET commands per round; in large clusters gossip does the rest. */
     private static final int MAX_INTRODUCTIONS = 64;
@@ -86,7 +86,7 @@ final class AgreementStep implements Step {
     AgreementStep(StepContext context) {
         this.context = context;
         departed = context.departed();
-        nodes = context.routes().nodesBut(departed);
+        nodes = context.routes().nodesExcept(departed);
         fresh = context.fresh;
         for (PlanStep step : context.plan().steps()) {
             if (step instanceof PlanStep.Meet meet) {
@@ -113,15 +113,15 @@ final class AgreementStep implements Step {
     @Override
     public void run(StepIo io) {
         Deadline deadline = io.deadline(TIMEOUT);
-        Deadline lasting = io.deadline(mayBeRefused ? LASTING : Duration.ZERO);
+        Deadline stable = io.deadline(mayBeRefused ? STABLE_FOR : Duration.ZERO);
         Duration pause = FIRST_PAUSE;
         while (true) {
             Poll poll = poll(io);
             if (!poll.agreement().strangers().isEmpty()
                     && (mayBeRefused || io.elapsed().toSeconds() >= REFUSAL_SECONDS)) {
-                lasting = io.deadline(LASTING);
+                stable = io.deadline(STABLE_FOR);
             }
-            if (poll.missing().isEmpty() && lasting.isOver()) {
+            if (poll.missing().isEmpty() && stable.isOver()) {
                 // accepted for good: the wait after the moves need not make sure of it again
                 fresh.addAll(contacts.keySet());
                 io.askAll(correctionsOfReplicas(poll.views()));
@@ -131,7 +131,7 @@ final class AgreementStep implements Step {
             } else if (poll.agreement().isHopeless()) {
                 throw new RefusedException(poll.missing().get());
             } else {
-                help(poll, io.elapsed().toMillis());
+                speedUp(poll, io.elapsed().toMillis());
                 deadline.retry(pause, poll.missing().get());
                 pause = Collections.min(List.of(StepIo.POLL_INTERVAL, pause.multipliedBy(2)));
             }
@@ -155,19 +155,19 @@ final class AgreementStep implements Step {
         lastMissing = missing.or(() -> lastMissing);
         io.progress().awaited = lastMissing
                 .filter(reason -> seconds >= (reason.what() == PlanObstacle.NOT_ACCEPTED ? REFUSAL_SECONDS : 1))
-                .map(reason -> Agreement.inTime(reason, seconds));
+                .map(reason -> Agreement.withTimeLeft(reason, seconds));
         return new Poll(views, agreement, missing);
     }
 
     /** Sends what speeds the agreement up, and waits for no reply. */
-    private void help(Poll poll, long elapsedMillis) {
+    private void speedUp(Poll poll, long elapsedMillis) {
         forgetAgain(poll.views());
         if (elapsedMillis - introducedMillis >= INTRODUCE_AGAIN_MILLIS) {
             introducedMillis = elapsedMillis;
             introduce(poll.agreement().strangers());
         }
         if (elapsedMillis > LOST_MILLIS) {
-            tellAgain(poll.views());
+            reassignUnclaimedSlots(poll.views());
         }
     }
 
@@ -245,7 +245,7 @@ final class AgreementStep implements Step {
      * Repeats SETSLOT NODE for moved slots that no master claims. This can happen to slots that moved back and forth within milliseconds:\nthe old owner released
      * them, and the new one believed a late, stale message from it ({@code cluster.c}, clusterUpdateSlotsConfigWith).
      */
-    private void tellAgain(List<NodeView> views) {
+    private void reassignUnclaimedSlots(List<NodeView> views) {
         List<ClusterNode> masters = views.stream()
                 .flatMap(view -> view.topology().myself().stream())
                 .filter(ClusterNode::isMaster)

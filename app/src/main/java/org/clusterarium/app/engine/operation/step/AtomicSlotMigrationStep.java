@@ -49,7 +49,7 @@ final class AtomicSlotMigrationStep implements Step {
     private int starts;
 
     /** Whether a migration task may be running. A stop then waits for it to end. */
-    private boolean mayRun;
+    private boolean mayBeRunning;
 
     private boolean isCancelled;
 
@@ -112,7 +112,7 @@ final class AtomicSlotMigrationStep implements Step {
                 retry(
                         io,
                         deadline,
-                        Reason.of(PlanObstacle.HIDES_ITS_VIEW, silent, Reason.said(views.get(hasSource ? 1 : 0))));
+                        Reason.of(PlanObstacle.HIDES_ITS_VIEW, silent, Reason.fromReply(views.get(hasSource ? 1 : 0))));
                 continue;
             }
             ClusterNode source = itself(views.get(0), whole.source());
@@ -135,7 +135,7 @@ final class AtomicSlotMigrationStep implements Step {
     }
 
     private static ClusterNode itself(NodeReply view, NodeId node) {
-        return StepIo.itself(ClusterNodesParser.parse(view.text().orElseThrow()), node);
+        return StepIo.ownEntry(ClusterNodesParser.parse(view.text().orElseThrow()), node);
     }
 
     private List<ServerTask> tasks(StepIo io, Deadline deadline) {
@@ -144,9 +144,9 @@ final class AtomicSlotMigrationStep implements Step {
             if (reply instanceof NodeReply.Array) {
                 return ServerTask.list(reply);
             } else if (reply.answered()) {
-                throw new RefusedException(PlanObstacle.HIDES_MIGRATIONS, move.node(), Reason.said(reply));
+                throw new RefusedException(PlanObstacle.HIDES_MIGRATIONS, move.node(), Reason.fromReply(reply));
             }
-            retry(io, deadline, Reason.of(PlanObstacle.MOVE_MAY_GO_ON, move.node(), Reason.said(reply)));
+            retry(io, deadline, Reason.of(PlanObstacle.MOVE_MAY_GO_ON, move.node(), Reason.fromReply(reply)));
         }
     }
 
@@ -156,15 +156,15 @@ final class AtomicSlotMigrationStep implements Step {
         keysOfTargetBefore = keys(io.ask(whole.target(), KEYSPACE));
         starts++;
         NodeReply reply = io.ask(move.node(), move.start());
-        mayRun = !(reply instanceof NodeReply.Error);
+        mayBeRunning = !(reply instanceof NodeReply.Error);
         if (reply instanceof NodeReply.Error refused) {
-            Reason refusal = Reason.of(PlanObstacle.MIGRATION_NOT_BEGUN, move.node(), Reason.said(refused));
+            Reason refusal = Reason.of(PlanObstacle.MIGRATION_NOT_BEGUN, move.node(), Reason.fromReply(refused));
             if (!AtomicMove.isTransient(refused.message())) {
                 throw new RefusedException(refusal);
             }
             retry(io, deadline, refusal);
         }
-        return mayRun;
+        return mayBeRunning;
     }
 
     /**
@@ -178,12 +178,12 @@ final class AtomicSlotMigrationStep implements Step {
         do {
             List<ServerTask> tasks = tasks(io, deadline);
             Optional<ServerTask> ours = name.isEmpty() ? move.find(tasks, earlier) : named(tasks, name.get());
-            mayRun = ours.filter(task -> !task.state().isOver()).isPresent();
+            mayBeRunning = ours.filter(task -> !task.state().isOver()).isPresent();
             name = ours.map(ServerTask::name);
             if (ours.isEmpty()) {
                 retry(io, deadline, Reason.of(PlanObstacle.MIGRATION_FORGOTTEN, move.node()));
-            } else if (mayRun) {
-                attend(io, deadline, ours.get(), tasks);
+            } else if (mayBeRunning) {
+                supervise(io, deadline, ours.get(), tasks);
             } else if (ours.get().state() == ServerTask.State.FAILED) {
                 retry(io, deadline, whyFailed(io, ours.get()));
             } else if (ours.get().state() == ServerTask.State.CANCELLED && !isCancelled) {
@@ -191,7 +191,7 @@ final class AtomicSlotMigrationStep implements Step {
                 failure = Optional.of(
                         Reason.of(PlanObstacle.MIGRATION_CANCELLED, message.isEmpty() ? "" : ": " + message));
             }
-        } while (mayRun);
+        } while (mayBeRunning);
     }
 
     private static Optional<ServerTask> named(List<ServerTask> tasks, String name) {
@@ -199,7 +199,7 @@ final class AtomicSlotMigrationStep implements Step {
     }
 
     /** Cancels a running task if it is hopeless or a stop is wanted. Nothing is half done then: the source owns the slots until the end. */
-    private void attend(StepIo io, Deadline deadline, ServerTask ours, List<ServerTask> all) {
+    private void supervise(StepIo io, Deadline deadline, ServerTask ours, List<ServerTask> all) {
         boolean isHopeless = ours.state() == ServerTask.State.RETRYING && ours.retries() >= MAX_RETRIES;
         if (!isCancelled && (isHopeless || io.isStopping() && !move.cancelsOthers(all, ours.name()))) {
             failure = Optional.of(Reason.of(
@@ -240,7 +240,7 @@ final class AtomicSlotMigrationStep implements Step {
     private void retry(StepIo io, Deadline deadline, Reason complaint) {
         if (starts >= MAX_STARTS) {
             throw new RefusedException(PlanObstacle.ATTEMPTS, complaint, starts);
-        } else if (mayRun && !deadline.isOver()) {
+        } else if (mayBeRunning && !deadline.isOver()) {
             io.sleepThroughStop(StepIo.POLL_INTERVAL);
         } else {
             deadline.retry(complaint);
@@ -265,8 +265,8 @@ final class AtomicSlotMigrationStep implements Step {
 
     /** How many keys of the slots of this round a node has. */
     private long countKeys(StepIo io, NodeId node) {
-        SlotKeys counter =
-                new SlotKeys(io.blocking(context.gateway()), context.capabilities().databases());
+        SlotKeys counter = new SlotKeys(
+                io.blocking(context.gateway()), context.capabilities().databases());
         return counter.at(context.addressOf(node), move.move().slots()).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();

@@ -45,7 +45,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
             wanted = isLinked && wanted < 0 ? master.orElseThrow().replicationOffset() : wanted;
             if (!isLinked || replica.orElseThrow().replicationOffset() < wanted) {
                 PlanObstacle what =
-                        isCopying(replica, master, attempt) ? PlanObstacle.STILL_COPIES : PlanObstacle.NO_LINK;
+                        isSyncing(replica, master, attempt) ? PlanObstacle.STILL_COPIES : PlanObstacle.NO_LINK;
                 if (what == PlanObstacle.STILL_COPIES) {
                     deadline.restart();
                 }
@@ -63,7 +63,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
     }
 
     /** Whether a full sync has been in progress for longer than {@link #SYNC_ATTEMPT}. Restarts {@code attempt} whenever none is. */
-    private static boolean isCopying(Optional<NodeInfo> replica, Optional<NodeInfo> master, Deadline attempt) {
+    private static boolean isSyncing(Optional<NodeInfo> replica, Optional<NodeInfo> master, Deadline attempt) {
         boolean isShutOut = master.filter(info -> info.replicas().isEmpty()).isPresent();
         if (isShutOut || replica.filter(NodeInfo::synchronising).isEmpty()) {
             attempt.restart();
@@ -73,7 +73,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
 
     private boolean followsThisMaster(StepIo io, NodeInfo replica) {
         return context.isCluster()
-                ? StepIo.itself(io.view(step.replica()), step.replica())
+                ? StepIo.ownEntry(io.view(step.replica()), step.replica())
                         .masterId()
                         .equals(Optional.of(step.master()))
                 : ServerRole.follows(replica, context.addressOf(step.master()));

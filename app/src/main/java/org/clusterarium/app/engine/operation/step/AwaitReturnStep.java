@@ -79,10 +79,10 @@ record AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) implement
 
     private static Optional<Reason> missing(NodeId node, NodeReply info, List<ClusterTopology> views) {
         if (info.text().isEmpty()) {
-            return Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, node, Reason.said(info)));
+            return Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, node, Reason.fromReply(info)));
         }
-        NodeInfo told = NodeInfo.parse(info.text().get());
-        if (!told.master() && !told.masterLinkUp()) {
+        NodeInfo parsed = NodeInfo.parse(info.text().get());
+        if (!parsed.master() && !parsed.masterLinkUp()) {
             return Optional.of(Reason.of(PlanObstacle.NOT_BACK_IN_SYNC, node));
         }
         boolean isBack = views.stream().allMatch(view -> view.isUsable(node));
@@ -97,6 +97,7 @@ record AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) implement
                 .isPresent();
         return info.text().isPresent() && !isLoading
                 ? Optional.empty()
-                : Optional.of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, node, isLoading ? "LOADING" : Reason.said(info)));
+                : Optional.of(
+                        Reason.of(PlanObstacle.GIVES_NO_ANSWER, node, isLoading ? "LOADING" : Reason.fromReply(info)));
     }
 }

@@ -32,7 +32,7 @@ record CommandStep(
                 List.of(command),
                 List.of(),
                 reply -> unless(
-                        reply.answered(), PlanObstacle.REFUSES, step.node(), command.words(), Reason.said(reply)));
+                        reply.answered(), PlanObstacle.REFUSES, step.node(), command.words(), Reason.fromReply(reply)));
     }
 
     static Step of(StepContext context, PlanStep.Detach step) {
@@ -40,7 +40,7 @@ record CommandStep(
                 context.routes().addressOf(step.node()),
                 ServerRole.becomeMaster(),
                 List.of("replicaof", "info"),
-                reply -> unless(reply.isOk(), PlanObstacle.NOT_DETACHED, step.node(), Reason.said(reply)));
+                reply -> unless(reply.isOk(), PlanObstacle.NOT_DETACHED, step.node(), Reason.fromReply(reply)));
     }
 
     static Step of(SentinelStep.Monitor step) {
@@ -70,7 +70,7 @@ record CommandStep(
             boolean isDone =
                     reply.isOk() || !alreadyDone.isEmpty() && reply.complaint().contains(alreadyDone);
             PlanObstacle what = reply.answered() ? PlanObstacle.SENTINEL_REFUSES : PlanObstacle.GIVES_NO_ANSWER;
-            return unless(isDone, what, sentinel.hostAndPort(), Reason.said(reply));
+            return unless(isDone, what, sentinel.hostAndPort(), Reason.fromReply(reply));
         });
     }
 

@@ -98,12 +98,12 @@ record ConfigureStep(PlanStep.Configure step) implements Step {
         if (found.contains(WriteObstacle.AOF_REWRITE) || found.contains(WriteObstacle.AOF_MISSING)) {
             return Verification.passed(PlanObstacle.CHECKED_REWRITE_SKIPPED, node);
         }
-        NodeReply written = io.ask(step.node(), ServerRole.REMEMBER);
+        NodeReply written = io.ask(step.node(), ServerRole.CONFIG_REWRITE);
         if (written.isOk()) {
             return Verification.passed(PlanObstacle.CHECKED_REWRITE, 1L);
         }
         return info.text("config_file").equals(Optional.of(""))
                 ? Verification.passed(PlanObstacle.CHECKED_NO_FILE, node)
-                : Verification.passed(PlanObstacle.CHECKED_NO_REWRITE, node, Reason.said(written));
+                : Verification.passed(PlanObstacle.CHECKED_NO_REWRITE, node, Reason.fromReply(written));
     }
 }

@@ -34,7 +34,7 @@ record CopyFunctionsStep(PlanStep.CopyFunctions step) implements Step {
         for (int i = 0; i < replies.size(); i++) {
             if (!replies.get(i).isOk()) {
                 throw new RefusedException(
-                        PlanObstacle.FUNCTION_NOT_TAKEN, step.node(), names.get(i), Reason.said(replies.get(i)));
+                        PlanObstacle.FUNCTION_NOT_TAKEN, step.node(), names.get(i), Reason.fromReply(replies.get(i)));
             }
         }
     }
@@ -45,7 +45,7 @@ record CopyFunctionsStep(PlanStep.CopyFunctions step) implements Step {
         boolean mayNotAsk =
                 atSource instanceof NodeReply.Error refusal && refusal.code().equals("NOPERM");
         if (!atSource.answered() || mayNotAsk) {
-            throw new RefusedException(PlanObstacle.FUNCTIONS_UNKNOWN, step.source(), Reason.said(atSource));
+            throw new RefusedException(PlanObstacle.FUNCTIONS_UNKNOWN, step.source(), Reason.fromReply(atSource));
         }
         Map<String, String> present = ServerFeatures.libraries(io.ask(step.node(), ServerFeatures.LIBRARIES));
         Map<String, String> missing = new TreeMap<>();

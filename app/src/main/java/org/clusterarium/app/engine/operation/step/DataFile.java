@@ -31,8 +31,8 @@ final class DataFile {
     }
 
     /** Makes a node that has left its cluster rewrite its data file if needed, and waits for that. */
-    void renew() {
-        beginRenewal(false);
+    void rewrite() {
+        beginRewrite(false);
         awaitWritten();
     }
 
@@ -41,24 +41,24 @@ final class DataFile {
      *
      * @param isJoining if true, the step fails when the node refuses and its AOF would repeat the RESET
      */
-    void beginRenewal(boolean isJoining) {
+    void beginRewrite(boolean isJoining) {
         while (true) {
             InfoReply state = info();
-            boolean hasLog = state.number("aof_enabled").orElse(0) == 1;
-            boolean repeats = hasLog
+            boolean hasAof = state.number("aof_enabled").orElse(0) == 1;
+            boolean repeats = hasAof
                     && ReportedVersion.of(state)
                             .filter(KnownDefect.RESET_REPEATED::affects)
                             .isPresent();
             boolean isOutdated =
-                    (hasLog || hadKeys(state)) && state.keysByDatabase().isEmpty();
+                    (hasAof || hadKeys(state)) && state.keysByDatabase().isEmpty();
             if (!repeats && !isOutdated) {
                 return;
             }
-            NodeReply reply = io.ask(node, hasLog ? REWRITE : SAVE);
+            NodeReply reply = io.ask(node, hasAof ? REWRITE : SAVE);
             isWriting = reply.text().isPresent();
             if (isWriting || !isBusy(state)) {
                 if (!isWriting && isJoining && repeats) {
-                    throw new RefusedException(PlanObstacle.REFUSES, node, REWRITE.words(), Reason.said(reply));
+                    throw new RefusedException(PlanObstacle.REFUSES, node, REWRITE.words(), Reason.fromReply(reply));
                 }
                 return;
             }
@@ -67,7 +67,7 @@ final class DataFile {
         }
     }
 
-    /** Waits until the file is written that {@link #beginRenewal} has asked for. */
+    /** Waits until the file is written that {@link #beginRewrite} has asked for. */
     void awaitWritten() {
         while (isWriting && isBusy(info())) {
             io.sleep(StepIo.POLL_INTERVAL);

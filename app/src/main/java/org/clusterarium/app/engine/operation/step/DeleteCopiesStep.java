@@ -34,7 +34,7 @@ record DeleteCopiesStep(PlanStep.DeleteCopies step) implements Step {
         for (MisplacedKeys.Values values : copies.dump(keys)) {
             boolean isAtOwner = values.atOwner() instanceof NodeReply.Text;
             if (!isAtOwner && !(values.atOwner() instanceof NodeReply.Nil)) {
-                copies.retry(Reason.said(values.atOwner()));
+                copies.retry(Reason.fromReply(values.atOwner()));
                 return;
             } else if (isAtOwner && (step.differing() || values.areSame())) {
                 commands.addAll(List.of(StepIo.ASKING, NodeCommand.ofKey("DEL", values.key())));
@@ -43,7 +43,7 @@ record DeleteCopiesStep(PlanStep.DeleteCopies step) implements Step {
             }
         }
         StepIo.refusal(copies.ask(commands)).ifPresent(refusal -> {
-            throw new RefusedException(copies.keysStay(Reason.said(refusal)));
+            throw new RefusedException(copies.keysStay(Reason.fromReply(refusal)));
         });
         copies.noteProgress();
     }

@@ -33,13 +33,13 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
     @Override
     public void run(StepIo io) {
         ClusterTopology own = io.view(step.node());
-        if (StepIo.itself(own, step.node()).isReplica() || own.nodes().size() > 1) {
+        if (StepIo.ownEntry(own, step.node()).isReplica() || own.nodes().size() > 1) {
             throw new RefusedException(PlanObstacle.HOLDS_MEANWHILE, step.node());
         }
         NodeReply keyspace = io.ask(step.node(), NodeCommand.of("INFO", "keyspace"));
         Set<Integer> databases = InfoReply.parse(keyspace.text()
-                        .orElseThrow(() ->
-                                new RefusedException(PlanObstacle.NOT_EMPTIED, step.node(), Reason.said(keyspace))))
+                        .orElseThrow(() -> new RefusedException(
+                                PlanObstacle.NOT_EMPTIED, step.node(), Reason.fromReply(keyspace))))
                 .keysByDatabase()
                 .keySet();
         if (!step.all() && !databases.isEmpty()) {
@@ -50,7 +50,7 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
                 PlanObstacle.NOT_EMPTIED,
                 NodeCommand.of("FLUSHALL"),
                 NodeCommand.of("CLUSTER", "RESET", "SOFT"));
-        new DataFile(io, step.node()).renew();
+        new DataFile(io, step.node()).rewrite();
     }
 
     private void requireOnlyCopies(StepIo io, Set<Integer> databases) {
@@ -85,7 +85,7 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
         NodeReply page = io.askIn(database, io.context().addressOf(step.node()), List.of(scan))
                 .getFirst();
         if (page.items().size() != 2 || page.items().getFirst().text().isEmpty()) {
-            throw new RefusedException(PlanObstacle.LISTS_NO_KEYS, step.node(), Reason.said(page));
+            throw new RefusedException(PlanObstacle.LISTS_NO_KEYS, step.node(), Reason.fromReply(page));
         }
         return page.items();
     }
@@ -104,7 +104,7 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
         List<NodeReply> replies = io.askAll(questions);
         for (int i = 0; i < replies.size(); i++) {
             if (!(replies.get(i) instanceof NodeReply.Int found)) {
-                throw new RefusedException(PlanObstacle.NOT_EMPTIED, step.node(), Reason.said(replies.get(i)));
+                throw new RefusedException(PlanObstacle.NOT_EMPTIED, step.node(), Reason.fromReply(replies.get(i)));
             } else if (found.value() == 0) {
                 missing.add(sought.get(i));
             }

@@ -29,17 +29,17 @@ record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> rep
     }
 
     /** The replica's INFO; empty if it does not answer. A Sentinel closes all connections to a server whose role it changes. */
-    Optional<NodeInfo> ofReplica() {
+    Optional<NodeInfo> replicaInfo() {
         return replies.get(0).text().map(NodeInfo::parse);
     }
 
     /** The old master's INFO; empty if it does not answer. */
-    Optional<NodeInfo> ofMaster() {
+    Optional<NodeInfo> masterInfo() {
         return replies.get(1).text().map(NodeInfo::parse);
     }
 
     /** The master according to each Sentinel that answers. */
-    List<NodeAddress> named() {
+    List<NodeAddress> reportedMasters() {
         return replies.subList(2, replies.size()).stream()
                 .flatMap(reply -> SentinelReplyParser.address(reply).stream())
                 .toList();
@@ -47,28 +47,28 @@ record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> rep
 
     /** A master that a Sentinel names, and that is neither of the two servers. */
     Optional<NodeAddress> thirdMaster() {
-        return named().stream()
-                .filter(place -> !isSame(place, replica) && !isSame(place, master))
+        return reportedMasters().stream()
+                .filter(address -> !isSame(address, replica) && !isSame(address, master))
                 .findFirst();
     }
 
     boolean isReplicaMaster() {
-        return ofReplica().filter(NodeInfo::master).isPresent();
+        return replicaInfo().filter(NodeInfo::master).isPresent();
     }
 
     /** Whether the replica or any Sentinel reports a new master. */
     boolean isPromoted() {
-        return isReplicaMaster() || named().stream().anyMatch(place -> !isSame(place, master));
+        return isReplicaMaster() || reportedMasters().stream().anyMatch(address -> !isSame(address, master));
     }
 
     boolean allNameReplica() {
-        return named().stream().allMatch(place -> isSame(place, replica));
+        return reportedMasters().stream().allMatch(address -> isSame(address, replica));
     }
 
     /** Whether the replica has all that the master has written. Both must have answered. */
     boolean isInSync() {
-        return ofReplica().orElseThrow().replicationOffset()
-                >= ofMaster().orElseThrow().replicationOffset();
+        return replicaInfo().orElseThrow().replicationOffset()
+                >= masterInfo().orElseThrow().replicationOffset();
     }
 
     /** Whether the old master has paused writes for a coordinated failover. */

@@ -25,7 +25,7 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
     /** How long a server tries a failover ({@code CLUSTER_MF_TIMEOUT}, 5 s), and a little more. */
     private static final Duration ATTEMPT = Duration.ofSeconds(6);
 
-    private static final Duration VOTES = Duration.ofSeconds(1);
+    private static final Duration VOTE_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     /** If the replica has not caught up within this time, the master's writes are unpaused. */
@@ -62,9 +62,9 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
         NodeReply reply = io.ask(step.replica(), List.of(NodeCommand.of("CLUSTER", "BUMPEPOCH"), failover(step.mode())))
                 .getLast();
         if (!reply.isOk()) {
-            throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.said(reply));
+            throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.fromReply(reply));
         }
-        if (isOrderly() && !io.waitUntil(VOTES, () -> views(io).stream().anyMatch(this::isPromoted))) {
+        if (isOrderly() && !io.waitUntil(VOTE_TIMEOUT, () -> views(io).stream().anyMatch(this::isPromoted))) {
             takeOverInPause(io);
         }
     }

@@ -35,9 +35,9 @@ record ForgetStep(PlanStep.Forget step) implements Step {
     @Override
     public void run(StepIo io) {
         Deadline deadline = io.deadline(TIMEOUT);
-        Set<NodeId> untold = new HashSet<>(step.by());
+        Set<NodeId> pending = new HashSet<>(step.by());
         while (true) {
-            Optional<Reason> problem = forget(io, untold).or(() -> verify(io, untold));
+            Optional<Reason> problem = forget(io, pending).or(() -> verify(io, pending));
             if (problem.isEmpty()) {
                 return;
             }
@@ -46,16 +46,17 @@ record ForgetStep(PlanStep.Forget step) implements Step {
     }
 
     /** Sends CLUSTER FORGET to the pending nodes, and removes those that accept it from the set. Returns the last refusal. */
-    private Optional<Reason> forget(StepIo io, Set<NodeId> untold) {
-        List<NodeId> nodes = step.by().stream().filter(untold::contains).toList();
+    private Optional<Reason> forget(StepIo io, Set<NodeId> pending) {
+        List<NodeId> nodes = step.by().stream().filter(pending::contains).toList();
         List<NodeReply> replies =
                 io.askEach(nodes.stream().map(io.context()::addressOf).toList(), command(step.node()));
         Optional<Reason> refusal = Optional.empty();
         for (int i = 0; i < replies.size(); i++) {
             if (replies.get(i).isOk() || isUnknown(replies.get(i))) {
-                untold.remove(nodes.get(i));
+                pending.remove(nodes.get(i));
             } else {
-                refusal = Optional.of(Reason.of(PlanObstacle.NODE_SAYS, nodes.get(i), Reason.said(replies.get(i))));
+                refusal =
+                        Optional.of(Reason.of(PlanObstacle.NODE_SAYS, nodes.get(i), Reason.fromReply(replies.get(i))));
             }
         }
         return refusal.map(reason -> Reason.of(PlanObstacle.NOT_FORGOTTEN, step.node(), reason));
@@ -66,7 +67,7 @@ record ForgetStep(PlanStep.Forget step) implements Step {
     }
 
     /** Adds the nodes that list the forgotten node again to the pending ones. Returns why the step is not done. */
-    private Optional<Reason> verify(StepIo io, Set<NodeId> untold) {
+    private Optional<Reason> verify(StepIo io, Set<NodeId> pending) {
         List<NodeView> views =
                 io.views(step.by().stream().map(io.context()::addressOf).toList());
         if (views.size() < step.by().size()) {
@@ -76,7 +77,7 @@ record ForgetStep(PlanStep.Forget step) implements Step {
                 .filter(view -> Membership.isListed(view.topology(), step.node()))
                 .map(NodeView::observer)
                 .toList();
-        untold.addAll(remembering);
+        pending.addAll(remembering);
         return remembering.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Reason.of(PlanObstacle.LEARNT_AGAIN, remembering, step.node()));

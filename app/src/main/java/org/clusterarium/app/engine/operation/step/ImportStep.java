@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** {@link PlanStep.ImportKeys}: scans the source, and sends its keys by MIGRATE to the owners of their slots. */
 final class ImportStep implements Step {
     /** Keys per SCAN. Few enough to fit into one pipeline even if each key needs its own MIGRATE. */
-    private static final int SCANNED = 500;
+    private static final int SCAN_COUNT = 500;
 
     private static final int MAX_ATTEMPTS = 50;
 
@@ -96,9 +96,9 @@ final class ImportStep implements Step {
             io.checkStop();
             List<NodeReply> page = scan(io, cursor);
             cursor = page.get(0).text().orElse("0");
-            List<byte[]> left = bring(io, page.get(1).texts(), false);
+            List<byte[]> left = importKeys(io, page.get(1).texts(), false);
             while (!left.isEmpty()) {
-                left = bring(io, left, true);
+                left = importKeys(io, left, true);
             }
             checkOwners(io);
         } while (!cursor.equals("0"));
@@ -131,14 +131,14 @@ final class ImportStep implements Step {
     private List<NodeReply> scan(StepIo io, String cursor) {
         while (true) {
             io.awaitThrottle();
-            int count = Math.min(SCANNED, context.throttle().maxKeys());
+            int count = Math.min(SCAN_COUNT, context.throttle().maxKeys());
             NodeCommand scan = NodeCommand.of("SCAN", cursor, "COUNT", Integer.toString(count));
             NodeReply page =
                     io.askIn(step.database(), step.source(), List.of(scan)).getFirst();
             if (page.items().size() == 2) {
                 return page.items();
             }
-            retry(io, Reason.of(PlanObstacle.SOURCE_LISTS_NOTHING, Reason.said(page)));
+            retry(io, Reason.of(PlanObstacle.SOURCE_LISTS_NOTHING, Reason.fromReply(page)));
         }
     }
 
@@ -147,7 +147,7 @@ final class ImportStep implements Step {
      *
      * @param isRepeated whether they may have arrived a moment ago
      */
-    private List<byte[]> bring(StepIo io, List<byte[]> keys, boolean isRepeated) {
+    private List<byte[]> importKeys(StepIo io, List<byte[]> keys, boolean isRepeated) {
         context.throttle().sent(keys.size(), System.nanoTime());
         if (!mayClash || replaces) {
             return migrate(io, keys, replaces);
@@ -177,9 +177,9 @@ final class ImportStep implements Step {
             }
             NodeReply trouble = clashes.trouble().get();
             if (trouble.answered() && !isTransient(trouble)) {
-                throw new RefusedException(PlanObstacle.TARGET_SAYS, Reason.said(trouble));
+                throw new RefusedException(PlanObstacle.TARGET_SAYS, Reason.fromReply(trouble));
             }
-            retry(io, Reason.said(trouble));
+            retry(io, Reason.fromReply(trouble));
             learnOwners(io);
         }
     }
@@ -220,12 +220,12 @@ final class ImportStep implements Step {
     private void recover(StepIo io, NodeReply trouble) {
         Outcome outcome = Outcome.of(trouble);
         if (outcome != Outcome.KEY_EXISTS && !isTransient(trouble)) {
-            throw new RefusedException(PlanObstacle.SOURCE_WITHHOLDS, Reason.said(trouble));
+            throw new RefusedException(PlanObstacle.SOURCE_WITHHOLDS, Reason.fromReply(trouble));
         }
         // clients write to the cluster meanwhile, or some of the keys have arrived
         mayClash = true;
         size = outcome == Outcome.TIMED_OUT ? size.afterTimeout() : size;
-        retry(io, Reason.said(trouble));
+        retry(io, Reason.fromReply(trouble));
         if (outcome != Outcome.KEY_EXISTS) {
             learnOwners(io);
         }

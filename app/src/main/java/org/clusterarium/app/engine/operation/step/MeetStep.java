@@ -25,8 +25,8 @@ record MeetStep(PlanStep.Meet step) implements Step {
     /** The CLUSTER MEET command. It names the bus port only if that is not the default, because servers before 4.0 accept no third argument. */
     static NodeCommand command(NodeAddress other) {
         String port = Integer.toString(other.port());
-        boolean isUsual = other.busPort() == 0 || other.busPort() == other.port() + NodeAddress.BUS_PORT_OFFSET;
-        return isUsual
+        boolean isDefault = other.busPort() == 0 || other.busPort() == other.port() + NodeAddress.BUS_PORT_OFFSET;
+        return isDefault
                 ? NodeCommand.of("CLUSTER", "MEET", other.host(), port)
                 : NodeCommand.of("CLUSTER", "MEET", other.host(), port, Integer.toString(other.busPort()));
     }
@@ -45,7 +45,7 @@ record MeetStep(PlanStep.Meet step) implements Step {
         noteFresh(io);
         DataFile file = new DataFile(io, step.node());
         if (own.nodes().size() == 1) {
-            file.beginRenewal(true);
+            file.beginRewrite(true);
         }
         meetUntilLinked(io);
         file.awaitWritten();
@@ -65,11 +65,11 @@ record MeetStep(PlanStep.Meet step) implements Step {
         Deadline deadline = io.deadline(AgreementStep.TIMEOUT);
         meet(io);
         Deadline nextMeet = io.deadline(MEET_INTERVAL);
-        for (Optional<Membership.Lack> lack = lack(io); lack.isPresent(); lack = lack(io)) {
+        for (Optional<Membership.GapKind> lack = lack(io); lack.isPresent(); lack = lack(io)) {
             long seconds = io.elapsed().toSeconds();
             Reason gap = Agreement.reason(new Membership.Gap(step.node(), lack.get(), List.of(step.other())));
-            io.progress().awaited = seconds == 0 ? Optional.empty() : Optional.of(Agreement.inTime(gap, seconds));
-            boolean isForgotten = lack.get() == Membership.Lack.UNLISTED && nextMeet.isOver();
+            io.progress().awaited = seconds == 0 ? Optional.empty() : Optional.of(Agreement.withTimeLeft(gap, seconds));
+            boolean isForgotten = lack.get() == Membership.GapKind.UNLISTED && nextMeet.isOver();
             deadline.retry(Reason.of(PlanObstacle.NOT_MET, step.node(), step.other()));
             if (isForgotten) {
                 meet(io);
@@ -83,12 +83,12 @@ record MeetStep(PlanStep.Meet step) implements Step {
         NodeCommand command = command(io.context().addressOf(step.other()));
         NodeReply reply = io.ask(step.node(), command);
         if (!reply.isOk()) {
-            throw new RefusedException(PlanObstacle.REFUSES, step.node(), command.words(), Reason.said(reply));
+            throw new RefusedException(PlanObstacle.REFUSES, step.node(), command.words(), Reason.fromReply(reply));
         }
     }
 
     /** What is missing until both nodes list each other and are linked. A bus port may be blocked, or one node may ban the other for a minute. */
-    private Optional<Membership.Lack> lack(StepIo io) {
+    private Optional<Membership.GapKind> lack(StepIo io) {
         List<NodeAddress> both =
                 List.of(io.context().addressOf(step.node()), io.context().addressOf(step.other()));
         return Membership.of(io.views(both)).between(step.node(), step.other());

@@ -28,7 +28,7 @@ import org.clusterarium.model.topology.NodeId;
 /**
  * The MIGRATE queue of one source, shared by all steps that move slots away from it. For the runner's thread only.
  * MIGRATE blocks the source, so each has few enough keys to go unnoticed, and they are sent one at a time
- * ({@link org.clusterarium.model.deployment.ClusterGateway#sendInTurn}).
+ * ({@link org.clusterarium.model.deployment.ClusterGateway#sendPaced}).
  * They are grouped in batches, with the next batch ready, so that the source never waits for us.
  * A hanging target blocks the source only once: its other requests are returned unsent.
  */
@@ -49,11 +49,11 @@ final class MigrateQueue {
     /** Completes when the last submitted batch has ended; true if the next batch may be sent. */
     private CompletionStage<Boolean> before = CompletableFuture.completedStage(true);
 
-    private boolean isTimed;
+    private boolean hasTimer;
     /** Targets that timed out and have not replied since. */
-    private final Set<NodeId> silent = new TreeSet<>();
+    private final Set<NodeId> unresponsive = new TreeSet<>();
 
-    private record Waiting(Request request, NodeId target, Consumer<NodeReply> heard) {}
+    private record Waiting(Request request, NodeId target, Consumer<NodeReply> onReply) {}
 
     MigrateQueue(ClusterGateway gateway, NodeRoutes routes, Throttle throttle, Executor inbox) {
         this.gateway = gateway;
@@ -68,17 +68,17 @@ final class MigrateQueue {
         return new BatchSize(size.limits(), keys, size.timeoutMillis());
     }
 
-    /** @param heard receives the reply, on the runner's thread */
-    void add(Request request, NodeId target, Consumer<NodeReply> heard) {
-        waiting.add(new Waiting(request, target, heard));
+    /** @param onReply receives the reply, on the runner's thread */
+    void add(Request request, NodeId target, Consumer<NodeReply> onReply) {
+        waiting.add(new Waiting(request, target, onReply));
     }
 
     /** Records a target's reply to a request without keys, to track whether the target is responsive. */
-    void heard(NodeId target, NodeReply answer) {
+    void onReply(NodeId target, NodeReply answer) {
         if (MigrateCommand.isTimeout(answer)) {
-            silent.add(target);
+            unresponsive.add(target);
         } else if (answer.answered()) {
-            silent.remove(target);
+            unresponsive.remove(target);
         }
     }
 
@@ -105,7 +105,7 @@ final class MigrateQueue {
         for (Waiting next = waiting.peek(); next != null; next = waiting.peek()) {
             keys += next.request().keys().size();
             boolean fits = batch.isEmpty()
-                    || keys <= maxKeys && batch.size() < MAX_IN_BATCH && isSameWay(batch.getFirst(), next);
+                    || keys <= maxKeys && batch.size() < MAX_IN_BATCH && canShareBatch(batch.getFirst(), next);
             if (!fits) {
                 break;
             }
@@ -114,7 +114,7 @@ final class MigrateQueue {
         return batch;
     }
 
-    private static boolean isSameWay(Waiting first, Waiting next) {
+    private static boolean canShareBatch(Waiting first, Waiting next) {
         boolean isRelay = first.request().isRelay();
         return isRelay == next.request().isRelay()
                 && (!isRelay || first.target().equals(next.target()));
@@ -123,9 +123,9 @@ final class MigrateQueue {
     private void send(List<Waiting> batch) {
         batches++;
         List<Request> requests = batch.stream().map(Waiting::request).toList();
-        before = before.thenCompose(isWell -> {
-            if (!isWell) {
-                return notCarriedOut(batch);
+        before = before.thenCompose(succeeded -> {
+            if (!succeeded) {
+                return requeue(batch);
             }
             return requests.getFirst().isRelay() ? relay(batch, requests) : migrate(batch, requests);
         });
@@ -136,17 +136,17 @@ final class MigrateQueue {
         NodeAddress source = routes.addressOf(requests.getFirst().node());
         return replies(
                         requests,
-                        gateway.sendInTurn(
+                        gateway.sendPaced(
                                 source, requests.stream().map(Request::commands).toList()))
                 .thenApply(answers -> {
                     long took = System.nanoTime() - began;
-                    boolean isWell =
+                    boolean succeeded =
                             answers.size() == batch.size() && answers.stream().allMatch(NodeReply::isOk);
                     inbox.execute(() -> {
-                        size = next(batch, answers, isWell, took);
+                        size = next(batch, answers, succeeded, took);
                         arrived(batch, answers);
                     });
-                    return isWell;
+                    return succeeded;
                 });
     }
 
@@ -184,7 +184,7 @@ final class MigrateQueue {
     private static NodeReply reply(Request request, List<NodeReply> replies) {
         for (NodeReply earlier : replies.subList(0, request.decisive())) {
             if (!(earlier instanceof NodeReply.Text)) {
-                return ClusterGateway.unchosen(request.commands().get(request.decisive()), earlier);
+                return ClusterGateway.replyAfterFailedSelect(request.commands().get(request.decisive()), earlier);
             }
         }
         return replies.get(request.decisive());
@@ -195,17 +195,17 @@ final class MigrateQueue {
     }
 
     /** Puts a batch back into the queue unsent, because the previous batch failed and the runner must handle that first. */
-    private CompletionStage<Boolean> notCarriedOut(List<Waiting> batch) {
+    private CompletionStage<Boolean> requeue(List<Waiting> batch) {
         inbox.execute(() -> arrived(batch, List.of()));
         return CompletableFuture.completedStage(true);
     }
 
-    private BatchSize next(List<Waiting> batch, List<NodeReply> answers, boolean isWell, long tookNanos) {
+    private BatchSize next(List<Waiting> batch, List<NodeReply> answers, boolean succeeded, long tookNanos) {
         if (answers.stream()
                 .anyMatch(answer -> MigrateCommand.Outcome.of(answer) == MigrateCommand.Outcome.TIMED_OUT)) {
             return size.afterTimeout();
         }
-        return isWell
+        return succeeded
                 ? size.after(keys(batch) / batch.size(), TimeUnit.NANOSECONDS.toMicros(tookNanos / batch.size()))
                 : size;
     }
@@ -217,22 +217,23 @@ final class MigrateQueue {
         }
         for (int i = 0; i < answers.size(); i++) {
             if (MigrateCommand.isTimeout(answers.get(i))) {
-                silent.add(batch.get(i).target());
+                unresponsive.add(batch.get(i).target());
             }
-            batch.get(i).heard().accept(answers.get(i));
+            batch.get(i).onReply().accept(answers.get(i));
         }
         withhold();
     }
 
     private void withhold() {
-        if (silent.isEmpty()) {
+        if (unresponsive.isEmpty()) {
             return;
         }
-        List<Waiting> withheld =
-                waiting.stream().filter(one -> silent.contains(one.target())).toList();
+        List<Waiting> withheld = waiting.stream()
+                .filter(one -> unresponsive.contains(one.target()))
+                .toList();
         waiting.removeAll(withheld);
         if (!withheld.isEmpty()) {
-            inbox.execute(() -> withheld.forEach(one -> one.heard().accept(MigrateCommand.WITHHELD)));
+            inbox.execute(() -> withheld.forEach(one -> one.onReply().accept(MigrateCommand.WITHHELD)));
         }
     }
 
@@ -241,10 +242,10 @@ final class MigrateQueue {
     }
 
     private void wakeAfter(long pauseNanos) {
-        if (!isTimed) {
-            isTimed = true;
+        if (!hasTimer) {
+            hasTimer = true;
             CompletableFuture.delayedExecutor(pauseNanos, TimeUnit.NANOSECONDS)
-                    .execute(() -> inbox.execute(() -> isTimed = false));
+                    .execute(() -> inbox.execute(() -> hasTimer = false));
         }
     }
 }

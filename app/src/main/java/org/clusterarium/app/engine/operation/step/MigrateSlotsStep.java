@@ -66,7 +66,7 @@ final class MigrateSlotsStep implements Step {
         rights.at(move.source(), "cluster|nodes", "cluster|setslot", "cluster|getkeysinslot", "migrate")
                 .allDatabases(move.source());
         rights.at(move.target(), "cluster|nodes", "cluster|setslot", "cluster|countkeysinslot")
-                .takesKeys(move.target());
+                .asMigrateTarget(move.target());
         boolean isOpen = Stream.of(move.source(), move.target())
                 .flatMap(end -> context.now().node(end).stream())
                 .anyMatch(end -> !end.markedSlots().and(move.slots()).isEmpty());
@@ -85,9 +85,9 @@ final class MigrateSlotsStep implements Step {
             io.sleep(BUS_PAUSE);
         }
         int openSlots = openSlots(io);
-        MoveOptions how = withBigKeys(io);
-        requireEmptyTarget(io, how);
-        SlotMigrationPipeline pipeline = pipeline(withOwnCopies(io, how), openSlots);
+        MoveOptions moveOptions = withBigKeys(io);
+        requireEmptyTarget(io, moveOptions);
+        SlotMigrationPipeline pipeline = pipeline(withOwnCopies(io, moveOptions), openSlots);
         io.drive(new PipelineDriver(io, move, pipeline));
         requireComplete(pipeline);
     }
@@ -97,8 +97,8 @@ final class MigrateSlotsStep implements Step {
         List<NodeReply> views = io.askEach(List.of(source(), target()), ServerQuery.VIEW);
         ClusterTopology fromSource = topology(views.get(0), move.source());
         ClusterTopology fromTarget = topology(views.get(1), move.target());
-        ClusterNode source = StepIo.itself(fromSource, move.source());
-        ClusterNode target = StepIo.itself(fromTarget, move.target());
+        ClusterNode source = StepIo.ownEntry(fromSource, move.source());
+        ClusterNode target = StepIo.ownEntry(fromTarget, move.target());
         // A master whose last slot has left may follow the new owner.
         // One that was replaced has its slots with a third node.
         boolean isReplaced = !source.isMaster()
@@ -129,7 +129,7 @@ final class MigrateSlotsStep implements Step {
         PlanObstacle otherwise = reply.answered() ? PlanObstacle.HIDES_ITS_VIEW : PlanObstacle.GIVES_NO_ANSWER;
         return reply.text()
                 .map(ClusterNodesParser::parse)
-                .orElseThrow(() -> new RefusedException(otherwise, node, Reason.said(reply)));
+                .orElseThrow(() -> new RefusedException(otherwise, node, Reason.fromReply(reply)));
     }
 
     private Optional<NodeId> thirdOwner(int slot, ClusterTopology fromSource, ClusterTopology fromTarget) {
@@ -181,46 +181,48 @@ final class MigrateSlotsStep implements Step {
     private MoveOptions withBigKeys(StepIo io) {
         // a slot is relayed in one piece, which a slow pace does not permit
         boolean isFast = context.throttle().maxKeys() >= SlotRelay.MAX_KEYS;
-        MoveOptions how = options.move()
+        MoveOptions moveOptions = options.move()
                 .withDatabases(capabilities.databases())
                 .withRelay(
                         isFast && capabilities.canRelay(move), options.relayed().contains(move.source()));
         if (!capabilities.mayHoldBigKeys(move.source())) {
-            return how;
+            return moveOptions;
         }
-        KeyWeights.Weights weights = new KeyWeights(io.blocking(context.gateway()), how.databases(), ScanPace.FREE)
+        KeyWeights.Weights weights = new KeyWeights(
+                        io.blocking(context.gateway()), moveOptions.databases(), ScanPace.UNLIMITED)
                 .at(source(), move.slots(), MAX_WEIGHED);
         weights.stalling(capabilities.nodeTimeoutMillis(move.source()))
                 .filter(key -> !options.accepted().contains(PlanObstacle.KEY_STALLS))
                 .ifPresent(key -> {
                     throw new RefusedException(PlanObstacle.KEY_STALLS, key.facts(move.source()));
                 });
-        return how.withBigKeys(weights.bigKeys());
+        return moveOptions.withBigKeys(weights.bigKeys());
     }
 
     /**
      * Refuses if the target has keys in slots that were not opened yet. MIGRATE would fail on some (BUSYKEY), and the others would become visible with the slot.
      * Keys that appear there later can only come from the move. If the target does not report counts, MIGRATE will reveal clashes.
      */
-    private void requireEmptyTarget(StepIo io, MoveOptions how) {
+    private void requireEmptyTarget(StepIo io, MoveOptions moveOptions) {
         Map<Integer, Long> found =
-                counter(io).at(target(), how.replace() ? SlotSet.EMPTY : slots(SlotSituation.FRESH));
+                counter(io).at(target(), moveOptions.replace() ? SlotSet.EMPTY : slots(SlotSituation.FRESH));
         if (!found.isEmpty()) {
             throw new RefusedException(
                     PlanObstacle.KEYS_IN_THE_WAY,
                     target().hostAndPort(),
                     found.values().stream().mapToLong(Long::longValue).sum(),
                     SlotSet.ofSlots(found.keySet()).toString(),
-                    PlanObstacle.oneIs(counter(io).one(target(), found.keySet().iterator().next())));
+                    PlanObstacle.oneIs(counter(io)
+                            .anyKey(target(), found.keySet().iterator().next())));
         }
     }
 
     /** Copies that another process has left in open slots are overwritten only if they are the same. */
-    private MoveOptions withOwnCopies(StepIo io, MoveOptions how) {
+    private MoveOptions withOwnCopies(StepIo io, MoveOptions moveOptions) {
         SlotSet open = slots(SlotSituation.OPEN).plus(slots(SlotSituation.COPYING));
-        return how.replace() || how.ownCopies() || open.isEmpty()
-                ? how
-                : how.withOwnCopies(new SameCopies(io, source(), target()).in(open));
+        return moveOptions.replace() || moveOptions.ownCopies() || open.isEmpty()
+                ? moveOptions
+                : moveOptions.withOwnCopies(new SameCopies(io, source(), target()).in(open));
     }
 
     private SlotSet slots(SlotSituation situation) {
@@ -230,15 +232,19 @@ final class MigrateSlotsStep implements Step {
                 .toList());
     }
 
-    private SlotMigrationPipeline pipeline(MoveOptions how, int openSlots) {
+    private SlotMigrationPipeline pipeline(MoveOptions moveOptions, int openSlots) {
         NodeRoutes routes = context.routes();
         SlotMigration.Nodes nodes = new SlotMigration.Nodes(
                 move.source(),
                 move.target(),
-                routes.others(move.source(), move.target()),
+                routes.otherMasters(move.source(), move.target()),
                 routes.migrateTo(move.target(), source()));
         return new SlotMigrationPipeline(
-                move.slots(), nodes, slot -> situations.getOrDefault(slot, SlotSituation.ELSEWHERE), how, openSlots);
+                move.slots(),
+                nodes,
+                slot -> situations.getOrDefault(slot, SlotSituation.ELSEWHERE),
+                moveOptions,
+                openSlots);
     }
 
     private static void requireComplete(SlotMigrationPipeline ended) {

@@ -14,7 +14,7 @@ import org.clusterarium.app.engine.operation.SlotCommands;
 import org.clusterarium.app.engine.operation.SlotKeys.SlotPlace;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
-import org.clusterarium.model.operation.LeavingKeys;
+import org.clusterarium.model.operation.StuckKeysDetector;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -38,7 +38,7 @@ final class MisplacedKeys {
     private final SlotSet slots;
     private final Deque<SlotPlace> left;
     private final Deadline deadline;
-    private final LeavingKeys leaving = new LeavingKeys();
+    private final StuckKeysDetector leaving = new StuckKeysDetector();
 
     /** Keys of the current slot that stay on the node. */
     private final Set<ByteBuffer> staying = new HashSet<>();
@@ -81,7 +81,7 @@ final class MisplacedKeys {
      */
     private Optional<NodeReply> mark() {
         ClusterTopology view = io.view(node);
-        SlotSet own = StepIo.itself(view, node).slots().and(slots);
+        SlotSet own = StepIo.ownEntry(view, node).slots().and(slots);
         if (!own.isEmpty()) {
             throw new RefusedException(PlanObstacle.OWNS_AGAIN, node, own.toString());
         }
@@ -101,7 +101,7 @@ final class MisplacedKeys {
     }
 
     private Reason notMarked(NodeReply refusal) {
-        return Reason.of(PlanObstacle.MARKS_NOT, node, Reason.said(refusal));
+        return Reason.of(PlanObstacle.MARKS_NOT, node, Reason.fromReply(refusal));
     }
 
     /** Lists at most so many keys of one slot and database, without those that stay. Empty when all slots are done. */
@@ -111,14 +111,14 @@ final class MisplacedKeys {
             NodeReply reply =
                     ask(List.of(left.element().list(maxKeys + staying.size()))).getFirst();
             if (!(reply instanceof NodeReply.Array)) {
-                throw new RefusedException(PlanObstacle.LISTS_NO_KEYS, node, Reason.said(reply));
+                throw new RefusedException(PlanObstacle.LISTS_NO_KEYS, node, Reason.fromReply(reply));
             }
             listed = reply.texts().stream()
                     .filter(key -> !staying.contains(ByteBuffer.wrap(key)))
                     .toList();
             if (listed.isEmpty()) {
                 nextSlot();
-            } else if (leaving.stay()) {
+            } else if (leaving.isStuck()) {
                 throw new RefusedException(PlanObstacle.NOT_CHANGED, node);
             } else {
                 return listed;
@@ -169,7 +169,7 @@ final class MisplacedKeys {
 
     /** Records that the node has accepted a command for the listed keys, and restarts the timeout. */
     void noteProgress() {
-        io.clearComplaint();
+        io.clearWaitReason();
         leaving.confirmed(listed);
         deadline.restart();
     }

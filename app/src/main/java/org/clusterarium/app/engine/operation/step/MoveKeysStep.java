@@ -32,7 +32,7 @@ final class MoveKeysStep implements Step {
                         "asking",
                         "dump")
                 .allDatabases(step.source());
-        rights.at(step.owner(), "dump").takesKeys(step.owner());
+        rights.at(step.owner(), "dump").asMigrateTarget(step.owner());
     }
 
     @Override
@@ -58,12 +58,12 @@ final class MoveKeysStep implements Step {
         NodeReply reply = strays.ask(List.of(migrate)).getFirst();
         switch (MigrateCommand.Outcome.of(reply)) {
             case KEY_EXISTS -> replaceSame(io, strays, keys);
-            case REFUSED, RELEASED -> throw new RefusedException(strays.keysStay(Reason.said(reply)));
+            case REFUSED, RELEASED -> throw new RefusedException(strays.keysStay(Reason.fromReply(reply)));
             case TIMED_OUT -> {
                 size = size.afterTimeout();
                 strays.retry(Reason.of(PlanObstacle.MOVE_TOO_SLOW));
             }
-            case TRY_AGAIN, NO_REPLY -> strays.retry(Reason.said(reply));
+            case TRY_AGAIN, NO_REPLY -> strays.retry(Reason.fromReply(reply));
             default -> {
                 io.progress().movedKeys += keys.size();
                 strays.noteProgress();

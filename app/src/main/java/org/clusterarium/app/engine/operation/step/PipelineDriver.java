@@ -85,7 +85,7 @@ final class PipelineDriver implements StepIo.Machine {
     private void sendNow(NodeId node, List<Request> requests) {
         List<NodeCommand> commands =
                 ClusterGateway.flat(requests.stream().map(Request::commands).toList());
-        CompletionStage<List<NodeReply>> sent = isThird(node) && context.silent.contains(node)
+        CompletionStage<List<NodeReply>> sent = isOtherNode(node) && context.silent.contains(node)
                 ? CompletableFuture.completedStage(Collections.nCopies(
                         commands.size(), new NodeReply.Unreachable("it did not answer before", TroubleKind.LOST)))
                 : context.gateway().sendAll(context.addressOf(node), commands);
@@ -98,16 +98,16 @@ final class PipelineDriver implements StepIo.Machine {
     }
 
     private void answered(Request request, NodeReply reply) {
-        if (isThird(request.node()) && MigrateCommand.isTimeout(reply)) {
+        if (isOtherNode(request.node()) && MigrateCommand.isTimeout(reply)) {
             context.silent.add(request.node());
         }
         if (request.node().equals(move.target())) {
-            context.queue(move.source()).heard(move.target(), reply);
+            context.queue(move.source()).onReply(move.target(), reply);
         }
         pipeline.answered(request, reply);
     }
 
-    private boolean isThird(NodeId node) {
+    private boolean isOtherNode(NodeId node) {
         return !node.equals(move.source()) && !node.equals(move.target());
     }
 }

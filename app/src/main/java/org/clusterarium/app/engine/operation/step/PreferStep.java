@@ -25,7 +25,7 @@ record PreferStep(SentinelStep.Prefer step) implements Step {
         io.require(step.replica(), PlanObstacle.TAKES_IT_NOT, set);
         if (step.isBack()) {
             // the Sentinels made the server save the other value in its config file; it may have no file
-            io.ask(step.replica(), ServerRole.REMEMBER);
+            io.ask(step.replica(), ServerRole.CONFIG_REWRITE);
             return;
         }
         while (!isKnownToSentinels(io)) {

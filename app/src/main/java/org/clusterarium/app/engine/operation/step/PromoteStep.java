@@ -25,12 +25,12 @@ import org.clusterarium.model.topology.NodeId;
  */
 final class PromoteStep implements Step {
     /** How long the master lets writes wait for its replica. */
-    private static final long HANDING_OVER_MILLIS = 10_000;
+    private static final long FAILOVER_TIMEOUT_MILLIS = 10_000;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Transient errors of FAILOVER: it is already running, the master does not list the replica as online yet, or it has failed over since the last poll. */
-    private static final List<String> PASSING_ERRORS =
+    private static final List<String> TRANSIENT_ERRORS =
             List.of("already in progress", "not online", "when server is a replica");
 
     private final StepContext context;
@@ -101,7 +101,7 @@ final class PromoteStep implements Step {
             if (!promoted.isMaster()) {
                 promote(io, old, promoted);
             } else if (!redirectReplicas(io, servers) && !(isOrderly() && old.isMaster())) {
-                io.askEach(List.of(replica, master), ServerRole.REMEMBER);
+                io.askEach(List.of(replica, master), ServerRole.CONFIG_REWRITE);
                 return;
             }
             deadline.retry(Reason.of(PlanObstacle.NOT_PROMOTED, step.replica()));
@@ -121,7 +121,7 @@ final class PromoteStep implements Step {
 
     private static void requireAnswer(Server server, NodeId node) {
         if (server.reply().text().isEmpty()) {
-            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, node, Reason.said(server.reply()));
+            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, node, Reason.fromReply(server.reply()));
         }
     }
 
@@ -151,31 +151,32 @@ final class PromoteStep implements Step {
                         listed.host(),
                         Integer.toString(listed.port()),
                         "TIMEOUT",
-                        Long.toString(HANDING_OVER_MILLIS)));
-        if (!(reply instanceof NodeReply.Error error && PASSING_ERRORS.stream().anyMatch(error.message()::contains))) {
+                        Long.toString(FAILOVER_TIMEOUT_MILLIS)));
+        if (!(reply instanceof NodeReply.Error error
+                && TRANSIENT_ERRORS.stream().anyMatch(error.message()::contains))) {
             requireAccepted(reply);
         }
     }
 
     private void requireAccepted(NodeReply reply) {
         if (!reply.isOk()) {
-            throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.said(reply));
+            throw new RefusedException(PlanObstacle.NO_TAKEOVER, step.replica(), Reason.fromReply(reply));
         }
     }
 
     /** The replica's address as the master lists it, matched by run id. FAILOVER TO accepts no other. */
     private NodeAddress listedAddress(StepIo io, Server old, Server candidate) {
         List<NodeAddress> replicas = InfoReply.of(old.reply()).connectedReplicas();
-        List<NodeAddress> strange = replicas.stream()
+        List<NodeAddress> unknownAddresses = replicas.stream()
                 .filter(one -> one.port() == replica.port())
                 .filter(one ->
                         members.stream().noneMatch(known -> known.hostAndPort().equals(one.hostAndPort())))
                 .toList();
-        if (strange.isEmpty()
+        if (unknownAddresses.isEmpty()
                 || replicas.stream().anyMatch(one -> one.hostAndPort().equals(replica.hostAndPort()))) {
             return listed;
         }
-        return poll(io, strange).stream()
+        return poll(io, unknownAddresses).stream()
                 .filter(one -> !one.runId().isEmpty() && one.runId().equals(candidate.runId()))
                 .map(Server::address)
                 .findFirst()
@@ -183,7 +184,7 @@ final class PromoteStep implements Step {
                         PlanObstacle.OTHER_NAME,
                         step.master(),
                         step.replica(),
-                        strange.getFirst().hostAndPort()));
+                        unknownAddresses.getFirst().hostAndPort()));
     }
 
     /** Sends REPLICAOF to the servers that follow the old master, or the new one by another address. Returns whether there were any. */

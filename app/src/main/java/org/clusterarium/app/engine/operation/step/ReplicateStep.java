@@ -41,7 +41,8 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
                 return;
             } else if (!(reply instanceof NodeReply.Error refused
                     && refused.message().contains("Unknown node"))) {
-                throw new RefusedException(PlanObstacle.NOT_FOLLOWING, step.node(), step.master(), Reason.said(reply));
+                throw new RefusedException(
+                        PlanObstacle.NOT_FOLLOWING, step.node(), step.master(), Reason.fromReply(reply));
             }
             deadline.retry(Reason.of(PlanObstacle.NOT_HEARD_OF, step.node(), step.master()));
         }
@@ -49,11 +50,11 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
 
     private boolean followsAlready(StepIo io) {
         if (context.isCluster()) {
-            return StepIo.itself(io.view(step.node()), step.node()).masterId().equals(Optional.of(step.master()));
+            return StepIo.ownEntry(io.view(step.node()), step.node()).masterId().equals(Optional.of(step.master()));
         }
         NodeReply info = io.ask(step.node(), StepIo.INFO);
         if (!info.isOk()) {
-            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, step.node(), Reason.said(info));
+            throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, step.node(), Reason.fromReply(info));
         }
         return info.text()
                 .map(NodeInfo::parse)

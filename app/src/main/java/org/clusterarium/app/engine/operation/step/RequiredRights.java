@@ -57,11 +57,11 @@ public final class RequiredRights {
 
     /** Requires CLUSTER NODES at every member: one that refuses it would be overlooked. */
     RequiredRights viewOfAll() {
-        return atEach(context.routes().nodesBut(List.of()), "cluster|nodes");
+        return atEach(context.routes().nodesExcept(List.of()), "cluster|nodes");
     }
 
     /** Requires the commands that the source of a MIGRATE sends to the target, with this user's credentials ({@code cluster.c}, migrateCommand). */
-    RequiredRights takesKeys(NodeId target) {
+    RequiredRights asMigrateTarget(NodeId target) {
         return at(target, "select", "restore-asking").allDatabases(target);
     }
 

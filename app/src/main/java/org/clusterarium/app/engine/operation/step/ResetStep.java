@@ -22,7 +22,7 @@ import org.clusterarium.model.topology.NodeFlag;
  */
 record ResetStep(PlanStep.Reset step) implements Step {
     /** How long to wait for a node that is down. It was up when the plan was made, and a restart may bring it back as a member. */
-    private static final Duration RESTART = Duration.ofSeconds(5);
+    private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(5);
 
     /** Connection failures that mean no server listens at the address. */
     private static final Set<TroubleKind> GONE =
@@ -40,19 +40,19 @@ record ResetStep(PlanStep.Reset step) implements Step {
                     step.node(),
                     PlanObstacle.NOT_RESET,
                     NodeCommand.of("CLUSTER", "RESET", step.hard() ? "HARD" : "SOFT"));
-            new DataFile(io, step.node()).renew();
+            new DataFile(io, step.node()).rewrite();
         }
     }
 
     /** The node's view of the cluster; empty if the node is gone. */
     private Optional<ClusterTopology> view(StepIo io) {
-        Deadline deadline = io.deadline(RESTART);
+        Deadline deadline = io.deadline(RESTART_TIMEOUT);
         while (true) {
             NodeReply reply = io.ask(step.node(), ServerQuery.VIEW);
             if (!(reply instanceof NodeReply.Unreachable silence && GONE.contains(silence.kind()))) {
                 return Optional.of(ClusterNodesParser.parse(reply.text()
-                        .orElseThrow(
-                                () -> new RefusedException(PlanObstacle.NOT_RESET, step.node(), Reason.said(reply)))));
+                        .orElseThrow(() ->
+                                new RefusedException(PlanObstacle.NOT_RESET, step.node(), Reason.fromReply(reply)))));
             } else if (deadline.isOver()) {
                 return Optional.empty();
             }

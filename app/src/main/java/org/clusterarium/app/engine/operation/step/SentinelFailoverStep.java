@@ -75,9 +75,9 @@ final class SentinelFailoverStep implements Step {
         FailoverPoll poll = findMaster(io);
         try (WritePause pause = new WritePause(io, master, PAUSE)) {
             if (!poll.isReplicaMaster()) {
-                order(io, pause, poll);
+                requestFailover(io, pause, poll);
             }
-            if (awaitPromotion(io, pause).ofMaster().isPresent()) {
+            if (awaitPromotion(io, pause).masterInfo().isPresent()) {
                 pause.endAfter(DISCONNECT);
             }
         }
@@ -99,10 +99,10 @@ final class SentinelFailoverStep implements Step {
     }
 
     /** Sends SENTINEL FAILOVER. A living master must first hand over all its writes: by COORDINATED, or else in a pause. */
-    private void order(StepIo io, WritePause pause, FailoverPoll poll) {
+    private void requestFailover(StepIo io, WritePause pause, FailoverPoll poll) {
         boolean isOrderly =
-                step.mode() == FailoverMode.ORDERLY && poll.ofMaster().isPresent();
-        if (isOrderly && (orderCoordinated(io) || !pauseUntilInSync(io, pause))) {
+                step.mode() == FailoverMode.ORDERLY && poll.masterInfo().isPresent();
+        if (isOrderly && (requestCoordinated(io) || !pauseUntilInSync(io, pause))) {
             return;
         }
         NodeReply reply = NodeReply.Unreachable.CLOSED;
@@ -113,11 +113,11 @@ final class SentinelFailoverStep implements Step {
                 return;
             }
         }
-        throw new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.said(reply));
+        throw new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.fromReply(reply));
     }
 
     /** Tries SENTINEL FAILOVER COORDINATED. Returns false if the Sentinel does not support it, or if its user lacks the rights at the master. */
-    private boolean orderCoordinated(StepIo io) {
+    private boolean requestCoordinated(StepIo io) {
         return io.await(SentinelTrials.ask(context.gateway(), context.addressOf(master), SentinelTrials.COORDINATION))
                         .denied()
                         .isEmpty()
@@ -140,14 +140,14 @@ final class SentinelFailoverStep implements Step {
             io.sleepThroughStop(io.shortPause());
             FailoverPoll poll = requireUsable(poll(io, false));
             pausedChanges = pause.isOpen() && !poll.isReplicaMaster() ? poll.changes() : pausedChanges;
-            if (poll.isReplicaMaster() || poll.ofMaster().isEmpty()) {
+            if (poll.isReplicaMaster() || poll.masterInfo().isEmpty()) {
                 return !poll.isReplicaMaster();
             } else if (!pause.isOpen()) {
                 pause.begin();
             } else if (poll.isInSync()) {
                 // renew the pause, so that it cannot expire before the failover is done or aborted
                 if (!pause.begin()) {
-                    doubt(io, PlanObstacle.WRITES_NOT_PAUSED);
+                    markUnverified(io, PlanObstacle.WRITES_NOT_PAUSED);
                 }
                 return true;
             } else if (pause.elapsed().toSeconds() > CATCH_UP_SECONDS) {
@@ -162,16 +162,16 @@ final class SentinelFailoverStep implements Step {
         while (true) {
             io.sleepThroughStop(io.shortPause());
             FailoverPoll poll = poll(io, true);
-            if (!poll.isPromoted() && poll.ofMaster().isPresent() && (pause.isOpen() || poll.isMasterFailingOver())) {
+            if (!poll.isPromoted() && poll.masterInfo().isPresent() && (pause.isOpen() || poll.isMasterFailingOver())) {
                 blocked = blocked.or(() -> Optional.of(io.deadline(Duration.ofSeconds(CATCH_UP_SECONDS))));
                 if (blocked.orElseThrow().isOver()) {
-                    throw callOff(io, pause);
+                    throw abort(io, pause);
                 }
             }
             if (poll.thirdMaster().isPresent()) {
                 replica = poll.thirdMaster().filter(any -> step.isOpen()).orElseThrow(() -> otherPromoted(poll));
             } else if (poll.isReplicaMaster()
-                    && !poll.named().isEmpty()
+                    && !poll.reportedMasters().isEmpty()
                     && demoteOldMaster(io, poll)
                     && poll.allNameReplica()) {
                 return poll;
@@ -184,9 +184,9 @@ final class SentinelFailoverStep implements Step {
     private boolean demoteOldMaster(StepIo io, FailoverPoll poll) {
         // the offset is no proof of a pause, because pings move it
         if (poll.changes() > pausedChanges) {
-            doubt(io, PlanObstacle.CHECK_WRITES_IN_PAUSE);
+            markUnverified(io, PlanObstacle.CHECK_WRITES_IN_PAUSE);
         }
-        boolean isDemoted = poll.ofMaster()
+        boolean isDemoted = poll.masterInfo()
                 .filter(info -> !ServerRole.follows(info, replica))
                 .isEmpty();
         if (!isDemoted) {
@@ -200,11 +200,11 @@ final class SentinelFailoverStep implements Step {
      * (findings/coordinated-failover-waits-for-a-dead-replica.sh). Only SENTINEL RESET ends that.
      * Without it the replica would be promoted when it wakes, and lack what clients wrote meanwhile.
      */
-    private RefusedException callOff(StepIo io, WritePause pause) {
+    private RefusedException abort(StepIo io, WritePause pause) {
         io.ask(master, NodeCommand.of("FAILOVER", "ABORT"));
         NodeReply reset = io.ask(leader, NodeCommand.of("SENTINEL", "RESET", step.name()));
         if (!(reset instanceof NodeReply.Int)) {
-            return new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.said(reset));
+            return new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.fromReply(reset));
         }
         pause.endAfter(List.of());
         return new RefusedException(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS);
@@ -219,15 +219,15 @@ final class SentinelFailoverStep implements Step {
 
     /** Throws {@link RefusedException} unless the failover can be ordered. */
     private FailoverPoll requireUsable(FailoverPoll poll) {
-        if (poll.named().isEmpty()) {
+        if (poll.reportedMasters().isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_SENTINEL);
         } else if (poll.thirdMaster().isPresent()) {
             throw otherPromoted(poll);
-        } else if (poll.ofReplica().isEmpty()) {
+        } else if (poll.replicaInfo().isEmpty()) {
             throw new RefusedException(
                     PlanObstacle.GIVES_NO_ANSWER,
                     step.replica(),
-                    Reason.said(poll.replies().getFirst()));
+                    Reason.fromReply(poll.replies().getFirst()));
         }
         return poll;
     }
@@ -244,7 +244,7 @@ final class SentinelFailoverStep implements Step {
     }
 
     /** Keeps the first reason why the result is not verified. */
-    private void doubt(StepIo io, PlanObstacle reason) {
+    private void markUnverified(StepIo io, PlanObstacle reason) {
         if (io.progress().verifications.isEmpty()) {
             io.progress().verifications = List.of(Verification.unverified(reason, master));
         }

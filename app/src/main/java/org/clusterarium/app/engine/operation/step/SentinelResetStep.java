@@ -49,6 +49,6 @@ record SentinelResetStep(SentinelStep.Reset step) implements Step {
 
     private RefusedException refusal(NodeReply reply) {
         return new RefusedException(
-                PlanObstacle.SENTINEL_REFUSES, step.sentinel().hostAndPort(), Reason.said(reply));
+                PlanObstacle.SENTINEL_REFUSES, step.sentinel().hostAndPort(), Reason.fromReply(reply));
     }
 }

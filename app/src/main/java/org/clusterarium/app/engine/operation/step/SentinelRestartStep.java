@@ -29,7 +29,7 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
             List<NodeReply> replies = io.askWithTimeout(new SentinelQuery(step.sentinel(), step.name()).questions());
             Optional<String> info = replies.getFirst().text();
             if (info.isEmpty()) {
-                deadline.retry(silence(replies.getFirst()));
+                deadline.retry(whyNoReply(replies.getFirst()));
                 continue;
             }
             difference = step.withHost() ? Optional.empty() : difference(runIdBefore, info.get());
@@ -72,11 +72,11 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
     }
 
     /** Why the Sentinel does not answer. It does not reveal its password, so ours is checked for spaces (findings/sentinel-forgets-how-to-read-its-own-file.sh). */
-    private Reason silence(NodeReply reply) {
+    private Reason whyNoReply(NodeReply reply) {
         String address = step.sentinel().hostAndPort();
         return context.routes().hasPasswordWithSpaces()
                 ? Reason.of(PlanObstacle.SENTINEL_PASSWORD_UNQUOTED, address)
-                : Reason.of(PlanObstacle.GIVES_NO_ANSWER, address, Reason.said(reply));
+                : Reason.of(PlanObstacle.GIVES_NO_ANSWER, address, Reason.fromReply(reply));
     }
 
     private boolean hasFoundOthers(List<NodeReply> replies) {

@@ -19,7 +19,7 @@ final class ServerNotes {
     /** INFO, and one CONFIG GET per setting: servers before 7.0 accept only one parameter at a time. */
     static final List<NodeCommand> QUESTIONS = Stream.concat(
                     Stream.of(NodeCommand.of("INFO")),
-                    Stream.concat(ConfigurationCheck.asked().stream(), Stream.of("io-threads", "maxclients"))
+                    Stream.concat(ConfigurationCheck.polledParameters().stream(), Stream.of("io-threads", "maxclients"))
                             .map(parameter -> NodeCommand.of("CONFIG", "GET", parameter)))
             .toList();
 
@@ -39,13 +39,13 @@ final class ServerNotes {
     static Optional<Noted> read(NodeId node, boolean returned, List<NodeReply> replies) {
         return replies.get(0).text().map(text -> {
             InfoReply info = InfoReply.parse(text);
-            NodeInfo told = NodeInfo.of(info);
+            NodeInfo nodeInfo = NodeInfo.of(info);
             return new Noted(
                     node,
                     returned,
                     info.text("run_id").orElse(""),
-                    told.version(),
-                    told.keys(),
+                    nodeInfo.version(),
+                    nodeInfo.keys(),
                     RestartCheck.text(ServerQuery.settings(replies)));
         });
     }

@@ -25,7 +25,7 @@ record ShutdownStep(PlanStep.Shutdown step) implements Step {
         NodeReply reply = io.ask(step.node(), NodeCommand.of("SHUTDOWN"));
         // a server that ends closes the connection without a reply
         if (reply.answered()) {
-            throw new RefusedException(PlanObstacle.ENDS_NOT, step.node(), Reason.said(reply));
+            throw new RefusedException(PlanObstacle.ENDS_NOT, step.node(), Reason.fromReply(reply));
         }
         while (!isGone(io.ask(step.node(), NodeCommand.of("PING")))) {
             deadline.retry(Reason.of(PlanObstacle.STILL_ANSWERS, step.node()));

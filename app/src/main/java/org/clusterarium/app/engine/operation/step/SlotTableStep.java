@@ -55,7 +55,7 @@ abstract class SlotTableStep implements Step {
             }
             requireHarmless(io, view);
             List<NodeReply> replies = io.ask(node, commands);
-            refusal = StepIo.refusal(replies).map(Reason::said).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
+            refusal = StepIo.refusal(replies).map(Reason::fromReply).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
             // servers before 7.0 lack ADDSLOTSRANGE and DELSLOTSRANGE
             knowsNoRanges |=
                     replies.stream().anyMatch(reply -> reply.complaint().contains("SLOTSRANGE"));
@@ -73,7 +73,7 @@ abstract class SlotTableStep implements Step {
     }
 
     final ClusterNode self(ClusterTopology view) {
-        return StepIo.itself(view, node);
+        return StepIo.ownEntry(view, node);
     }
 
     /** SETSLOT STABLE commands. Use only for slots that may be open: since Valkey 8 a master with replicas takes some milliseconds for each. */

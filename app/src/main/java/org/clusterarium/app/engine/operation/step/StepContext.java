@@ -149,7 +149,7 @@ public final class StepContext {
     public List<Verification> repeat(MoveCheck check, ClusterTopology before) {
         NodeId target =
                 Successor.of(check.target(), before, now).map(ClusterNode::id).orElse(check.target());
-        return check.again(target, replicasOf(target), behind);
+        return check.repeat(target, replicasOf(target), behind);
     }
 
     /** The usable replicas of a master. */
@@ -193,6 +193,6 @@ public final class StepContext {
 
     /** All nodes that should answer now. */
     List<NodeAddress> members() {
-        return routes.addressesBut(departed());
+        return routes.addressesExcept(departed());
     }
 }

@@ -1,7 +1,5 @@
 package org.clusterarium.app.engine.operation.step;
 
-import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.app.engine.operation.BlockingGateway;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,8 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.clusterarium.app.engine.operation.BlockingGateway;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
@@ -59,7 +59,7 @@ public final class StepIo {
 
     private CompletableFuture<Void> wakeUp = new CompletableFuture<>();
     private Optional<Driven> driven = Optional.empty();
-    private Optional<Reason> complaint = Optional.empty();
+    private Optional<Reason> waitReason = Optional.empty();
     private boolean isStopping;
     private boolean defersStop;
     private boolean mayProceed;
@@ -168,7 +168,7 @@ public final class StepIo {
     void require(NodeId node, PlanObstacle otherwise, NodeCommand... commands) {
         Optional<NodeReply> refusal = refusal(ask(node, List.of(commands)));
         if (refusal.isPresent()) {
-            throw new RefusedException(otherwise, node, Reason.said(refusal.get()));
+            throw new RefusedException(otherwise, node, Reason.fromReply(refusal.get()));
         }
     }
 
@@ -190,7 +190,7 @@ public final class StepIo {
     ClusterTopology view(NodeId node) {
         NodeReply reply = ask(node, ServerQuery.VIEW);
         return ClusterNodesParser.parse(reply.text()
-                .orElseThrow(() -> new RefusedException(PlanObstacle.HIDES_ITS_VIEW, node, Reason.said(reply))));
+                .orElseThrow(() -> new RefusedException(PlanObstacle.HIDES_ITS_VIEW, node, Reason.fromReply(reply))));
     }
 
     /** Returns how nodes see the cluster. Those that do not answer are left out. */
@@ -203,7 +203,7 @@ public final class StepIo {
      *
      * @throws RefusedException if another node has answered at its address
      */
-    static ClusterNode itself(ClusterTopology view, NodeId node) {
+    static ClusterNode ownEntry(ClusterTopology view, NodeId node) {
         return view.myself()
                 .filter(self -> self.id().equals(node))
                 .orElseThrow(() -> new RefusedException(PlanObstacle.ANOTHER_ANSWERS, node));
@@ -289,7 +289,7 @@ public final class StepIo {
     /** Waits at a safe point, and tells the user why if the step takes longer than usual. */
     void sleep(Duration pause, Optional<Reason> why) {
         checkStop();
-        complaint = why;
+        waitReason = why;
         wakeUp = alarm(pause);
         await(wakeUp);
         checkStop();
@@ -297,7 +297,7 @@ public final class StepIo {
 
     /** Waits where the step must not stop, because something is half done. */
     void sleepThroughStop(Duration pause) {
-        complaint = Optional.empty();
+        waitReason = Optional.empty();
         await(alarm(pause));
     }
 
@@ -341,9 +341,9 @@ public final class StepIo {
 
     /** Returns whether the user has chosen to continue since the last call. */
     boolean takeProceed() {
-        boolean said = mayProceed;
+        boolean wasRequested = mayProceed;
         mayProceed = false;
-        return said;
+        return wasRequested;
     }
 
     /** A gateway that waits as {@link #await} does, for helpers that also run outside steps. */
@@ -352,8 +352,8 @@ public final class StepIo {
     }
 
     /** Clears the reason for waiting that is shown to the user. */
-    void clearComplaint() {
-        complaint = Optional.empty();
+    void clearWaitReason() {
+        waitReason = Optional.empty();
     }
 
     // ---- for the runner
@@ -377,6 +377,6 @@ public final class StepIo {
     }
 
     Optional<Reason> awaited() {
-        return progress.awaited.or(() -> complaint.filter(any -> elapsed().toSeconds() >= AWAITED_AFTER_SECONDS));
+        return progress.awaited.or(() -> waitReason.filter(any -> elapsed().toSeconds() >= AWAITED_AFTER_SECONDS));
     }
 }

@@ -164,7 +164,7 @@ final class VerifiedMoveStep implements Step {
             return Optional.of(end);
         } finally {
             io.progress().travelling = 0;
-            io.clearComplaint();
+            io.clearWaitReason();
         }
     }
 

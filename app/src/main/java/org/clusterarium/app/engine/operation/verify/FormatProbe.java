@@ -108,7 +108,7 @@ public final class FormatProbe {
             boolean isMissing = deleted instanceof NodeReply.Int keys && keys.value() == 0;
             return isMissing ? Optional.of(Reason.of(PlanObstacle.PROBE_DROPPED)) : Optional.empty();
         }
-        return Optional.of(Reason.said(restored))
+        return Optional.of(Reason.fromReply(restored))
                 .filter(any -> CANNOT_RESTORE.matcher(restored.complaint()).find());
     }
 

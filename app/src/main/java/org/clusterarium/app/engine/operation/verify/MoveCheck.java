@@ -47,7 +47,7 @@ public final class MoveCheck {
     private List<Verification> latest = List.of();
     private boolean wasComplete;
     private long expiredBefore;
-    private Optional<Verification> unprepared = Optional.empty();
+    private Optional<Verification> preparationFailure = Optional.empty();
 
     /**
      * Counts the keys at the source.
@@ -65,13 +65,13 @@ public final class MoveCheck {
         try {
             part.run();
         } catch (ServerReader.NoAnswer silence) {
-            unprepared = Optional.of(silence.result());
+            preparationFailure = Optional.of(silence.result());
         }
     }
 
     /** Whether the source had keys in these slots, or did not report its counts. */
     public boolean mayHaveKeys() {
-        return !counts.isEmpty() || unprepared.isPresent();
+        return !counts.isEmpty() || preparationFailure.isPresent();
     }
 
     /** The first slots that together hold a few keys. They move first, so that a faulty move loses little. All slots if the source reports no counts. */
@@ -150,7 +150,7 @@ public final class MoveCheck {
             }
             return arrived.isEmpty()
                     ? Verification.passed(PlanObstacle.CHECKED_KEYS, 0L, 0L)
-                    : unprepared.orElseGet(() -> compareKeys(arrived));
+                    : preparationFailure.orElseGet(() -> compareKeys(arrived));
         }));
         RefusedCommands counters = refusals;
         if (counters != null && mayHaveKeys()) {
@@ -182,7 +182,7 @@ public final class MoveCheck {
      * @param stillBehind as for {@link #begin}
      * @return for each such part {@link Verification#repeated} and its new result
      */
-    public List<Verification> again(NodeId target, List<NodeId> replicas, Set<NodeId> stillBehind) {
+    public List<Verification> repeat(NodeId target, List<NodeId> replicas, Set<NodeId> stillBehind) {
         behind = stillBehind;
         if (!target.equals(move.target())) {
             move = new SlotMove(move.source(), target, move.slots());
@@ -196,11 +196,11 @@ public final class MoveCheck {
                 .toList();
         return Stream.concat(
                         parts.stream().map(earlier::get).map(Verification::repeated),
-                        parts.stream().map(now::get).map(MoveCheck::atMostDoubt))
+                        parts.stream().map(now::get).map(MoveCheck::downgradeFailure))
                 .toList();
     }
 
-    private static Verification atMostDoubt(Verification result) {
+    private static Verification downgradeFailure(Verification result) {
         return result.outcome() == Verification.Outcome.FAILED
                 ? new Verification(Verification.Outcome.UNVERIFIED, result.what())
                 : result;

@@ -81,17 +81,17 @@ public final class ReadBack {
             case PlanStep.MoveKeys moved -> closed(moved.source(), moved.slots());
             case PlanStep.DeleteCopies deleted -> closed(deleted.node(), deleted.slots());
             case PlanStep.DropCopies dropped ->
-                shows(
+                passIf(
                         info(dropped.node()).keys() == 0,
                         dropped.node(),
                         Verification.passed(PlanObstacle.CHECKED_CLEAN));
             case PlanStep.SetConfigEpoch epoch -> hasEpoch(epoch.node());
-            case PlanStep.Replicate replicate -> shows(follows(replicate), replicate.node(), ROLES);
+            case PlanStep.Replicate replicate -> passIf(follows(replicate), replicate.node(), ROLES);
             case PlanStep.Detach detach ->
-                shows(info(detach.node()).text("role").equals(Optional.of("master")), detach.node(), ROLES);
-            case PlanStep.Reset reset -> shows(isReset(reset), reset.node(), VIEWS);
+                passIf(info(detach.node()).text("role").equals(Optional.of("master")), detach.node(), ROLES);
+            case PlanStep.Reset reset -> passIf(isReset(reset), reset.node(), VIEWS);
             case PlanStep.CopyFunctions copy ->
-                shows(
+                passIf(
                         functions(copy.node())
                                 .entrySet()
                                 .containsAll(functions(copy.source()).entrySet()),
@@ -107,7 +107,7 @@ public final class ReadBack {
         });
     }
 
-    private static Verification shows(boolean isChanged, NodeId node, Verification passed) {
+    private static Verification passIf(boolean isChanged, NodeId node, Verification passed) {
         return isChanged ? passed : Verification.failed(PlanObstacle.NOT_CHANGED, node);
     }
 
@@ -116,7 +116,7 @@ public final class ReadBack {
     }
 
     private Verification closed(NodeId node, SlotSet slots) {
-        return shows(
+        return passIf(
                 reader.itself(node).markedSlots().and(slots).isEmpty(),
                 node,
                 Verification.passed(PlanObstacle.CHECKED_CLEAN));
@@ -126,7 +126,7 @@ public final class ReadBack {
     private Verification hasEpoch(NodeId node) {
         ClusterTopology view = reader.view(node);
         boolean hasEpoch = view.myself().filter(self -> self.configEpoch() > 0).isPresent();
-        return shows(hasEpoch || view.nodes().size() > 1, node, VIEWS);
+        return passIf(hasEpoch || view.nodes().size() > 1, node, VIEWS);
     }
 
     private boolean follows(PlanStep.Replicate step) {

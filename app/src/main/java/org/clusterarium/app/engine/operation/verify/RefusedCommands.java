@@ -64,7 +64,7 @@ public final class RefusedCommands {
         }
         Verification result = compare(master, masterBefore, now);
         for (Map.Entry<NodeId, InfoReply> replica : replicasBefore.entrySet()) {
-            result = result.or(caughtUp(replica.getKey(), now, behind)
+            result = result.worseOf(caughtUp(replica.getKey(), now, behind)
                     .map(info -> compare(replica.getKey(), replica.getValue(), info))
                     .orElse(Verification.unverified(PlanObstacle.CHECK_REPLICA_BEHIND, replica.getKey())));
         }

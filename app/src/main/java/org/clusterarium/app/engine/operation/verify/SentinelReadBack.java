@@ -29,10 +29,10 @@ final class SentinelReadBack {
         return switch (step) {
             case SentinelStep.FailOver _, SentinelStep.Restart _, SentinelStep.Prefer _ -> PASSED;
             case SentinelStep.Monitor added ->
-                shows(master(added.sentinel(), added.name()).isPresent(), added.sentinel());
+                passIf(master(added.sentinel(), added.name()).isPresent(), added.sentinel());
             case SentinelStep.Remove removed ->
-                shows(master(removed.sentinel(), removed.name()).isEmpty(), removed.sentinel());
-            case SentinelStep.Reset reset -> shows(wasReset(reset), reset.sentinel());
+                passIf(master(removed.sentinel(), removed.name()).isEmpty(), removed.sentinel());
+            case SentinelStep.Reset reset -> passIf(wasReset(reset), reset.sentinel());
             case SentinelStep.Set set ->
                 field(set.sentinel(), set.name(), set.option())
                         .filter(value -> ConfigValue.areSame(value, set.value()))
@@ -42,7 +42,7 @@ final class SentinelReadBack {
         };
     }
 
-    private static Verification shows(boolean isChanged, NodeAddress sentinel) {
+    private static Verification passIf(boolean isChanged, NodeAddress sentinel) {
         return isChanged ? PASSED : Verification.failed(PlanObstacle.NOT_CHANGED, sentinel.hostAndPort());
     }
 

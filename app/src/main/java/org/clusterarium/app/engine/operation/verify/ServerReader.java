@@ -42,7 +42,8 @@ public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime t
 
         NoAnswer(NodeAddress server, NodeReply reply) {
             super(reply.complaint());
-            result = Verification.unverified(PlanObstacle.CHECK_UNANSWERED, server.hostAndPort(), Reason.said(reply));
+            result = Verification.unverified(
+                    PlanObstacle.CHECK_UNANSWERED, server.hostAndPort(), Reason.fromReply(reply));
         }
 
         Verification result() {

@@ -90,7 +90,7 @@ class SeveralMastersTest {
         lab.runFor(SECOND);
         DeploymentSnapshot now = lab.latest();
         Diagnosis made = judge.diagnose(now, lab, true, Map.of());
-        HealthVerdict standing = HealthJudge.stand(made, now, Optional.empty(), Allowance.NONE);
+        HealthVerdict standing = HealthJudge.verdict(made, now, Optional.empty(), Allowance.NONE);
         tracker.note(now, standing.health());
         DeploymentStatus status = log.note("shop", now, made.observation(), standing, tracker.incidents());
         return seconds == 1 ? status : after(seconds - 1);

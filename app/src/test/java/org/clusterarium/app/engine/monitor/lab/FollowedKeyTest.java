@@ -66,14 +66,14 @@ class FollowedKeyTest {
         Motion motion = new Motion(scene, now);
         motion.addFollowedKey();
         return motion.sprites().stream()
-                .filter(Sprite::hasWords)
+                .filter(Sprite::hasText)
                 .collect(Collectors.toMap(
                         tag -> scene.layout()
                                 .nodeAt(tag.box().middleX(), tag.box().top())
                                 .flatMap(scene::actor)
                                 .orElseThrow()
                                 .name(),
-                        tag -> ((Figure.Words) tag.figures().getLast()).text()));
+                        tag -> ((Figure.Text) tag.figures().getLast()).text()));
     }
 
     private void play(String lines) {
@@ -237,8 +237,8 @@ class FollowedKeyTest {
 
     @Test
     void theClientTakesOnlyCommandsWhoseKeyThePictureCanFollow() {
-        assertThat(List.of("set a b", "GET 'a b'", "del a")).allMatch(KeyClient::takes);
+        assertThat(List.of("set a b", "GET 'a b'", "del a")).allMatch(KeyClient::accepts);
         assertThat(List.of("", "AUTH secret", "SET a b EX 1", "GET 'a", "SET a " + "b".repeat(65)))
-                .noneMatch(KeyClient::takes);
+                .noneMatch(KeyClient::accepts);
     }
 }

@@ -55,7 +55,7 @@ class LabSessionTest {
                     () -> Completeness.isWhole(cluster.latest())
                             && cluster.latest().probe().acknowledged() > 100);
             Await.until("keys are counted slot by slot while somebody looks", () -> {
-                SlotReadings keys = cluster.slotGauge().orElseThrow().look(Measure.KEYS);
+                SlotReadings keys = cluster.slotGauge().orElseThrow().poll(Measure.KEYS);
                 return keys.known() > 500 && keys.sum(SlotSet.ALL) > 0;
             });
             Await.until(
@@ -99,7 +99,7 @@ class LabSessionTest {
                     "the master is written to, and all Sentinels would replace it",
                     () -> Completeness.isWhole(cluster.latest())
                             && cluster.latest().probe().acknowledged() > 100
-                            && hindrance(cluster) == FailoverOutlook.Hindrance.NONE);
+                            && hindrance(cluster) == FailoverOutlook.Obstacle.NONE);
             // a Sentinel that has just heard of another one is not connected with it yet
             Await.until(
                     "all Sentinels are well",
@@ -132,14 +132,14 @@ class LabSessionTest {
         }
     }
 
-    private static FailoverOutlook.Hindrance hindrance(ClusterSession cluster) {
+    private static FailoverOutlook.Obstacle hindrance(ClusterSession cluster) {
         return FailoverOutlook.of(cluster.latest().sentinels(), "mymaster").hindrance();
     }
 
     private static Set<String> said(ClusterSession cluster) {
         return cluster.timeline().events(0, Long.MAX_VALUE).stream()
-                .filter(TraceEvent.SentinelSaid.class::isInstance)
-                .map(event -> ((TraceEvent.SentinelSaid) event).event())
+                .filter(TraceEvent.SentinelPublished.class::isInstance)
+                .map(event -> ((TraceEvent.SentinelPublished) event).event())
                 .collect(Collectors.toSet());
     }
 

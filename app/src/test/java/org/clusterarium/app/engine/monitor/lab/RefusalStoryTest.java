@@ -110,7 +110,7 @@ class RefusalStoryTest {
 
     private String headline() {
         Diagnosis made = new HealthJudge().diagnose(lab.latest(), lab, true, Map.of());
-        HealthVerdict standing = HealthJudge.stand(made, lab.latest(), Optional.empty(), Allowance.NONE);
+        HealthVerdict standing = HealthJudge.verdict(made, lab.latest(), Optional.empty(), Allowance.NONE);
         return new HealthWords(Locale.ENGLISH, ZoneOffset.UTC).reason(standing, NodeNames.of(lab.latest()));
     }
 }

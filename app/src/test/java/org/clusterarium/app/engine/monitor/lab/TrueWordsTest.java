@@ -128,7 +128,7 @@ class TrueWordsTest {
     }
 
     private static HealthVerdict standing(VirtualLab lab) {
-        return HealthJudge.stand(
+        return HealthJudge.verdict(
                 new HealthJudge().diagnose(lab.latest(), lab, true, Map.of()),
                 lab.latest(),
                 Optional.empty(),

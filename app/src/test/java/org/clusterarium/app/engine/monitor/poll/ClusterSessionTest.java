@@ -125,7 +125,7 @@ class ClusterSessionTest {
         try (ClusterSession session = observe(NodeAddress.of("127.0.0.1", FreePorts.next(1)))) {
             assertThat(session.name()).isEqualTo("test");
             AtomicReference<String> name = new AtomicReference<>("three hosts");
-            session.callIt(name::get);
+            session.setNameSupplier(name::get);
             name.set("三台主机");
             assertThat(session.name()).isEqualTo("三台主机");
         }

@@ -52,7 +52,7 @@ class PollTurnsTest {
             });
             witnesses.retainAll(views);
             assertThat(views.size() * CROWD).as("lines").isLessThanOrEqualTo(PollTurns.LINES_PER_SECOND);
-            assertThat(questions).hasSizeLessThanOrEqualTo(PollTurns.SIGNS_PER_SECOND + views.size());
+            assertThat(questions).hasSizeLessThanOrEqualTo(PollTurns.LIVENESS_CHECKS_PER_SECOND + views.size());
             for (NodeAddress node : questions.keySet()) {
                 assertThat(now - answered.put(node, now)).as("age of a death").isLessThanOrEqualTo(2 * SECOND);
             }
@@ -86,7 +86,7 @@ class PollTurnsTest {
             commands += turns.next(nodes, Set.copyOf(nodes), 100 * SECOND + round * SECOND / 10)
                     .size();
         }
-        assertThat(commands).isLessThanOrEqualTo(PollTurns.SIGNS_PER_SECOND + 12 + 10 * PollTurns.WITNESSES);
+        assertThat(commands).isLessThanOrEqualTo(PollTurns.LIVENESS_CHECKS_PER_SECOND + 12 + 10 * PollTurns.WITNESSES);
     }
 
     /** Who tells everything in two rounds that follow each other at once. */

@@ -25,7 +25,7 @@ class NodeTroublesTest {
     }
 
     private static ExchangeListener.Exchange exchange(NodeCommand command) {
-        return ExchangeListener.Exchange.look(1, ConnectionMode.OBSERVE, NODE, command);
+        return ExchangeListener.Exchange.poll(1, ConnectionMode.OBSERVE, NODE, command);
     }
 
     /** Redis answers INFO all the time. */

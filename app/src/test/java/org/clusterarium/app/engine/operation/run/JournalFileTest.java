@@ -41,7 +41,7 @@ class JournalFileTest {
     void whatAFullDiskDidNotTakeComesBeforeTheNextLine() throws IOException {
         try (JournalFile journal = journal()) {
             journal.append(new OperationEvent.Begun(0), 1);
-            journal.owe(new OperationEvent.Stopped(0), 2);
+            journal.appendLater(new OperationEvent.Stopped(0), 2);
             journal.append(new OperationEvent.Resume(), 3);
             journal.append(new OperationEvent.Begun(0), 4);
 

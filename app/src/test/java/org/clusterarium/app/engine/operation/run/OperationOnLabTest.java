@@ -130,7 +130,7 @@ class OperationOnLabTest {
             operations.setPace(OperationPace.FULL);
             if (replicas == 0) {
                 Await.until("it fails", () -> state(operations).phase() == OperationPhase.FAILED);
-                assertThat(state(operations).doubts()).isNotEmpty();
+                assertThat(state(operations).unverifiedReasons()).isNotEmpty();
                 done(lab.inject(new Fault.BootNode(target)));
                 Await.until(
                         "it is back", () -> lab.latest().health().coveredSlots().equals(SlotSet.ALL));
@@ -138,7 +138,7 @@ class OperationOnLabTest {
             }
             Await.until("it is done", () -> state(operations).phase() == OperationPhase.DONE);
 
-            assertThat(state(operations).doubts()).isEmpty();
+            assertThat(state(operations).unverifiedReasons()).isEmpty();
         }
     }
 

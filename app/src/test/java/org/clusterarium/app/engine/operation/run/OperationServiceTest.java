@@ -201,14 +201,14 @@ class OperationServiceTest {
                     last.state().operation().plan().movedSlots().stream()
                             .findFirst()
                             .orElseThrow());
-            done(operations.leave(last.id()));
+            done(operations.abandon(last.id()));
             assertThat(done(operations.unfinished())).isEmpty();
             assertThat(cluster.send(2, "CLUSTER", "COUNTKEYSINSLOT", copied))
                     .as("whoever repairs the slot must not bring it back")
                     .isEqualTo(new NodeReply.Int(0));
             assertThat(picture(operations).topology().nodes())
                     .allMatch(node -> node.openSlots().isEmpty());
-            assertThatThrownBy(() -> done(operations.leave("../settings")))
+            assertThatThrownBy(() -> done(operations.abandon("../settings")))
                     .hasMessageContaining("no such unfinished operation");
         }
     }

@@ -29,7 +29,7 @@ class RunProgressTest {
     @Test
     void legsThatFollowEachOtherByThemselvesAreToldAsOne() {
         attempt(4, 0, 100);
-        progress.goesOn();
+        progress.carryOver();
         attempt(6, 4, 50);
         assertThat(told).extracting(OperationListener.Progress::slots).containsExactly(4, 10);
         assertThat(told).extracting(OperationListener.Progress::foundSlots).containsExactly(0, 0);
@@ -40,8 +40,8 @@ class RunProgressTest {
     @Test
     void aLegThatAPersonAskedForIsToldByItself() {
         attempt(4, 0, 100);
-        progress.goesOn();
-        progress.startsAnew();
+        progress.carryOver();
+        progress.resetCarryOver();
         attempt(6, 4, 50);
         assertThat(told).extracting(OperationListener.Progress::slots).containsExactly(4, 6);
         assertThat(now().movedKeys()).as("of the whole operation").isEqualTo(150);
@@ -50,8 +50,8 @@ class RunProgressTest {
     @Test
     void keysOfALegBeforeAreNotCountedAgainForOneThatToldNothing() {
         attempt(4, 0, 100);
-        progress.begins();
-        progress.ends();
+        progress.attemptStarted();
+        progress.attemptEnded();
         assertThat(now().movedKeys()).isEqualTo(100);
     }
 
@@ -70,7 +70,7 @@ class RunProgressTest {
     }
 
     private void attempt(int slots, int found, long keys) {
-        progress.begins();
+        progress.attemptStarted();
         progress.progressed(new OperationListener.Progress(
                 state,
                 slots,
@@ -81,7 +81,7 @@ class RunProgressTest {
                 0,
                 false,
                 Optional.empty()));
-        progress.ends();
+        progress.attemptEnded();
     }
 
     private OperationProgress now() {

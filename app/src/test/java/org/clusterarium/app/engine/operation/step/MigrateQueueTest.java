@@ -80,7 +80,7 @@ class MigrateQueueTest {
         add(1, 0, 10);
         queue.send();
         assertThat(server.sent).as("nor what comes later").hasSize(1);
-        queue.heard(TARGET, OK);
+        queue.onReply(TARGET, OK);
         add(1, 0, 10);
         queue.send();
         assertThat(server.sent).as("it lives").hasSize(2);

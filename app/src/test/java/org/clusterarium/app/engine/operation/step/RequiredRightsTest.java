@@ -72,7 +72,7 @@ class RequiredRightsTest {
 
         assertThat(rights).contains("migrate", "shutdown", shape == Shape.CLUSTER ? "cluster|failover" : "failover");
         for (String right : rights) {
-            assertThatCode(() -> AclRights.question("default", right))
+            assertThatCode(() -> AclRights.dryRun("default", right))
                     .describedAs("AclRights knows how to ask for " + right)
                     .doesNotThrowAnyException();
             String[] words = right.split("\\|");

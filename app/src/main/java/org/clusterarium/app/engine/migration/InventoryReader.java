@@ -1,0 +1,227 @@
+package org.clusterarium.app.engine.migration;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Inventory;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationUsers;
+import org.clusterarium.model.migration.Transaction;
+import org.clusterarium.model.migration.ValueFormats;
+import org.clusterarium.model.migration.WriteCommands;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the inventory of one side of a migration: versions, memory, keys, users and permitted commands. Read-only. */
+final class InventoryReader {
+    private static final int DEFAULT_DATABASES = 16;
+
+    private final Side side;
+    private final Links links;
+    private final Layout layout;
+    private final NodeAddress first;
+
+    private InventoryReader(Side side, Links links) {
+        this.side = side;
+        this.links = links;
+        this.layout = side.completeLayout();
+        this.first = layout.addresses().getFirst();
+    }
+
+    /** @throws MigrationException if a master does not answer */
+    static Inventory of(Side side) {
+        try (Links links = new Links(side, "INFO")) {
+            return new InventoryReader(side, links).inventory();
+        }
+    }
+
+    private Inventory inventory() {
+        List<ReportedVersion> versions = new ArrayList<>();
+        List<Inventory.Memory> memory = new ArrayList<>();
+        SortedMap<Integer, Long> keys = new TreeMap<>();
+        long expiringHashes = 0;
+        for (Layout.Master master : layout.masters()) {
+            InfoReply info = links.info(master.address(), "default");
+            ReportedVersion.of(info).ifPresent(versions::add);
+            memory.add(memory(master, info));
+            info.keysByDatabase().forEach((database, count) -> keys.merge(database, count, Long::sum));
+            expiringHashes += expiringHashes(info);
+        }
+        ValueFormats formats = FormatInspection.of(
+                links, layout.addresses(), layout.addresses().stream().allMatch(master -> knows(master, "ARSET")));
+        return new Inventory(
+                side.name(),
+                layout,
+                versions,
+                formats,
+                memory,
+                keys,
+                databases(),
+                names(
+                        links.tryAsk(first, NodeCommand.of("MODULE", "LIST")).items().stream()
+                                .map(module -> module.fields().get("name")),
+                        "lua"),
+                users(),
+                Libraries.at(links, first).keySet(),
+                layout.addresses().stream().allMatch(master -> knows(master, "HPEXPIREAT")),
+                expiringHashes,
+                // in a snapshot, a value in an unknown format hides all keys after it; DUMP can pass such values on
+                // without parsing them
+                formats.isNewer() ? Optional.of("its RDB format is newer than this program") : refusedReplication(),
+                refusedSwitch(),
+                links.parameter(first, "repl-backlog-size").orElse(0),
+                links.parameter(first, "min-replicas-to-write").orElse(0) > 0,
+                layout.addresses().stream()
+                        .flatMap(master -> clock(master).stream())
+                        .toList(),
+                side.unnamedMaster());
+    }
+
+    static long expiringHashes(InfoReply info) {
+        return info.keysByDatabase().keySet().stream()
+                .mapToLong(database -> info.part("db" + database, "subexpiry").orElse(0)
+                        + info.part("db" + database, "keys_with_volatile_items").orElse(0))
+                .sum();
+    }
+
+    private Optional<Inventory.Clock> clock(NodeAddress server) {
+        long asked = System.currentTimeMillis();
+        List<Long> time = links.tryAsk(server, NodeCommand.of("TIME")).items().stream()
+                .flatMap(part -> part.text().filter(text -> text.matches("[0-9]{1,12}")).stream())
+                .map(Long::valueOf)
+                .toList();
+        if (time.size() != 2) {
+            return Optional.empty();
+        }
+        long millis = time.getFirst() * 1_000 + time.getLast() / 1_000;
+        return Optional.of(
+                new Inventory.Clock(server.hostAndPort(), millis - System.currentTimeMillis(), millis - asked));
+    }
+
+    /** Collects the ACL users of all masters, because each server has its own. */
+    private Inventory.Users users() {
+        List<AclUser> users = layout.addresses().stream()
+                .filter(master ->
+                        links.tryAsk(master, NodeCommand.of("ACL", "USERS")).isOk()
+                                && links.tryAsk(master, NodeCommand.of("ACL", "GETUSER", "default"))
+                                        .isOk())
+                .flatMap(master -> AclUser.all(links, master).stream())
+                .toList();
+        WriteCommands writes = new WriteCommands(links.tryAsk(first, NodeCommand.of("COMMAND")));
+        return new Inventory.Users(
+                users.stream()
+                        .map(AclUser::name)
+                        .filter(name -> !MigrationUsers.contains(name))
+                        .collect(Collectors.toSet()),
+                users.stream()
+                        .filter(user -> user.selectors().stream().anyMatch(writes::mayBePermittedBy))
+                        .map(AclUser::name)
+                        .collect(Collectors.toSet()),
+                users.stream()
+                        .anyMatch(user -> user.name().equals("default")
+                                && user.isOn()
+                                && user.flags().contains("nopass")),
+                users.stream()
+                        .anyMatch(user -> MigrationUsers.originalOf(user.name()).isPresent()));
+    }
+
+    private static Inventory.Memory memory(Layout.Master master, InfoReply info) {
+        long used = info.number("used_memory").orElse(0);
+        long others = Stream.of(
+                        "used_memory_startup",
+                        "mem_clients_normal",
+                        "mem_clients_slaves",
+                        "mem_replication_backlog",
+                        "mem_cluster_links")
+                .mapToLong(field -> info.number(field).orElse(0))
+                .sum();
+        return new Inventory.Memory(
+                master.address().hostAndPort(),
+                master.slots().size(),
+                Math.max(0, used - others),
+                used,
+                info.number("maxmemory").orElse(0),
+                !info.text("maxmemory_policy").orElse("noeviction").equals("noeviction"));
+    }
+
+    /**
+     * Returns the names in the replies, sorted.
+     *
+     * @param builtIn a name to leave out
+     */
+    private static Set<String> names(Stream<@Nullable NodeReply> replies, String builtIn) {
+        return replies.filter(Objects::nonNull)
+                .flatMap(reply -> reply.name().stream())
+                .filter(name -> !name.equals(builtIn))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private int databases() {
+        OptionalLong configured = links.parameter(first, layout.isCluster() ? "cluster-databases" : "databases");
+        if (configured.isPresent()) {
+            return (int) configured.getAsLong();
+        }
+        int count = 1;
+        while (count < DEFAULT_DATABASES
+                && links.send(first, List.of(Transaction.select(count), Transaction.select(0)))
+                        .getFirst()
+                        .isOk()) {
+            count++;
+        }
+        return count;
+    }
+
+    /** Whether the server knows the command. It is sent without arguments, so the server rejects it instead of running it. */
+    private boolean knows(NodeAddress server, String name) {
+        return !links.tryAsk(server, NodeCommand.of(name)).complaint().contains("unknown command");
+    }
+
+    private Optional<String> refusedReplication() {
+        if (!knows(first, "PSYNC")) {
+            return Optional.of("unknown command PSYNC");
+        }
+        for (NodeCommand needed : List.of(NodeCommand.of("REPLCONF"), KeyValue.ROLE)) {
+            if (links.tryAsk(first, needed) instanceof NodeReply.Error error) {
+                return Optional.of(error.message());
+            }
+        }
+        return links.tryAsk(first, NodeCommand.of("ACL", "WHOAMI"))
+                .name()
+                .flatMap(user -> links.tryAsk(first, NodeCommand.of("ACL", "DRYRUN", user, "PSYNC", "?", -1))
+                        .name())
+                .filter(answer -> !answer.equals("OK"));
+    }
+
+    /** Returns the first command of a switch that the server refuses. The commands are only queued in a transaction, which checks the permissions, and never run. */
+    private Optional<String> refusedSwitch() {
+        links.ask(first, Transaction.MULTI);
+        Optional<String> refused = Stream.of(
+                        "CLIENT PAUSE 0 WRITE",
+                        "CLIENT UNPAUSE",
+                        "CLIENT KILL ID 1",
+                        "ACL USERS",
+                        "ACL GETUSER default",
+                        "ACL DRYRUN default PING",
+                        "ACL DELUSER default",
+                        "ACL SETUSER default")
+                .map(line -> line.split(" "))
+                .filter(words ->
+                        !links.tryAsk(first, NodeCommand.of((Object[]) words)).isOk())
+                .map(words -> words[0] + " " + words[1])
+                .findFirst();
+        links.tryAsk(first, NodeCommand.of("DISCARD"));
+        return refused;
+    }
+}

@@ -1,0 +1,110 @@
+package org.clusterarium.model.incident;
+
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * The result of one poll, with tests for which servers have failed.
+ *
+ * @param timeMicros of the newest answer; of the poll if no server answers
+ */
+record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
+    /** Servers are asked once a second, so a server stops half a second after its last answer on average. */
+    private static final long HALF_A_POLL_MICROS = 500_000;
+    /** A server that is so far behind the others may hang, although its connection has not timed out yet. */
+    private static final long HANGING_MICROS = 2_500_000;
+    /** Extra timeout per node, because the servers of a large cluster are polled in turns. */
+    private static final long TURN_MICROS = 10_000;
+
+    private static final int ASKED_TOGETHER = 60;
+
+    static PollResult of(DeploymentSnapshot snapshot) {
+        return new PollResult(
+                snapshot,
+                snapshot.nodes().values().stream()
+                        .filter(NodeStatus::reachable)
+                        .mapToLong(NodeStatus::asOfMicros)
+                        .max()
+                        .orElse(snapshot.timeMicros()));
+    }
+
+    ClusterTopology topology() {
+        return snapshot.topology();
+    }
+
+    /** Whether no server answers. The fault may then be in the network between this program and the servers. */
+    boolean hasNoAnswer() {
+        return snapshot.nodes().values().stream().noneMatch(NodeStatus::reachable);
+    }
+
+    /** Whether the cluster (PFAIL or FAIL) or a majority of the Sentinels considers the node down. */
+    boolean isReportedDown(ClusterNode node) {
+        SentinelReports sentinels = snapshot.sentinels();
+        return node.has(NodeFlag.PFAIL)
+                || node.has(NodeFlag.FAIL)
+                || 2 * sentinels.reportingDown(node.address()).size()
+                        > sentinels.answering().size();
+    }
+
+    /** Whether the node has stopped answering this program. */
+    boolean isSilent(ClusterNode node) {
+        NodeStatus status = snapshot.nodes().get(node.id());
+        int nodes = snapshot.nodes().size();
+        long timeout = (isReportedDown(node) ? HALF_A_POLL_MICROS : HANGING_MICROS)
+                + (nodes > ASKED_TOGETHER ? nodes * TURN_MICROS : 0);
+        return status == null || !status.reachable() || timeMicros - status.asOfMicros() > timeout;
+    }
+
+    /** Whether the node does not answer, or its peers report it as down. */
+    boolean isLost(ClusterNode node) {
+        return isSilent(node) || isReportedDown(node);
+    }
+
+    /** When a silent node stopped, as far as polls can tell. */
+    long stoppedMicros(NodeId node) {
+        NodeStatus status = snapshot.nodes().get(node);
+        return status == null || status.asOfMicros() == 0 ? timeMicros : estimatedStopMicros(status.asOfMicros());
+    }
+
+    /** Estimates when a failure began, given the time of the last successful reply. */
+    long estimatedStopMicros(long lastAnswerMicros) {
+        return Math.min(lastAnswerMicros + HALF_A_POLL_MICROS, timeMicros);
+    }
+
+    /** Whether all these slots have a master that is not lost. */
+    boolean serves(SlotSet slots) {
+        SlotSet left = slots;
+        for (ClusterNode master : topology().masters()) {
+            left = isLost(master) ? left : left.minus(master.slots());
+        }
+        return left.isEmpty();
+    }
+
+    /** The replicas of a master that are not lost. */
+    Stream<ClusterNode> replicasOf(NodeId master) {
+        return topology().replicasOf(master).stream().filter(replica -> !isLost(replica));
+    }
+
+    boolean hasLinkedReplica(NodeId master) {
+        return replicasOf(master)
+                .map(replica -> snapshot.nodes().get(replica.id()))
+                .anyMatch(status -> status != null && status.masterLinkUp());
+    }
+
+    /** Whether this master has live replicas, and all of them have lost their link to it. */
+    boolean hasLostReplicaLinks(ClusterNode master) {
+        return replicasOf(master.id()).findAny().isPresent() && !hasLinkedReplica(master.id());
+    }
+
+    boolean isClusterDown() {
+        return topology().has(Capability.SLOTS) && !snapshot.health().ok();
+    }
+}

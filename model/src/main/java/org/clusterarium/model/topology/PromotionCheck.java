@@ -1,0 +1,27 @@
+package org.clusterarium.model.topology;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A dry-run check whether a server would accept a Sentinel's commands to become master or follow a new one ({@code sentinel.c}, sentinelSendSlaveOf).
+ *
+ * @param user the Sentinels' user on that server; empty if unknown
+ * @param denied permissions that this user lacks, named as in ACL rules
+ * @param missing commands that the server does not have under their usual names
+ * @param isEmpty whether it is a replica without keys and without a link, while its master has keys
+ */
+public record PromotionCheck(String user, Set<String> denied, Set<String> missing, boolean isEmpty) {
+    /** Nothing was found that would hinder a Sentinel, or the server could not be asked. */
+    public static final PromotionCheck FINE = new PromotionCheck("", Set.of(), Set.of(), false);
+
+    public PromotionCheck {
+        denied = Set.copyOf(denied);
+        missing = Set.copyOf(missing);
+    }
+
+    /** The denied rights as ACL SETUSER grants them, such as {@code +config|rewrite +slaveof}. */
+    public String grant() {
+        return denied.stream().sorted().map(right -> "+" + right).collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,126 @@
+package org.clusterarium.views.chaos;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.clusterarium.model.check.Light;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.topology.FailoverOutlook.Obstacle;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.views.sentinel.OutlookWords;
+import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.NodeNames;
+
+/** Describes the current moment of a deployment without cluster mode: the latest Sentinel event, and whether the Sentinels can fail over. */
+final class SentinelMomentWriter {
+    private final Messages messages;
+    private final StoryFormatter formatter;
+    private final OutlookWords outlooks;
+
+    /** @param messages of the bundle {@code Chaos} */
+    SentinelMomentWriter(Messages messages) {
+        this.messages = messages;
+        Locale language = messages.locale();
+        formatter = new StoryFormatter(language);
+        outlooks = new OutlookWords(language);
+    }
+
+    MomentSentence write(Timeline timeline, DeploymentSnapshot shown, long nowMicros, NodeNames names) {
+        List<String> masters = answering(shown, true, names);
+        if (Light.isSplit(shown)) {
+            return new MomentSentence(
+                    messages.get(
+                            "moment.group.split",
+                            masters.size(),
+                            String.join(masters.size() == 2 ? messages.get("moment.and") : ", ", masters)),
+                    messages.get("moment.group.split.next"));
+        }
+        Optional<ClusterNode> lost = shown.topology().masters().stream()
+                .filter(master -> !shown.answers(master.id())
+                        && !shown.topology().replicasOf(master.id()).isEmpty())
+                .findFirst();
+        if (lost.isPresent()) {
+            return ofLost(lost.get(), timeline, shown, nowMicros, names);
+        }
+        List<String> refusing =
+                shown.refusals().keySet().stream().map(names::of).toList();
+        if (!refusing.isEmpty()) {
+            return new MomentSentence(
+                    messages.get("moment.readOnly", String.join(", ", refusing), refusing.size()), "");
+        }
+        Set<String> cutOff = LastingFaults.at(timeline, nowMicros).cutOff();
+        if (!cutOff.isEmpty()) {
+            String cut = messages.get("moment.cutOff", String.join(", ", new TreeSet<>(cutOff)), cutOff.size());
+            // the cut of another host starts no failover, and what its Sentinel believes changes nothing
+            return hasMaster(cutOff, shown)
+                    ? new MomentSentence(
+                            lastOfSentinels(timeline, shown, nowMicros).orElse(cut), "")
+                    : new MomentSentence(cut, served(shown, masters, names).now());
+        }
+        return served(shown, masters, names);
+    }
+
+    private static boolean hasMaster(Set<String> hosts, DeploymentSnapshot shown) {
+        return shown.hosts().stream()
+                .filter(host -> hosts.contains(host.host().name()))
+                .anyMatch(host ->
+                        shown.topology().masters().stream().map(ClusterNode::id).anyMatch(host.nodes()::contains));
+    }
+
+    private MomentSentence served(DeploymentSnapshot shown, List<String> masters, NodeNames names) {
+        List<String> away = answering(shown, false, names);
+        MomentSentence state = new MomentSentence(
+                messages.get("moment.group.served", masters.size(), String.join(", ", masters)),
+                away.isEmpty() ? "" : messages.get("moment.group.away", String.join(", ", away), away.size()));
+        // both parts describe the current state; neither is a next step
+        boolean isUnwatched = !shown.sentinels().isEmpty()
+                && shown.sentinels().all().stream().noneMatch(SentinelReports.SentinelReport::answers);
+        return new MomentSentence(state.whole(), isUnwatched ? messages.get("moment.group.unwatched") : "");
+    }
+
+    /** What a Sentinel has published last in the latest story, as a sentence. */
+    private Optional<String> lastOfSentinels(Timeline timeline, DeploymentSnapshot shown, long nowMicros) {
+        List<StorySentence> sentences = formatter.sentences(
+                FailoverStory.latest(timeline, nowMicros).map(SentinelMomentWriter::ofSentinels), shown);
+        return sentences.isEmpty()
+                ? Optional.empty()
+                : Optional.of(sentences.getLast().text() + messages.get("moment.stop"));
+    }
+
+    /** Names of the masters that answer, or of all servers that do not. */
+    private static List<String> answering(DeploymentSnapshot shown, boolean answers, NodeNames names) {
+        return shown.topology().nodes().stream()
+                .filter(node -> shown.answers(node.id()) == answers && (node.isMaster() || !answers))
+                .map(node -> names.of(node.id()))
+                .toList();
+    }
+
+    private static FailoverStory ofSentinels(FailoverStory story) {
+        return new FailoverStory(
+                story.startMicros(),
+                story.steps().stream().filter(step -> step.news().isPresent()).toList());
+    }
+
+    private MomentSentence ofLost(
+            ClusterNode master, Timeline timeline, DeploymentSnapshot shown, long nowMicros, NodeNames names) {
+        String silent = messages.get("moment.silent", names.of(master.id()), 1);
+        SentinelReports reports = shown.sentinels();
+        Optional<String> watched = reports.nameOf(master.address());
+        if (watched.isEmpty()) {
+            return new MomentSentence(silent, messages.get("moment.group.alone"));
+        }
+        FailoverOutlook outlook = FailoverOutlook.of(reports, watched.get());
+        boolean isHindered = outlook.hindrance() != Obstacle.NONE && outlook.hindrance() != Obstacle.UNDER_WAY;
+        String now = isHindered
+                ? silent
+                : lastOfSentinels(timeline, shown, nowMicros).orElse(silent);
+        return new MomentSentence(now, isHindered ? outlooks.hindrance(outlook) : "");
+    }
+}
