@@ -79,6 +79,10 @@ final class LabHost {
 
         private volatile HostDisk now = HostDisk.GOOD;
 
+        boolean isFull() {
+            return now.isFull();
+        }
+
         void change(HostDisk other) {
             now = other;
         }

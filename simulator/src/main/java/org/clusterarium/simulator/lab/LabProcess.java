@@ -3,6 +3,8 @@ package org.clusterarium.simulator.lab;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.clusterarium.embeddednode.driver.BusyFiles;
 import org.clusterarium.embeddednode.driver.EmbeddedNode;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A node of a lab and its process, which can be ended and started again from its files. */
 final class LabProcess implements FaultTarget<NodeStartException> {
+
+    private static final long LATE_EXIT_NANOS = TimeUnit.SECONDS.toNanos(3);
     /** What the nodes of a lab share. */
     record LabContext(RecordedTimeline timeline, BusRecorder bus, LabNetwork network, LongSupplier nowMicros) {}
 
@@ -36,6 +40,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     private volatile @Nullable NodeId id;
     private NodeAddress identifiedAt;
     private @Nullable EmbeddedNode running;
+    private OptionalLong restartUntilNanos = OptionalLong.empty();
     private ProcessState state = ProcessState.KILLED;
     private long sinceMicros;
 
@@ -113,6 +118,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
 
     @Override
     public synchronized void kill() {
+        restartUntilNanos = OptionalLong.empty();
         EmbeddedNode node = running;
         require(node != null, "is dead already");
         if (node != null) {
@@ -135,6 +141,28 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         if (node.equals(running)) {
             running = null;
             gone();
+            if (restartUntilNanos.isPresent() && System.nanoTime() < restartUntilNanos.getAsLong()) {
+                restart();
+            }
+        }
+    }
+
+    boolean hasFullDisk() {
+        return host.disk().isFull();
+    }
+
+    /** A node that has met a full disk can still exit just after the repair. The repair then starts it, as it does a node that is dead already. */
+    synchronized void restartIfItExitsSoon() {
+        restartUntilNanos = OptionalLong.of(System.nanoTime() + LATE_EXIT_NANOS);
+    }
+
+    private void restart() {
+        restartUntilNanos = OptionalLong.empty();
+        try {
+            start();
+        } catch (NodeStartException e) {
+            System.getLogger(LabProcess.class.getName())
+                    .log(System.Logger.Level.WARNING, "A node did not start after the repair", e);
         }
     }
 

@@ -90,9 +90,15 @@ class PresenterRemoteTest {
                     // the picture of an election ends after the experiment, and the page stays until then
                     return window.find("#lesson-skip").isEmpty()
                             && run.isDone()
-                            && !window.window().moment().waiting().get();
+                            && !window.window().lesson().isRunning();
                 }));
         window.onFx(() -> window.window().moment().play(1));
+        // slow motion applies only at this speed
+        window.settle();
+        Await.until(
+                "the picture has shown the end",
+                60,
+                () -> !window.get(window.window().lesson()::isRunning));
         window.onFx(() -> ((ScrollPane) window.find("#lesson .scroll-pane").getFirst()).setVvalue(0));
     }
 

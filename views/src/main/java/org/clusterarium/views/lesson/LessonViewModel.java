@@ -184,7 +184,7 @@ public final class LessonViewModel {
     }
 
     /** Whether an experiment is under way. Later ones build on it, so the page stays. */
-    boolean isRunning() {
+    public boolean isRunning() {
         return runs.values().stream().anyMatch(driver -> !isOver(driver.run()));
     }
 

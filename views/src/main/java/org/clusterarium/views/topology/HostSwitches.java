@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import javafx.css.PseudoClass;
 import javafx.scene.Group;
 import javafx.scene.control.Button;
+import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Tooltip;
 import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.scene.Switch;
@@ -83,6 +84,7 @@ final class HostSwitches extends Group {
                                         .replace('_', '-'));
         button.pseudoClassStateChanged(CUT, one.kind() == Switch.Kind.CONNECT);
         button.setText(one.box().width() >= MIN_WIDTH_FOR_TEXT ? messages.get("switch." + one.kind()) : "");
+        button.setContentDisplay(button.getText().isEmpty() ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT);
         button.setGraphic(new FontIcon(
                 switch (one.kind()) {
                     case KILL, BOOT -> "mdi2p-power";

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.monitor.lab;
 
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -30,7 +31,7 @@ final class SimulationPace implements SimulationClock {
 
     @Override
     public double speed() {
-        return goal.get().speed();
+        return Objects.requireNonNull(goal.get()).speed();
     }
 
     @Override
@@ -83,7 +84,7 @@ final class SimulationPace implements SimulationClock {
      * @param elapsedNanos real time since the last call
      */
     void advance(VirtualLab lab, long elapsedNanos) {
-        Goal now = goal.get();
+        Goal now = Objects.requireNonNull(goal.get());
         if (now.untilMicros() < 0) {
             Goal relative = now;
             now = new Goal(now.speed(), lab.nowMicros() - now.untilMicros(), now.isReached());
