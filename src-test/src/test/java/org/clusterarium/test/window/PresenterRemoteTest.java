@@ -71,7 +71,7 @@ class PresenterRemoteTest {
             }
             assertThat(window.get(() -> lesson.lesson().get().orElseThrow().title()))
                     .as("the next lesson")
-                    .isNotEqualTo(given.title());
+                    .isEqualTo(LessonCatalog.after(given).orElse(given).title());
         }
         assertThat(cut).isEmpty();
     }

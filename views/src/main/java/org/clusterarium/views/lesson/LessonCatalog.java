@@ -71,7 +71,7 @@ public final class LessonCatalog {
     }
 
     /** The lesson that a course takes next; empty after the last one, and after a lesson from elsewhere. */
-    static Optional<Lesson> after(Lesson given) {
+    public static Optional<Lesson> after(Lesson given) {
         return after(given, Locale.ENGLISH).or(() -> after(given, Locale.SIMPLIFIED_CHINESE));
     }
 

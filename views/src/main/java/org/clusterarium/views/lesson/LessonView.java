@@ -56,6 +56,7 @@ public final class LessonView extends VBox {
                         .toExternalForm());
         title.getStyleClass().add("panel-title");
         title.setWrapText(true);
+        title.setMinHeight(USE_PREF_SIZE);
         title.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(title, Priority.ALWAYS);
         Button close = new Button("", new FontIcon("mdi2c-close"));
