@@ -80,13 +80,14 @@ final class StartReport {
      */
     void formed(Runnable written) {
         long formedMillis = sinceStart();
-        CompletableFuture.delayedExecutor(SETTLED_MILLIS, TimeUnit.MILLISECONDS).execute(() -> {
-            try {
-                write(formedMillis);
-            } finally {
-                written.run();
-            }
-        });
+        CompletableFuture.delayedExecutor(SETTLED_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+                .execute(() -> {
+                    try {
+                        write(formedMillis);
+                    } finally {
+                        written.run();
+                    }
+                });
     }
 
     private long sinceStart() {

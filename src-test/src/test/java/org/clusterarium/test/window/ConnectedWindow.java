@@ -290,6 +290,8 @@ final class ConnectedWindow implements AutoCloseable {
         onFx(() -> {
             stage.hide();
             view.dispose();
+            // the toolkit keeps hidden stages, and with their scenes all simulations
+            stage.setScene(null);
         });
     }
 }

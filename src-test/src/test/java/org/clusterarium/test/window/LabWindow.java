@@ -130,6 +130,8 @@ public final class LabWindow implements AutoCloseable {
         onFx(() -> {
             stage.hide();
             view.dispose();
+            // the toolkit keeps hidden stages, and with their scenes all simulations
+            stage.setScene(null);
             return true;
         });
         session.close();

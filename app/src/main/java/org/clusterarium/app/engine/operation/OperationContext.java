@@ -35,7 +35,9 @@ public record OperationContext(
 
             @Override
             public void after(long nanos, Runnable task) {
-                CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(task);
+                // the common pool can have a single worker, and any task that blocks it would stop the operation
+                CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Thread::startVirtualThread)
+                        .execute(task);
             }
 
             @Override

@@ -132,7 +132,10 @@ final class AgreementStep implements Step {
                 throw new RefusedException(poll.missing().get());
             } else {
                 speedUp(poll, io.elapsed().toMillis());
-                deadline.retry(pause, poll.missing().get());
+                deadline.retry(
+                        pause,
+                        Agreement.withTimeLeft(
+                                poll.missing().get(), io.elapsed().toSeconds()));
                 pause = Collections.min(List.of(StepIo.POLL_INTERVAL, pause.multipliedBy(2)));
             }
         }

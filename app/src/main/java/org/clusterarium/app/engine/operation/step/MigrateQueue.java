@@ -244,7 +244,7 @@ final class MigrateQueue {
     private void wakeAfter(long pauseNanos) {
         if (!hasTimer) {
             hasTimer = true;
-            CompletableFuture.delayedExecutor(pauseNanos, TimeUnit.NANOSECONDS)
+            CompletableFuture.delayedExecutor(pauseNanos, TimeUnit.NANOSECONDS, Thread::startVirtualThread)
                     .execute(() -> inbox.execute(() -> hasTimer = false));
         }
     }
