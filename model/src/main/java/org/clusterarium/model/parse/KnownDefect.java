@@ -3,7 +3,7 @@ package org.clusterarium.model.parse;
 import org.clusterarium.model.parse.ReportedVersion.Product;
 
 /**
- * Server bugs that this program works around, each with the first affected version. No fixed version is known, so all later ones count as affected. Checked wherever
+ * Server bugs that this program works around, each with the first affected version. No fixed version is known, so all later ones count as affected. Checked where
  * a workaround is chosen. Limits that servers report themselves do not belong here.
  */
 public enum KnownDefect {

@@ -30,7 +30,7 @@ public final class RebalancePlanner {
     /**
      * Plans a rebalance. The plan has no steps if everything is in balance.
      *
-     * @throws RefusedException if slots are open, the measure was not taken, a weight names no usable master, all weights are 0, or one slot has so much of the load
+     * @throws RefusedException if slots are open, the measure was not taken, a weight names no usable master, or all weights are 0. Also if one slot has so much of the load
      *     that moving others would hardly help
      */
     public static Plan plan(ClusterPicture picture, RebalanceRequest request) {

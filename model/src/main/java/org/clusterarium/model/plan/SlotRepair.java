@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.SlotSet;
  * Decides for one slot how it gets back to one owner with all its keys and without marks. First the final owner is settled, in an order in which no node deletes
  * keys. Then stray keys move to it, and marks without keys are cleared.
  *
- * <p>Background: a node that hears of a new owner with a higher epoch deletes the keys of a slot it owned until then, but leaves a slot alone that it is importing
+ * <p>Background: a node that hears of a new owner with a higher epoch deletes the keys of a slot it owned until then. It leaves a slot alone that it is importing
  * ({@code cluster.c}, clusterUpdateSlotsConfigWith). And an owner that is migrating refuses keys it does not have, so that keys cannot be brought back to it before
  * its mark is gone (getNodeByQuery).
  */

@@ -112,8 +112,7 @@ public final class FindingWords {
     }
 
     /**
-     * Describes findings, with one sentence for each group of similar ones. For example, a killed reshard leaves hundreds of open slots, and servers on a single
-     * host give one finding for every master.
+     * Describes findings, with one sentence for each group of similar ones. For example, a killed reshard leaves hundreds of open slots.
      *
      * @return the sentences, keyed by the findings that each describes
      */
