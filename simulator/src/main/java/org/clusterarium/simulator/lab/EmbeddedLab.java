@@ -351,7 +351,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         timeline.append(new TraceEvent.FaultInjected(currentMicros(), ofProcesses));
         if (ofProcesses instanceof Fault.HealAll) {
             network.heal();
-            targets.stream().filter(LabProcess::hasFullDisk).forEach(LabProcess::restartIfItExitsSoon);
+            allProcesses().stream().filter(LabProcess::hasFullDisk).forEach(LabProcess::restartIfItExitsSoon);
             hosts.forEach(host -> host.disk().change(HostDisk.GOOD));
         } else if (ofProcesses instanceof Fault.MoveHost move) {
             move(host(move.host()), targets);

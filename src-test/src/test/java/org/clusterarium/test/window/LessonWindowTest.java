@@ -7,6 +7,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.TextField;
+import javafx.stage.Window;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.testservers.Await;
@@ -133,7 +134,10 @@ class LessonWindowTest {
             Await.until(
                     "nothing is wrong with it any more",
                     20,
-                    () -> window.node("heal-all").isDisabled());
+                    () -> window.node("heal-all").isDisabled(),
+                    () -> window.get(() -> Window.getWindows() + "\n"
+                            + window.window().moment().snapshot().get().nodes().values() + "\n"
+                            + window.window().moment().snapshot().get().topology()));
         }
     }
 }
