@@ -90,8 +90,8 @@ public final class ServerCapabilities {
      * @param plan for nodes that are about to join
      * @param steps as they will be carried out
      * @param now the cluster as its nodes describe themselves
-     * @throws IllegalStateException if a node gives no answer, if keys would move to a node that does not have their database or cannot read them, or if a node
-     *     would follow a master whose data it cannot read
+     * @throws IllegalStateException if a node gives no answer, or a target lacks the database of its keys. Also if a target or a replica cannot read the data
+     *     that it would get
      */
     public static ServerCapabilities ask(
             OperationContext context, Plan plan, List<PlanStep> steps, ClusterTopology now) {

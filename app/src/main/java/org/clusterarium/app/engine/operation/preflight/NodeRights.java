@@ -61,11 +61,7 @@ final class NodeRights {
     }
 
     private List<NodeReply> send(int database, List<NodeCommand> commands) {
-        return commands.isEmpty()
-                ? List.of()
-                : gateway.sendAll(node, database, commands)
-                        .toCompletableFuture()
-                        .join();
+        return gateway.sendAll(node, database, commands).toCompletableFuture().join();
     }
 
     private Answer answer() {
