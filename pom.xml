@@ -58,6 +58,8 @@
     <sqlite.version>3.55.0.0</sqlite.version>
     <sshd.version>2.20.1</sshd.version>
     <test.forks>2</test.forks>
+    <!-- everywhere the same, and in src-test it begins with the longest, so that both processes end together -->
+    <test.order>reversealphabetical</test.order>
     <!-- "slow": more than ten seconds for a class; "nightly": minutes -->
     <test.excludedGroups>slow,nightly</test.excludedGroups>
     <!-- errors of Error Prone stop every build. Looking for warnings doubles the time of compiling, so only -Pnightly does -->
@@ -339,8 +341,7 @@
             <!-- test classes of a module run in several processes: most wait for servers; their number is known in argLine only -->
             <forkCount>${test.forks}</forkCount>
             <excludedGroups>${test.excludedGroups}</excludedGroups>
-            <!-- everywhere the same, and in src-test it begins with the longest, so that both processes end together -->
-            <runOrder>reversealphabetical</runOrder>
+            <runOrder>${test.order}</runOrder>
           </configuration>
         </plugin>
         <plugin>

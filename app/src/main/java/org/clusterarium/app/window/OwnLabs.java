@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.OneShotClient;
 import org.clusterarium.app.engine.monitor.lab.LabSession;
@@ -21,6 +20,7 @@ import org.clusterarium.app.engine.session.FreePorts;
 import org.clusterarium.app.engine.session.LabBorder;
 import org.clusterarium.app.launch.CommandRunner;
 import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -28,6 +28,7 @@ import org.clusterarium.model.lesson.TypedCommand;
 import org.clusterarium.model.lesson.TypedLine;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.KeyFollower;
 import org.clusterarium.model.watch.Labs;
@@ -81,19 +82,13 @@ public final class OwnLabs implements Labs, AutoCloseable {
         Thread.ofVirtual().name("lab-starter").start(() -> {
             try {
                 LabOptions options = LabOptions.of(wanted);
-                Function<Messages, String> name = now -> wanted.title().isEmpty() ? name(options, now) : wanted.title();
                 if (wanted.isSimulated()) {
                     int seed = wanted.seed() == 0 ? ThreadLocalRandom.current().nextInt(1, SEEDS) : wanted.seed();
-                    simulations.start(
-                            now -> wanted.title().isEmpty()
-                                    ? now.get("simulation.name", name(options, now), "" + seed)
-                                    : wanted.title(),
-                            Scenario.of(options, seed),
-                            Optional.empty());
+                    simulate(wanted.title(), Scenario.of(options, seed));
                 } else {
                     // the next lesson then gets the ports that its commands name
                     running.awaitEnded();
-                    run(name, options, texts, wanted.title().isEmpty());
+                    run(wanted.title(), options, texts);
                 }
             } catch (LabStartException | InterruptedException | RuntimeException e) {
                 running.warn(texts.get("lab.notStarted", String.valueOf(e.getMessage())));
@@ -101,22 +96,45 @@ public final class OwnLabs implements Labs, AutoCloseable {
         });
     }
 
-    static String name(LabOptions options, Messages texts) {
-        if (options.sentinels() > 0) {
-            return texts.get("lab.sentinels", options.masters(), options.sentinels());
+    private void simulate(String title, Scenario scenario) {
+        if (title.isEmpty()) {
+            simulations.begin(scenario);
+        } else {
+            simulations.start(texts -> title, scenario, Optional.empty());
         }
-        return texts.get(options.isFormed() ? "lab.cluster" : "lab.servers", options.nodes(), options.hosts());
     }
 
-    /** @param announcesPorts false for a lesson: its commands show the ports, and a notice would cover it */
-    private void run(Function<Messages, String> name, LabOptions options, Messages texts, boolean announcesPorts)
-            throws LabStartException {
-        LabSession session = FreePorts.start(name.apply(texts), options, port -> {
-            if (announcesPorts) {
+    /**
+     * The default name of a lab, which counts its nodes and hosts.
+     *
+     * @param now the lab's newest snapshot; {@link DeploymentSnapshot#EMPTY} before it runs
+     */
+    static String name(LabOptions options, DeploymentSnapshot now, Messages texts) {
+        boolean runs = !now.nodes().isEmpty();
+        if (options.sentinels() > 0) {
+            int sentinels = now.sentinels().all().size();
+            return texts.get("lab.sentinels", options.masters(), sentinels > 0 ? sentinels : options.sentinels());
+        }
+        return texts.get(
+                options.isFormed() ? "lab.cluster" : "lab.servers",
+                runs ? now.nodes().size() : options.nodes(),
+                runs ? now.hosts().size() : options.hosts());
+    }
+
+    /** @param title that of a lesson, or empty for the default name */
+    private void run(String title, LabOptions options, Messages texts) throws LabStartException {
+        String name = title.isEmpty() ? name(options, DeploymentSnapshot.EMPTY, texts) : title;
+        LabSession session = FreePorts.start(name, options, port -> {
+            // the commands of a lesson show the ports, and a notice would cover it
+            if (title.isEmpty()) {
                 running.warn(texts.get("ports.other", "" + options.basePort(), "" + port));
             }
         });
-        session.cluster().setNameSupplier(() -> name.apply(running.texts()));
+        if (title.isEmpty()) {
+            Timeline timeline = session.cluster().timeline();
+            session.cluster()
+                    .setNameSupplier(() -> name(options, timeline.snapshotAt(Long.MAX_VALUE), running.texts()));
+        }
         // before its first snapshot the lab has nothing to show
         session.cluster().onFirstSnapshot(() -> running.show(session.cluster(), session::close));
     }

@@ -80,7 +80,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
      * @param name builds the name from the texts, so that it follows the window's language
      * @throws RuntimeException with the reason if it cannot be simulated
      */
-    Deployment start(Function<Messages, String> name, Scenario scenario, Optional<Origin> origin) {
+    VirtualLab start(Function<Messages, String> name, Scenario scenario, Optional<Origin> origin) {
         boolean takesLong = origin.isPresent() || scenario.stage().masters() > MAX_QUICK_MASTERS;
         return start(
                 name, scenario, origin, 1, takesLong ? running.prepare(name.apply(running.texts())) : running::show);
@@ -92,7 +92,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
      * @param speed the initial speed of a fork
      * @param ready receives the formed simulation, and the action that ends it
      */
-    private Deployment start(
+    private VirtualLab start(
             Function<Messages, String> name,
             Scenario scenario,
             Optional<Origin> origin,
@@ -421,14 +421,16 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
         inBackground(() -> begin(scenario));
     }
 
-    private void begin(Scenario scenario) {
-        start(texts -> name(scenario, texts), scenario, Optional.empty());
+    /** Simulates a scenario under its default name, which follows added and removed nodes. */
+    void begin(Scenario scenario) {
+        VirtualLab lab = start(texts -> name(scenario, DeploymentSnapshot.EMPTY, texts), scenario, Optional.empty());
+        lab.setName(() -> name(scenario, lab.timeline().snapshotAt(Long.MAX_VALUE), running.texts()));
     }
 
     /** The default name of a scenario. */
-    private static String name(Scenario scenario, Messages texts) {
+    private static String name(Scenario scenario, DeploymentSnapshot now, Messages texts) {
         String what = switch (scenario.stage()) {
-            case Scenario.NewDeployment sized -> OwnLabs.name(sized.options(), texts);
+            case Scenario.NewDeployment sized -> OwnLabs.name(sized.options(), now, texts);
             case Scenario.ClusterCopy copied ->
                 texts.get(
                         "lab.cluster",

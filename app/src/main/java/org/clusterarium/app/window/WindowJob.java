@@ -30,6 +30,8 @@ import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.launch.ProductVersion;
 import org.clusterarium.app.launch.TrainingCommands;
 import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.Simulations;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -213,7 +215,12 @@ final class WindowJob {
                 texts.get("lab.name"),
                 options,
                 port -> warn(window, texts.get("ports.other", "" + options.basePort(), "" + port)));
-        lab.cluster().setNameSupplier(() -> texts(window).get("lab.name"));
+        Timeline timeline = lab.cluster().timeline();
+        lab.cluster().setNameSupplier(() -> {
+            DeploymentSnapshot now = timeline.snapshotAt(Long.MAX_VALUE);
+            boolean isAsStarted = now.hosts().isEmpty() || now.hosts().size() == options.hosts();
+            return isAsStarted ? texts(window).get("lab.name") : OwnLabs.name(options, now, texts(window));
+        });
         return lab;
     }
 

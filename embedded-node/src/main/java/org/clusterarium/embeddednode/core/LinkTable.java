@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A compact map from link or client numbers to values. Each pair of nodes has four entries in such tables,\nso their memory traffic limits the speed of clusters
+ * A compact map from link or client numbers to values. Each pair of nodes has four entries in such tables, so their memory traffic limits the speed of clusters
  * with thousands of nodes in one process.
  * Links are numbered consecutively, so neighbouring numbers share a block, and only blocks are hashed.
  *

@@ -114,7 +114,7 @@ public final class ReplicationCheck {
     }
 
     /**
-     * Finds servers that replicate from a member but are not members. Reports them only if the replica counts add up,\nbecause members that connect from another
+     * Finds servers that replicate from a member but are not members. Reports them only if the replica counts add up, because members that connect from another
      * address than they announce would look like outsiders.
      */
     static List<Finding> outsiders(Map<NodeId, ServerState> facts, ClusterTopology merged) {

@@ -1,9 +1,13 @@
 package org.clusterarium.model.deployment;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * What the probe workload saw: numbered writes over all slots.
@@ -44,6 +48,34 @@ public record ProbeReport(
                 .mapToLong(outage -> outage.toMicros().orElse(nowMicros) - outage.fromMicros())
                 .max()
                 .orElse(0);
+    }
+
+    /** The outages as a client felt them: ranges that failed and recovered together are one. In the order in which they began. */
+    public List<Interruption> interruptions() {
+        Map<List<Object>, List<Outage>> byPeriod = new LinkedHashMap<>();
+        for (Outage outage : outages) {
+            byPeriod.computeIfAbsent(List.of(outage.fromMicros(), outage.toMicros()), any -> new ArrayList<>())
+                    .add(outage);
+        }
+        return byPeriod.values().stream()
+                .map(ranges -> new Interruption(
+                        SlotSet.ofRanges(ranges.stream().map(Outage::slots).toList()),
+                        ranges.get(0).fromMicros(),
+                        ranges.get(0).toMicros()))
+                .toList();
+    }
+
+    /**
+     * All slots that took no write in one period. While slots move, they can be thousands of ranges.
+     *
+     * @param fromMicros the last acknowledged write before it
+     * @param toMicros the first acknowledged write after it; empty while it lasts
+     */
+    public record Interruption(SlotSet slots, long fromMicros, OptionalLong toMicros) {
+        /** Its length in microseconds, up to {@code nowMicros} if it lasts. Never negative. */
+        public long micros(long nowMicros) {
+            return Math.max(0, toMicros.orElse(nowMicros) - fromMicros);
+        }
     }
 
     /** Whether some slots take no write now. */

@@ -35,6 +35,7 @@ public final class HealthEvidence {
     List<Finding> strayKeys = List.of();
     Map<NodeId, String> unwritableFiles = Map.of();
     Optional<Polled> polled = Optional.empty();
+    Map<NodeId, Latencies.Slowness> slowNodes = Map.of();
     boolean wantsAdvice;
 
     /**

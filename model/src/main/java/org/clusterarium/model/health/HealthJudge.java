@@ -7,19 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.health.Latencies.Slowness;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.Capability;
@@ -78,30 +77,28 @@ public final class HealthJudge {
      */
     public Diagnosis diagnose(
             DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Map<NodeId, Slowness> slow) {
-        return checks(shown, deployment, isPresent).get().diagnose(slow);
+        return checks(shown, deployment, isPresent, slow).get().diagnose();
     }
-
-    /**
-     * A record of a node being slow.
-     *
-     * @param lastMicros when it was last slow, by the clock of the deployment
-     * @param micros how long its slow replies or commands took
-     */
-    public record Slowness(long lastMicros, long micros) {}
 
     /** The result of the expensive checks of one snapshot, ready to become a diagnosis. */
     public interface Checked {
         /** Runs the rest of {@link HealthJudge#diagnose}. Call it on the judge's thread. */
-        Diagnosis diagnose(Map<NodeId, Slowness> slow);
+        Diagnosis diagnose();
     }
 
     /** Returns the part of {@link #diagnose} that is slow in a large cluster. The supplier may be called on any thread. */
-    public Supplier<Checked> checks(DeploymentSnapshot shown, Deployment deployment, boolean isPresent) {
+    public Supplier<Checked> checks(
+            DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Map<NodeId, Slowness> slow) {
         Optional<Surveyed> last = lastSurvey.filter(one -> isPresent);
-        return () -> check(shown, deployment, isPresent, last);
+        return () -> check(shown, deployment, isPresent, last, slow);
     }
 
-    private Checked check(DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Optional<Surveyed> last) {
+    private Checked check(
+            DeploymentSnapshot shown,
+            Deployment deployment,
+            boolean isPresent,
+            Optional<Surveyed> last,
+            Map<NodeId, Slowness> slow) {
         Optional<Surveyed> valid = last.filter(one -> SurveyResult.isAlike(one.then(), shown));
         DeploymentSnapshot now = last.map(one -> withTrials(shown, one)).orElse(shown);
         Optional<ClusterObservation> surveyObservation =
@@ -118,6 +115,7 @@ public final class HealthJudge {
                                 .orElseGet(() -> ClusterObservation.of(now));
         HealthEvidence evidence = new HealthEvidence(observation, now.sentinels());
         evidence.polled = Optional.of(new HealthEvidence.Polled(now, deployment.timeline(), hasSingleView));
+        evidence.slowNodes = slow;
         evidence.wantsAdvice = deployment.present().remote().isPresent();
         deployment
                 .remote()
@@ -129,14 +127,9 @@ public final class HealthJudge {
             evidence.earlier = one.earlier();
         });
         List<Finding> findings = HealthRules.findings(evidence);
-        return slow -> {
+        return () -> {
             Map<Finding, Long> past = recent.with(findings, now.topology(), now.timeMicros());
-            slow.forEach((node, slowness) -> {
-                Finding finding =
-                        new MembershipFinding.SlowNode(node, TimeUnit.MICROSECONDS.toMillis(slowness.micros()));
-                findings.add(finding);
-                past.put(finding, slowness.lastMicros());
-            });
+            slow.forEach((node, slowness) -> past.put(HealthRules.slowNode(node, slowness), slowness.lastMicros()));
             return new Diagnosis(
                     valid.map(one -> one.found().survey().timeMicros()).orElse(now.timeMicros()),
                     observation,

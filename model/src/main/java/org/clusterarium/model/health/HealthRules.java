@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.clusterarium.model.check.BestPracticeCheck;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.Progress;
@@ -15,6 +16,7 @@ import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.SplitBrain;
 import org.clusterarium.model.trace.Timeline;
@@ -30,10 +32,15 @@ public final class HealthRules {
         evidence.polled.ifPresent(polled -> refine(findings, polled));
         findings.addAll(ofFiles(evidence));
         findings.addAll(evidence.strayKeys);
+        evidence.slowNodes.forEach((node, slowness) -> findings.add(slowNode(node, slowness)));
         if (evidence.wantsAdvice) {
             evidence.servers.ifPresent(known -> findings.addAll(BestPracticeCheck.check(known)));
         }
         return findings;
+    }
+
+    static Finding slowNode(NodeId node, Latencies.Slowness slowness) {
+        return new MembershipFinding.SlowNode(node, slowness.micros() / 1_000);
     }
 
     private static List<Finding> ofServers(HealthEvidence evidence) {

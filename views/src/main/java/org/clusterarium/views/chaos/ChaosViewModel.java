@@ -159,14 +159,13 @@ public final class ChaosViewModel {
         long now = moment.timeMicros().get();
         Optional<FailoverStory> story = moment.timeline().flatMap(timeline -> FailoverStory.whole(timeline, now));
         ProbeReport probe = snapshot.probe();
-        List<ChaosReport.Stopwatch> outages = probe.outages().stream()
+        List<ChaosReport.Stopwatch> outages = probe.interruptions().stream()
                 .filter(outage ->
                         story.isEmpty() || stillMatters(outage, story.get().startMicros()))
-                .sorted(Comparator.comparingLong((ProbeReport.Outage outage) -> duration(outage, now))
+                .sorted(Comparator.comparingLong((ProbeReport.Interruption outage) -> outage.micros(now))
                         .reversed())
                 .map(outage -> new ChaosReport.Stopwatch(
-                        formatter.outage(outage, Math.max(now, outage.fromMicros())),
-                        outage.toMicros().isEmpty()))
+                        formatter.outage(outage, now), outage.toMicros().isEmpty()))
                 .toList();
         List<StorySentence> sentences = sentences(story);
         boolean isUntouched = sentences.isEmpty() && isHealthyLab(snapshot);
@@ -215,11 +214,7 @@ public final class ChaosViewModel {
                 && snapshot.nodes().values().stream().allMatch(node -> node.process() == ProcessState.RUNNING);
     }
 
-    private static long duration(ProbeReport.Outage outage, long nowMicros) {
-        return outage.toMicros().orElse(Math.max(nowMicros, outage.fromMicros())) - outage.fromMicros();
-    }
-
-    private static boolean stillMatters(ProbeReport.Outage outage, long faultMicros) {
+    private static boolean stillMatters(ProbeReport.Interruption outage, long faultMicros) {
         return outage.toMicros().isEmpty() || outage.toMicros().getAsLong() >= faultMicros;
     }
 }

@@ -22,6 +22,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.ReplicaFitness;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
@@ -129,7 +130,7 @@ public final class StoryFormatter {
                     .append('\n');
         }
         ProbeReport probe = snapshot.probe();
-        probe.outages().stream()
+        probe.interruptions().stream()
                 .filter(outage -> outage.toMicros().orElse(Long.MAX_VALUE) >= story.startMicros())
                 .forEach(outage ->
                         text.append(outage(outage, snapshot.timeMicros())).append('\n'));
@@ -141,13 +142,19 @@ public final class StoryFormatter {
         return text.toString();
     }
 
-    String outage(ProbeReport.Outage outage, long nowMicros) {
+    String outage(ProbeReport.Interruption outage, long nowMicros) {
         boolean running = outage.toMicros().isEmpty();
-        long duration = outage.toMicros().orElse(nowMicros) - outage.fromMicros();
+        String key = running ? "outage.running" : "outage.over";
+        long micros = outage.micros(nowMicros);
+        String duration = running ? quantities.roughSeconds(micros) : quantities.seconds(micros);
+        SlotSet slots = outage.slots();
+        if (slots.ranges().size() > 1) {
+            return messages.get(key + ".scattered", quantities.count(slots.size()), duration);
+        }
         return messages.get(
-                (running ? "outage.running" : "outage.over") + (outage.slots().size() == HashSlot.COUNT ? ".all" : ""),
-                outage.slots().toString().replace('-', '–'),
-                running ? quantities.roughSeconds(duration) : quantities.seconds(duration));
+                key + (slots.size() == HashSlot.COUNT ? ".all" : ""),
+                slots.ranges().getFirst().toString().replace('-', '–'),
+                duration);
     }
 
     private String writes(long acknowledged, long refused) {

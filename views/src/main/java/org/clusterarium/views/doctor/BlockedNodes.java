@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.clusterarium.model.health.HealthJudge.Slowness;
+import org.clusterarium.model.health.Latencies.Slowness;
 import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.investigate.SlowCommand;
 import org.clusterarium.model.investigate.SlowLog;

@@ -21,8 +21,8 @@ import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthJudge;
-import org.clusterarium.model.health.HealthJudge.Slowness;
 import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.health.Latencies.Slowness;
 import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.operation.OperationState;
@@ -246,7 +246,7 @@ public final class HealthViewModel {
         moment.deployment().get().ifPresent(shown -> {
             Supplier<HealthJudge.Checked> checks = monitor.orElseThrow()
                     .judge()
-                    .checks(now, shown, moment.live().get());
+                    .checks(now, shown, moment.live().get(), slowNodes());
             checking.cancel();
             isChecking = now.views().size() > MANY_NODES;
             if (isChecking) {
@@ -271,7 +271,7 @@ public final class HealthViewModel {
     private void publish(Supplier<HealthJudge.Checked> checks, DeploymentSnapshot now, Deployment shown) {
         isChecking = false;
         HealthJudge.Checked checked = checks.get();
-        Diagnosis made = checked.diagnose(slowNodes());
+        Diagnosis made = checked.diagnose();
         Optional<OperationState> underWay =
                 operation.get().filter(any -> moment.live().get());
         diagnosisState.set(new State(

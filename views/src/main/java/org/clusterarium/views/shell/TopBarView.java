@@ -105,6 +105,7 @@ final class TopBarView extends HBox {
         subscriptions.add(viewModel.pills().subscribe(this::show));
         subscriptions.add(window.health().verdict().subscribe(this::showState));
         subscriptions.add(window.moment().deployment().subscribe(deployment -> updatePicker()));
+        subscriptions.add(window.moment().snapshot().subscribe(this::updateTitle));
         subscriptions.add(window.deployments().subscribe(this::updatePicker));
         subscriptions.add(window.connections().subscribe(connections -> updatePicker()));
         subscriptions.add(window.page().subscribe(page -> show(viewModel.pills().get())));
@@ -249,11 +250,16 @@ final class TopBarView extends HBox {
         Parts.show(part, isNeeded && !window.page().get().isAboutSeveral());
     }
 
-    private void updatePicker() {
+    /** The name of a lab counts its nodes, so it can change with every snapshot. */
+    private void updateTitle() {
         picker.setText(current()
                 // a pill says that it is simulated
                 .map(shown -> shown.kind() == DeploymentKind.SIMULATED_LAB ? shown.name() : title(shown, messages))
                 .orElse(messages.get("picker.none")));
+    }
+
+    private void updatePicker() {
+        updateTitle();
         List<List<MenuItem>> groups = new ArrayList<>();
         groups.add(window.deployments().stream().map(this::item).toList());
         window.connections()

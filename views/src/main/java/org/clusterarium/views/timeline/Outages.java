@@ -3,6 +3,7 @@ package org.clusterarium.views.timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.views.timeline.Phase.Kind;
@@ -23,7 +24,7 @@ final class Outages {
         List<Phase> all = phases;
         for (Kind kind : List.of(Kind.SPLIT, Kind.UNSERVED, Kind.REFUSED)) {
             for (Phase outage : find(kind, steps, end)) {
-                all = cover(all, outage);
+                all = cover(all, outage, (phase, micros) -> hides(kind, phase.kind(), micros));
             }
         }
         return all;
@@ -68,14 +69,15 @@ final class Outages {
         };
     }
 
-    private static List<Phase> cover(List<Phase> phases, Phase outage) {
+    /** @param hides whether the outage is drawn over a phase, given the microseconds that they share */
+    static List<Phase> cover(List<Phase> phases, Phase outage, BiPredicate<Phase, Long> hides) {
         List<Phase> all = new ArrayList<>();
         for (Phase phase : phases) {
             long usual = outage.kind() == Kind.UNSERVED && isUnderWay(phase.kind()) ? MAX_PHASE_MICROS : 0;
             long from = Math.max(phase.fromMicros() + usual, outage.fromMicros());
             long to = Math.min(phase.toMicros(), outage.toMicros());
             boolean isFirst = all.isEmpty();
-            if (from >= to || !hides(outage.kind(), phase.kind(), isFirst ? Long.MAX_VALUE : to - from)) {
+            if (from >= to || !hides.test(phase, isFirst ? Long.MAX_VALUE : to - from)) {
                 all.add(phase);
                 continue;
             }
@@ -86,7 +88,8 @@ final class Outages {
             boolean goesOn = all.getLast().kind() == outage.kind();
             all.add(new Phase(outage.kind(), goesOn ? all.removeLast().fromMicros() : from, to));
             if (to < phase.toMicros()) {
-                all.add(new Phase(isFirst ? Kind.SERVED : phase.kind(), to, phase.toMicros()));
+                boolean isOver = isFirst || phase.kind() == Kind.REPAIRED;
+                all.add(new Phase(isOver ? Kind.SERVED : phase.kind(), to, phase.toMicros()));
             }
         }
         return all;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.trace.FailoverStory;
@@ -50,6 +51,11 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             this.colour = colour;
         }
 
+        /** Whether a viewer concludes from this phase that clients are served. */
+        public boolean looksWell() {
+            return colour == Token.LINE_STRONG && this != BEFORE || colour == Token.OK || this == PROMOTED;
+        }
+
         boolean isFailoverPhase() {
             return compareTo(OFF) >= 0 && compareTo(PROMOTED) <= 0;
         }
@@ -63,30 +69,45 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
     public static List<Phase> of(Timeline timeline, long endMicros) {
         long begin = Math.min(timeline.startMicros(), endMicros);
         Optional<FailoverStory> story = FailoverStory.latest(timeline, endMicros);
+        DeploymentSnapshot last = timeline.snapshotAt(endMicros);
+        List<ProbeReport.Interruption> interruptions = last.probe().interruptions();
         if (story.isEmpty()) {
-            DeploymentSnapshot last = timeline.snapshotAt(endMicros);
             // slots may have been missing since the first poll
-            boolean lacksSlots = last.topology().has(Capability.SLOTS)
-                    && !last.topology().assignedSlots().isEmpty()
-                    && last.health().coveredSlots().size() < HashSlot.COUNT;
-            return List.of(new Phase(lacksSlots ? Kind.UNSERVED : Kind.CALM, begin, endMicros));
+            return lacksSlots(last) && !last.topology().assignedSlots().isEmpty()
+                    ? List.of(new Phase(Kind.UNSERVED, begin, endMicros))
+                    : ClientOutages.withoutIncident(interruptions, begin, endMicros);
         }
         long start = story.get().startMicros();
-        DeploymentSnapshot before = timeline.snapshotAt(start - 1);
-        boolean wasHealthy =
-                FailoverStory.lastFault(timeline.events(Long.MIN_VALUE, start)).isEmpty()
-                        && !before.nodes().isEmpty()
-                        && before.refusals().isEmpty()
-                        && before.nodes().keySet().stream().allMatch(before::answers);
-        return of(
-                new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros),
-                story.get().steps());
+        boolean wasHealthy = wasHealthy(timeline, start) && !ClientOutages.isAnyBefore(interruptions, start);
+        Phase whole = new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros);
+        return ClientOutages.overlay(of(whole, story.get().steps()), interruptions);
+    }
+
+    /** Whether nothing had gone wrong before an incident, in all the time that the bar shows. */
+    private static boolean wasHealthy(Timeline timeline, long startMicros) {
+        DeploymentSnapshot before = timeline.snapshotAt(startMicros - 1);
+        return FailoverStory.latest(timeline, startMicros - 1).isEmpty()
+                && !before.nodes().isEmpty()
+                && !lacksSlots(before)
+                && !lacksSlots(timeline.snapshotAt(timeline.startMicros()))
+                && before.refusals().isEmpty()
+                && before.nodes().keySet().stream().allMatch(before::answers);
+    }
+
+    private static boolean lacksSlots(DeploymentSnapshot snapshot) {
+        return snapshot.topology().has(Capability.SLOTS)
+                && snapshot.health().coveredSlots().size() < HashSlot.COUNT;
     }
 
     /** Splits a period at the story steps that begin a phase. */
     static List<Phase> of(Phase whole, List<StoryStep> steps) {
         List<Phase> phases = new ArrayList<>(List.of(whole));
+        boolean losesMaster = steps.stream().anyMatch(Phase::isLoss);
         for (StoryStep step : steps) {
+            boolean isPromoted = phases.stream().anyMatch(phase -> phase.kind == Kind.PROMOTED);
+            if (losesMaster && isAboutOthers(step) && !(isPromoted && isAboutReplica(step))) {
+                continue;
+            }
             if (isLoss(step) && phases.stream().anyMatch(phase -> phase.kind.compareTo(Kind.PROMOTED) >= 0)) {
                 // without injected faults, failures in quick succession form one story; show only the latest
                 phases.clear();
@@ -112,6 +133,19 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                         .filter(news ->
                                 news.event().equals("+sdown") && news.type().equals("master"))
                         .isPresent();
+    }
+
+    /** Whether Sentinels lose or find a replica or another Sentinel. That says nothing about the master. */
+    private static boolean isAboutOthers(StoryStep step) {
+        return step.news()
+                .filter(news -> news.event().endsWith("sdown")
+                        && List.of("slave", "sentinel").contains(news.type()))
+                .isPresent();
+    }
+
+    /** After a promotion, Sentinels call the former master a replica. */
+    private static boolean isAboutReplica(StoryStep step) {
+        return step.news().filter(news -> news.type().equals("slave")).isPresent();
     }
 
     /** Whether a step begins a new phase. Many nodes take the same steps at different times, and only the first one counts. */
@@ -151,7 +185,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             case "+odown" -> Optional.of(Kind.FAILED);
             case "+try-failover", "+vote-for-leader" -> Optional.of(Kind.ELECTION);
             case "+elected-leader" -> Optional.of(Kind.PROMOTION);
-            case "+switch-master" -> Optional.of(Kind.PROMOTED);
+            case "+promoted-slave", "+switch-master" -> Optional.of(Kind.PROMOTED);
             case "-sdown" -> Optional.of(Kind.ANSWERS);
             default -> Optional.empty();
         };

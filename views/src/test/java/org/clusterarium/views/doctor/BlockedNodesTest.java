@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import org.clusterarium.model.health.HealthJudge.Slowness;
+import org.clusterarium.model.health.Latencies.Slowness;
 import org.clusterarium.model.investigate.SlowCommand;
 import org.clusterarium.model.investigate.SlowLog;
 import org.clusterarium.model.topology.ClusterNode;

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
+import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.Timeline;
@@ -148,5 +151,34 @@ class PhaseTest {
             assertThat(late.width(i)).isGreaterThanOrEqualTo(60);
             assertThat(late.time(late.x(middle))).isEqualTo(middle);
         }
+    }
+
+    @Test
+    void aReplicaThatAnswersAgainDoesNotEndTheOutageOfItsMaster() {
+        List<StoryStep> steps = List.of(
+                said("+sdown", "slave 10.0.0.3:6379 10.0.0.3 6379 @ shop 10.0.0.2 6379", 1),
+                said("+sdown", "master shop 10.0.0.2 6379", 5),
+                said("-sdown", "slave 10.0.0.3:6379 10.0.0.3 6379 @ shop 10.0.0.2 6379", 7));
+
+        assertThat(Phase.of(new Phase(Kind.BEFORE, 0, 20), steps))
+                .containsExactly(new Phase(Kind.BEFORE, 0, 5), new Phase(Kind.SUSPECTED, 5, 20));
+    }
+
+    @Test
+    void anOutageThatOnlyTheClientHasNoticedIsShownOnceThoughItsSlotsAreScattered() {
+        ProbeReport probe = new ProbeReport(
+                9,
+                3,
+                OptionalLong.empty(),
+                List.of(
+                        new ProbeReport.Outage(new SlotRange(0, 5), 4, OptionalLong.of(7)),
+                        new ProbeReport.Outage(new SlotRange(8, 9), 4, OptionalLong.of(7))));
+
+        assertThat(probe.interruptions())
+                .singleElement()
+                .matches(outage -> outage.slots().size() == 8);
+        assertThat(ClientOutages.withoutIncident(probe.interruptions(), 0, 20))
+                .containsExactly(
+                        new Phase(Kind.BEFORE, 0, 4), new Phase(Kind.UNSERVED, 4, 7), new Phase(Kind.SERVED, 7, 20));
     }
 }

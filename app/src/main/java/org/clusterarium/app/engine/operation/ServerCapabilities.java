@@ -43,7 +43,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * What the servers involved in slot moves support, found out by querying them. Version numbers are used only for what cannot be queried:\nknown bugs
+ * What the servers involved in slot moves support, found out by querying them. Version numbers are used only for what cannot be queried: known bugs
  * ({@link org.clusterarium.model.parse.KnownDefect}) and the data formats of servers before 7.0.
  */
 public final class ServerCapabilities {

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * An exclusive lock, across processes and within this one, for running an operation or writing a file. It locks a separate {@code .lock} file:\non Linux and macOS a
+ * An exclusive lock, across processes and within this one, for running an operation or writing a file. It locks a separate {@code .lock} file: on Linux and macOS a
  * process loses its lock on a file as soon as it closes any channel to it ({@code fcntl(2)}).
  */
 public final class ProcessLock implements AutoCloseable {

@@ -5,7 +5,7 @@ import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 /** Ten times a second: gives up old handshakes, connects to nodes without a link ({@code clusterNodeCronHandleReconnect}). */
 final class ReconnectTimer {
     /**
-     * Connection attempts per node timeout in Valkey 9, counted with valkey-server 9.1.2 at three different timeouts.\nredis-server and older Valkey retry in every
+     * Connection attempts per node timeout in Valkey 9, counted with valkey-server 9.1.2 at three different timeouts. redis-server and older Valkey retry in every
      * round, which keeps them busy when hundreds of nodes are dead.
      */
     private static final int VALKEY_ATTEMPTS = 20;

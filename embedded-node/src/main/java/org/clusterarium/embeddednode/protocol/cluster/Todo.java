@@ -25,7 +25,7 @@ final class Todo {
 
     /**
      * Marks a change of nodes.conf that peers would send again, so losing it in a crash equals a delayed message.
-     * It is synced in the next cron round, within 100 ms, because resharding makes hundreds of such changes per second.\nredis-server syncs each one, but receives
+     * It is synced in the next cron round, within 100 ms, because resharding makes hundreds of such changes per second. redis-server syncs each one, but receives
      * them in batches, because its bus links leave Nagle's algorithm on.
      */
     void saveDurablyInRound() {

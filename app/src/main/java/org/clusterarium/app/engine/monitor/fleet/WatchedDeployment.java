@@ -1,7 +1,6 @@
 package org.clusterarium.app.engine.monitor.fleet;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +15,7 @@ import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.health.Latencies;
 import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.health.StatusLog;
@@ -38,6 +38,7 @@ final class WatchedDeployment {
     private final long openedNanos = System.nanoTime();
     private final Deployment deployment;
     private final Monitor monitor;
+    private final Latencies latencies = new Latencies();
     private final StatusLog log = new StatusLog();
     private final IncidentTracker tracker = new IncidentTracker();
     private Optional<CompletableFuture<RecordedDay>> reading = Optional.empty();
@@ -105,7 +106,8 @@ final class WatchedDeployment {
         }
         judged = now;
         judgedMicros = micros;
-        Diagnosis made = monitor.judge().diagnose(now, deployment, true, Map.of());
+        latencies.update(deployment.commandLog(), now.topology(), now.timeMicros());
+        Diagnosis made = monitor.judge().diagnose(now, deployment, true, latencies.slow());
         HealthVerdict verdict = HealthJudge.verdict(made, now, underWay, allowance);
         tracked = now;
         tracker.note(now, verdict.health());

@@ -245,7 +245,7 @@ final class AgreementStep implements Step {
     }
 
     /**
-     * Repeats SETSLOT NODE for moved slots that no master claims. This can happen to slots that moved back and forth within milliseconds:\nthe old owner released
+     * Repeats SETSLOT NODE for moved slots that no master claims. This can happen to slots that moved back and forth within milliseconds: the old owner released
      * them, and the new one believed a late, stale message from it ({@code cluster.c}, clusterUpdateSlotsConfigWith).
      */
     private void reassignUnclaimedSlots(List<NodeView> views) {

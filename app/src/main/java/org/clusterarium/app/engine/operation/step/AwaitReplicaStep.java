@@ -16,7 +16,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * A sync that is reported for longer than this is real. A replica that its master rejects retries every second,\nand reports a sync in progress for part of that
+     * A sync that is reported for longer than this is real. A replica that its master rejects retries every second, and reports a sync in progress for part of that
      * time (seen on redis 7.0: a third of the polls).
      */
     private static final Duration SYNC_ATTEMPT = Duration.ofSeconds(2);

@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.operation.step;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
@@ -59,6 +60,11 @@ record FailoverPoll(NodeAddress replica, NodeAddress master, List<NodeReply> rep
     /** Whether the replica or any Sentinel reports a new master. */
     boolean isPromoted() {
         return isReplicaMaster() || reportedMasters().stream().anyMatch(address -> !isSame(address, master));
+    }
+
+    /** Whether the old master follows the replica, or does not answer. */
+    boolean isMasterDemoted() {
+        return masterInfo().filter(info -> !ServerRole.follows(info, replica)).isEmpty();
     }
 
     boolean allNameReplica() {

@@ -72,13 +72,15 @@ final class SentinelFailoverStep implements Step {
     /** No stop takes effect once the master is known, because the Sentinels would go on without this program. */
     @Override
     public void run(StepIo io) {
-        FailoverPoll poll = findMaster(io);
+        FailoverPoll first = findMaster(io);
+        // if the step fails, closing sends CLIENT UNPAUSE
         try (WritePause pause = new WritePause(io, master, PAUSE)) {
-            if (!poll.isReplicaMaster()) {
-                requestFailover(io, pause, poll);
+            if (!first.isReplicaMaster()) {
+                startFailover(io, pause, first);
             }
-            if (awaitPromotion(io, pause).masterInfo().isPresent()) {
-                pause.endAfter(DISCONNECT);
+            FailoverPoll last = awaitPromotion(io, pause);
+            if (last.masterInfo().isPresent()) {
+                pause.unpauseAfter(DISCONNECT);
             }
         }
         // the leader still redirects the other replicas, and begins no other failover until it has done so
@@ -98,13 +100,23 @@ final class SentinelFailoverStep implements Step {
         return requireUsable(poll);
     }
 
-    /** Sends SENTINEL FAILOVER. A living master must first hand over all its writes: by COORDINATED, or else in a pause. */
-    private void requestFailover(StepIo io, WritePause pause, FailoverPoll poll) {
-        boolean isOrderly =
-                step.mode() == FailoverMode.ORDERLY && poll.masterInfo().isPresent();
-        if (isOrderly && (requestCoordinated(io) || !pauseUntilInSync(io, pause))) {
+    /** Makes the Sentinels begin. A living master must first hand over all its writes: by COORDINATED, or else in a pause. */
+    private void startFailover(StepIo io, WritePause pause, FailoverPoll poll) {
+        if (step.mode() != FailoverMode.ORDERLY || poll.masterInfo().isEmpty()) {
+            sendFailover(io);
             return;
         }
+        boolean isCoordinated = sendCoordinatedFailover(io);
+        if (!isCoordinated) {
+            FailoverPoll paused = pauseUntilInSync(io, pause);
+            if (!paused.isReplicaMaster()) {
+                sendFailover(io);
+            }
+        }
+    }
+
+    /** Sends SENTINEL FAILOVER to one Sentinel after the other, until one accepts it. */
+    private void sendFailover(StepIo io) {
         NodeReply reply = NodeReply.Unreachable.CLOSED;
         for (NodeAddress sentinel : step.sentinels()) {
             leader = sentinel;
@@ -117,11 +129,14 @@ final class SentinelFailoverStep implements Step {
     }
 
     /** Tries SENTINEL FAILOVER COORDINATED. Returns false if the Sentinel does not support it, or if its user lacks the rights at the master. */
-    private boolean requestCoordinated(StepIo io) {
-        return io.await(SentinelTrials.ask(context.gateway(), context.addressOf(master), SentinelTrials.COORDINATION))
-                        .denied()
-                        .isEmpty()
-                && isAccepted(io.ask(leader, NodeCommand.of("SENTINEL", "FAILOVER", step.name(), "COORDINATED")));
+    private boolean sendCoordinatedFailover(StepIo io) {
+        var rights =
+                io.await(SentinelTrials.ask(context.gateway(), context.addressOf(master), SentinelTrials.COORDINATION));
+        if (!rights.denied().isEmpty()) {
+            return false;
+        }
+        NodeReply reply = io.ask(leader, NodeCommand.of("SENTINEL", "FAILOVER", step.name(), "COORDINATED"));
+        return isAccepted(reply);
     }
 
     private static boolean isAccepted(NodeReply reply) {
@@ -133,23 +148,24 @@ final class SentinelFailoverStep implements Step {
      * Pauses the writers until the replica has all writes, or the master stops answering. Servers before 6.2 cannot pause only writers. The preview has named that
      * risk, and the result is then not verified.
      *
-     * @return false if the replica has become the master meanwhile
+     * @return the last poll; it may show that the replica has become the master meanwhile
      */
-    private boolean pauseUntilInSync(StepIo io, WritePause pause) {
+    private FailoverPoll pauseUntilInSync(StepIo io, WritePause pause) {
         while (true) {
             io.sleepThroughStop(io.shortPause());
             FailoverPoll poll = requireUsable(poll(io, false));
             pausedChanges = pause.isOpen() && !poll.isReplicaMaster() ? poll.changes() : pausedChanges;
             if (poll.isReplicaMaster() || poll.masterInfo().isEmpty()) {
-                return !poll.isReplicaMaster();
+                return poll;
             } else if (!pause.isOpen()) {
                 pause.begin();
             } else if (poll.isInSync()) {
                 // renew the pause, so that it cannot expire before the failover is done or aborted
-                if (!pause.begin()) {
+                boolean isPaused = pause.begin();
+                if (!isPaused) {
                     markUnverified(io, PlanObstacle.WRITES_NOT_PAUSED);
                 }
-                return true;
+                return poll;
             } else if (pause.elapsed().toSeconds() > CATCH_UP_SECONDS) {
                 throw new RefusedException(PlanObstacle.NOT_CAUGHT_UP, step.replica());
             }
@@ -170,33 +186,23 @@ final class SentinelFailoverStep implements Step {
             }
             if (poll.thirdMaster().isPresent()) {
                 replica = poll.thirdMaster().filter(any -> step.isOpen()).orElseThrow(() -> otherPromoted(poll));
-            } else if (poll.isReplicaMaster()
-                    && !poll.reportedMasters().isEmpty()
-                    && demoteOldMaster(io, poll)
-                    && poll.allNameReplica()) {
-                return poll;
+            } else if (poll.isReplicaMaster() && !poll.reportedMasters().isEmpty()) {
+                // the offset is no proof of a pause, because pings move it
+                if (poll.changes() > pausedChanges) {
+                    markUnverified(io, PlanObstacle.CHECK_WRITES_IN_PAUSE);
+                }
+                if (!poll.isMasterDemoted()) {
+                    io.ask(master, ServerRole.follow(replica));
+                } else if (poll.allNameReplica()) {
+                    return poll;
+                }
             }
             requireTime(io);
         }
     }
 
-    /** Returns whether the old master follows the new one already, or does not answer. */
-    private boolean demoteOldMaster(StepIo io, FailoverPoll poll) {
-        // the offset is no proof of a pause, because pings move it
-        if (poll.changes() > pausedChanges) {
-            markUnverified(io, PlanObstacle.CHECK_WRITES_IN_PAUSE);
-        }
-        boolean isDemoted = poll.masterInfo()
-                .filter(info -> !ServerRole.follows(info, replica))
-                .isEmpty();
-        if (!isDemoted) {
-            io.ask(master, ServerRole.follow(replica));
-        }
-        return isDemoted;
-    }
-
     /**
-     * Aborts the failover, and returns the failure of the step. Sentinels wait for a hanging replica until {@code failover-timeout},\nthree minutes by default
+     * Aborts the failover, and returns the failure of the step. Sentinels wait for a hanging replica until {@code failover-timeout}, three minutes by default
      * (findings/coordinated-failover-waits-for-a-dead-replica.sh). Only SENTINEL RESET ends that.
      * Without it the replica would be promoted when it wakes, and lack what clients wrote meanwhile.
      */
@@ -206,7 +212,7 @@ final class SentinelFailoverStep implements Step {
         if (!(reset instanceof NodeReply.Int)) {
             return new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.fromReply(reset));
         }
-        pause.endAfter(List.of());
+        pause.unpauseAfter(List.of());
         return new RefusedException(PlanObstacle.FAILOVER_CALLED_OFF, master, CATCH_UP_SECONDS);
     }
 

@@ -50,7 +50,7 @@ final class WritePause implements AutoCloseable {
     }
 
     /** Sends commands to the master and then CLIENT UNPAUSE. That also ends a pause that a Sentinel has begun. */
-    void endAfter(List<NodeCommand> commands) {
+    void unpauseAfter(List<NodeCommand> commands) {
         isOpen = false;
         io.ask(master, Stream.concat(commands.stream(), Stream.of(UNPAUSE)).toList());
         io.deferStop(false);

@@ -1,0 +1,67 @@
+package org.clusterarium.views.timeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.clusterarium.model.deployment.ProbeReport.Interruption;
+import org.clusterarium.views.timeline.Phase.Kind;
+
+/** Draws the periods in which a lab's client could not write over phases that look well. The client also notices outages that no node reports. */
+final class ClientOutages {
+    /** The client finds a new master a little after its promotion, and its last write is a little before a fault. */
+    private static final long CLIENT_LAG_MICROS = 1_000_000;
+
+    private ClientOutages() {}
+
+    /** The phases of a timeline in which no node has failed: the client's latest outage, if it had one. Never empty. */
+    static List<Phase> withoutIncident(List<Interruption> interruptions, long beginMicros, long endMicros) {
+        List<Phase> outages = merge(interruptions, beginMicros, endMicros);
+        if (outages.isEmpty()) {
+            return List.of(new Phase(Kind.CALM, beginMicros, endMicros));
+        }
+        Phase latest = outages.getLast();
+        List<Phase> phases = new ArrayList<>(List.of(new Phase(Kind.BEFORE, beginMicros, latest.fromMicros()), latest));
+        if (latest.toMicros() < endMicros) {
+            phases.add(new Phase(Kind.SERVED, latest.toMicros(), endMicros));
+        }
+        return phases;
+    }
+
+    /** Whether the client had an outage that is not a part of the incident that begins at this moment. */
+    static boolean isAnyBefore(List<Interruption> interruptions, long startMicros) {
+        return interruptions.stream().anyMatch(outage -> outage.fromMicros() < startMicros - CLIENT_LAG_MICROS);
+    }
+
+    /** @param phases without gaps; the first is the time before the incident */
+    static List<Phase> overlay(List<Phase> phases, List<Interruption> interruptions) {
+        List<Phase> all = phases;
+        long end = phases.getLast().toMicros();
+        for (Phase outage : merge(interruptions, phases.getFirst().toMicros(), end)) {
+            all = Outages.cover(all, outage, (phase, micros) -> hides(outage, phase, micros));
+        }
+        return all;
+    }
+
+    /** @param micros the time that both share */
+    private static boolean hides(Phase outage, Phase phase, long micros) {
+        boolean outlastsIt = outage.toMicros() >= phase.toMicros() && phase.kind() != Kind.PROMOTED;
+        return phase.kind().looksWell() && (micros >= CLIENT_LAG_MICROS || outlastsIt);
+    }
+
+    /** The periods between two moments in which some slots took no write, in order and without overlaps. */
+    private static List<Phase> merge(List<Interruption> interruptions, long beginMicros, long endMicros) {
+        List<Interruption> inOrder = new ArrayList<>(interruptions);
+        inOrder.sort((one, other) -> Long.compare(one.fromMicros(), other.fromMicros()));
+        List<Phase> outages = new ArrayList<>();
+        for (Interruption one : inOrder) {
+            long from = Math.max(beginMicros, one.fromMicros());
+            long to = Math.min(endMicros, one.toMicros().orElse(endMicros));
+            if (from < to) {
+                Phase joined = !outages.isEmpty() && from <= outages.getLast().toMicros()
+                        ? outages.removeLast()
+                        : new Phase(Kind.UNSERVED, from, to);
+                outages.add(new Phase(Kind.UNSERVED, joined.fromMicros(), Math.max(to, joined.toMicros())));
+            }
+        }
+        return outages;
+    }
+}
