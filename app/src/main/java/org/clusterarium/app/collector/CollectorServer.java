@@ -7,6 +7,7 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -24,8 +25,14 @@ public final class CollectorServer implements AutoCloseable {
     private static final Pattern LOOPBACK_NAME = Pattern.compile("(localhost|127(\\.\\d+){3}|\\[::1])(:\\d+)?");
 
     private final HttpServer server;
-    private final ExecutorService threads = Executors.newFixedThreadPool(
-            4, Thread.ofPlatform().name("collector-http").daemon().factory());
+
+    /** Each request has a thread of its own, so a client that stalls holds up no other. */
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    /** SQLite would pin the carrier of a virtual thread. */
+    private final ExecutorService readers = Executors.newFixedThreadPool(
+            4, Thread.ofPlatform().name("collector-history").daemon().factory());
+
     private final Supplier<String> metrics;
     private final History history;
 
@@ -38,6 +45,9 @@ public final class CollectorServer implements AutoCloseable {
     public CollectorServer(InetSocketAddress address, Supplier<String> metrics, History history) throws IOException {
         this.metrics = metrics;
         this.history = history;
+        // in seconds; without them the JDK keeps the connection of a stalled client for ever
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "30");
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "120");
         server = HttpServer.create(address, 0);
         server.createContext("/", this::handle);
         server.setExecutor(threads);
@@ -77,13 +87,16 @@ public final class CollectorServer implements AutoCloseable {
         int status = HttpURLConnection.HTTP_OK;
         String text;
         try {
-            text = CollectorHistory.answer(question, history);
-        } catch (MalformedTextException e) {
-            status = HttpURLConnection.HTTP_BAD_REQUEST;
-            text = e.getMessage() + "\n";
-        } catch (IOException e) {
-            status = HttpURLConnection.HTTP_INTERNAL_ERROR;
-            text = e.getMessage() + "\n";
+            text = readers.submit(() -> CollectorHistory.answer(question, history))
+                    .get();
+        } catch (ExecutionException e) {
+            status = e.getCause() instanceof MalformedTextException
+                    ? HttpURLConnection.HTTP_BAD_REQUEST
+                    : HttpURLConnection.HTTP_INTERNAL_ERROR;
+            text = Objects.requireNonNullElse(e.getCause(), e).getMessage() + "\n";
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+            return;
         }
         answer(exchange, status, text);
     }
@@ -99,5 +112,6 @@ public final class CollectorServer implements AutoCloseable {
     public void close() {
         server.stop(0);
         threads.shutdownNow();
+        readers.shutdownNow();
     }
 }

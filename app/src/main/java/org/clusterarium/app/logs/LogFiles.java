@@ -68,14 +68,16 @@ public record LogFiles(List<LogFile> files, List<String> complaints) {
     }
 
     private static Outcome read(Path path, ZoneId zone) {
-        LogFile file = new LogFile(path.toString(), zone);
+        LogFile file = new LogFile(
+                path.toString(), zone, Instant.ofEpochMilli(path.toFile().lastModified()));
         List<String> complaints = new ArrayList<>();
         JsonLine json = new JsonLine();
         try (InputStream raw = new BufferedInputStream(Files.newInputStream(path));
                 BufferedReader lines =
                         new BufferedReader(new InputStreamReader(unpacked(raw), StandardCharsets.UTF_8), 1 << 16)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                file.add(line.startsWith("{") ? json.plain(line) : line);
+                // Valkey's own JSON needs no unwrapping
+                file.add(line.startsWith("{") && !line.startsWith("{\"pid\":") ? json.plain(line) : line);
             }
         } catch (EOFException | ZipException e) {
             complaints.add(path + " is damaged or ends too early. What comes before is used.");

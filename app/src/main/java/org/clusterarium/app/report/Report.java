@@ -20,6 +20,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.history.Chart;
+import org.clusterarium.model.history.Chronicle;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.MemoryForecast;
 import org.clusterarium.model.history.Metric;
@@ -81,7 +82,7 @@ public final class Report {
         Review review = new Review(
                 Optional.empty(),
                 Chart.read(history, about.name(), Metric.COMMANDS, period, state.topology()),
-                history.incidents(about.name(), period.fromMicros(), period.toMicros()),
+                Chronicle.read(history, about.name(), period.fromMicros(), period.toMicros()),
                 Optional.empty(),
                 nowMicros);
         List<Chart> charts = new ArrayList<>();

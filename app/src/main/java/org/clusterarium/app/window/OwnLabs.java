@@ -118,7 +118,14 @@ public final class OwnLabs implements Labs, AutoCloseable {
         return texts.get(
                 options.isFormed() ? "lab.cluster" : "lab.servers",
                 runs ? now.nodes().size() : options.nodes(),
-                runs ? now.hosts().size() : options.hosts());
+                runs ? hostsInUse(now) : options.hosts());
+    }
+
+    /** The host of a node that waits to be added does not count yet. */
+    static long hostsInUse(DeploymentSnapshot now) {
+        return now.hosts().stream()
+                .filter(host -> host.nodes().stream().anyMatch(now.nodes()::containsKey))
+                .count();
     }
 
     /** @param title that of a lesson, or empty for the default name */

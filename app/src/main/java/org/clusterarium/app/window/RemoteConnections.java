@@ -73,7 +73,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
         this.window = window;
         this.access = new Environment(properties, environment, InputStream.nullInputStream());
         this.file = new SettingsFile(access.settingsFile());
-        this.recorder = new Recorder(access.history(), this::warn);
+        this.recorder = new Recorder(access.history(), this::warn).withJournals(access.journals());
         file.load().settings().connections().forEach(connection -> saved.put(connection.name(), connection));
         this.migrations = new WindowMigrations(access, this);
         window.onWindowThread(() -> window.fleet()

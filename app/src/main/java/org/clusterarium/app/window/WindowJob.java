@@ -218,7 +218,7 @@ final class WindowJob {
         Timeline timeline = lab.cluster().timeline();
         lab.cluster().setNameSupplier(() -> {
             DeploymentSnapshot now = timeline.snapshotAt(Long.MAX_VALUE);
-            boolean isAsStarted = now.hosts().isEmpty() || now.hosts().size() == options.hosts();
+            boolean isAsStarted = now.nodes().isEmpty() || OwnLabs.hostsInUse(now) == options.hosts();
             return isAsStarted ? texts(window).get("lab.name") : OwnLabs.name(options, now, texts(window));
         });
         return lab;

@@ -81,7 +81,7 @@ class ServerLogFilesTest {
     void theFailoverIsReplayedAndCanBeSimulated(String servers) throws InterruptedException {
         Notice notice = drop(LOGS.resolve(servers));
 
-        assertThat(notice.text()).startsWith("You see the last failover");
+        assertThat(notice.text()).containsSubsequence("has replaced", "Cause: The process of", "You see its replay");
         assertThat(window.moment().playing().get()).isTrue();
         TraceEvent.Promoted promotion =
                 window

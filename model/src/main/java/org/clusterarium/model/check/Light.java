@@ -52,8 +52,8 @@ public record Light(Question question, Answer answer, long figure) {
             lights.add(new Light(Question.AGREED, hasViews ? Answer.of(agreed) : Answer.UNKNOWN, 0));
         } else if (!snapshot.sentinels().isEmpty()) {
             boolean isSplit = isSplit(snapshot);
-            Answer sole = answeringMasters(snapshot) == 0 ? Answer.UNKNOWN : Answer.of(!isSplit);
-            lights.add(new Light(Question.SOLE_MASTER, sole, isSplit ? answeringMasters(snapshot) : 0));
+            Answer sole = writableMasters(snapshot) == 0 ? Answer.UNKNOWN : Answer.of(!isSplit);
+            lights.add(new Light(Question.SOLE_MASTER, sole, isSplit ? writableMasters(snapshot) : 0));
         }
         if (!snapshot.probe().equals(ProbeReport.NONE)) {
             addWrites(snapshot, lights);
@@ -76,12 +76,12 @@ public record Light(Question question, Answer answer, long figure) {
     /** Whether the Sentinels have replaced a master that still takes writes. */
     public static boolean isSplit(DeploymentSnapshot snapshot) {
         int watched = snapshot.sentinels().masterNames().size();
-        return !snapshot.topology().has(Capability.SLOTS) && watched > 0 && answeringMasters(snapshot) > watched;
+        return !snapshot.topology().has(Capability.SLOTS) && watched > 0 && writableMasters(snapshot) > watched;
     }
 
-    private static long answeringMasters(DeploymentSnapshot snapshot) {
+    private static long writableMasters(DeploymentSnapshot snapshot) {
         return snapshot.topology().masters().stream()
-                .filter(master -> snapshot.answers(master.id()))
+                .filter(master -> snapshot.acceptsWrites(master.id()))
                 .count();
     }
 

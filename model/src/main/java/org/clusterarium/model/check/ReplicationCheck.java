@@ -102,8 +102,12 @@ public final class ReplicationCheck {
 
     /** The masters that share a replication id with another master, and so were once a master and its replica. */
     static List<NodeId> split(List<NodeId> masters, Map<NodeId, ServerState> facts) {
-        return masters.stream()
-                .filter(one -> masters.stream()
+        List<NodeId> writable = masters.stream()
+                .filter(one -> Collections.disjoint(
+                        facts.getOrDefault(one, ServerState.UNKNOWN).obstacles(), WriteObstacle.PROVEN))
+                .toList();
+        return writable.stream()
+                .filter(one -> writable.stream()
                         .anyMatch(other -> !other.equals(one)
                                 && !Collections.disjoint(histories(one, facts), histories(other, facts))))
                 .toList();

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.BusLink;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.Host;
+import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -84,12 +86,12 @@ public record DeploymentSnapshot(
                         .allMatch(view -> view.memberCount() == topology.nodes().size());
     }
 
-    /** The masters that answer and refuse writes, as far as polls prove it; each with one reason. */
+    /** The masters that clients use, and that answer but refuse writes, as far as polls prove it; each with one reason. */
     public Map<NodeId, WriteObstacle> refusals() {
         Map<NodeId, WriteObstacle> all = new LinkedHashMap<>();
         for (ClusterNode master : topology.masters()) {
             NodeStatus status = nodes.get(master.id());
-            if (status != null && status.reachable() && topology.isServing(master)) {
+            if (status != null && status.reachable() && topology.isServing(master) && !isReplaced(master)) {
                 WriteObstacle.PROVEN.stream()
                         .filter(status.obstacles()::contains)
                         .findFirst()
@@ -97,6 +99,25 @@ public record DeploymentSnapshot(
             }
         }
         return all;
+    }
+
+    /** Whether all Sentinels that answer send clients to other masters. */
+    private boolean isReplaced(ClusterNode master) {
+        List<MasterReport> named = sentinels.all().stream()
+                .filter(SentinelReport::answers)
+                .flatMap(sentinel -> sentinel.masters().stream())
+                .toList();
+        return named.stream()
+                        .noneMatch(one -> AddressId.of(one.instance().address()).equals(master.id()))
+                && named.stream().anyMatch(one -> one.replica(master.address()).isPresent());
+    }
+
+    /** Whether the node answers, and no poll proves that it refuses writes. */
+    public boolean acceptsWrites(NodeId node) {
+        NodeStatus status = nodes.get(node);
+        return status != null
+                && status.reachable()
+                && WriteObstacle.PROVEN.stream().noneMatch(status.obstacles()::contains);
     }
 
     /** Whether the node is flagged FAIL although it replies, because it is on the minority side of a network partition. */

@@ -43,7 +43,7 @@ public final class DayLog {
         for (int i = 0; i < commandsPerSecond.length; i++) {
             long start = fromMicros + i * SLICE_MICROS;
             HealthState worst = incidents.stream()
-                    .filter(one -> one.startMicros() >= start && one.startMicros() < start + SLICE_MICROS)
+                    .filter(one -> one.headlineMicros() >= start && one.headlineMicros() < start + SLICE_MICROS)
                     .map(Incident::worst)
                     .min(Comparator.naturalOrder())
                     .orElse(HealthState.HEALTHY);

@@ -13,6 +13,7 @@ import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -75,6 +76,8 @@ public final class HealthRules {
 
     private static void refine(List<Finding> findings, HealthEvidence.Polled polled) {
         findings.replaceAll(finding -> refined(finding, polled));
+        findings.removeIf(finding -> finding instanceof SlotFinding.SlotsWithoutOwner holes
+                && holes.slots().isEmpty());
         addCut(findings, polled.now(), polled.timeline());
     }
 
@@ -88,6 +91,8 @@ public final class HealthRules {
             when SplitBrain.isAmong(several.masters(), polled.now(), polled.timeline()) ->
                 new ReplicationFinding.SplitMasters(
                         several.masters().stream().filter(polled.now()::answers).toList());
+            case SlotFinding.SlotsWithoutOwner holes ->
+                new SlotFinding.SlotsWithoutOwner(SlotHoles.confirmed(holes.slots(), polled.now(), polled.timeline()));
             // the last survey is seconds old, and the display computes the duration of the silence itself
             case MembershipFinding.MasterSilent silent ->
                 new MembershipFinding.MasterSilent(silent.master(), silent.replicas(), 0, silent.withinSeconds());

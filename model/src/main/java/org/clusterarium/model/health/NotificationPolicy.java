@@ -27,7 +27,9 @@ public final class NotificationPolicy {
         for (Incident incident : now.incidents()) {
             Key key = new Key(now.name(), incident.startMicros());
             if (incident.endMicros().isPresent()) {
-                if (announced.remove(key) != null && incident.isResolved()) {
+                // after a sleep, only the present state tells whether an incident is over
+                boolean isOver = incident.isResolved() || isCalm(now);
+                if (isOver && announced.remove(key) != null) {
                     due.add(new Notification(Notification.Kind.RECOVERED, now.name(), now.state(), incident));
                 }
                 continue;
@@ -35,11 +37,22 @@ public final class NotificationPolicy {
             HealthState state = incident.worst() == HealthState.OUTAGE ? HealthState.OUTAGE : now.state();
             boolean isNews = state == HealthState.OUTAGE ? announced.get(key) != state : !announced.containsKey(key);
             if (isNews && isDue(incident, state, now)) {
+                // the end of this incident is also the all-clear for one whose end was missed
+                now.incidents().stream()
+                        .filter(old -> old.endMicros().isPresent() && !old.isResolved())
+                        .forEach(old -> announced.remove(new Key(now.name(), old.startMicros())));
                 announced.put(key, state);
                 due.add(new Notification(Notification.Kind.WORSE, now.name(), state, incident));
             }
         }
         return due;
+    }
+
+    private static boolean isCalm(DeploymentStatus now) {
+        return now.state() != HealthState.OUTAGE
+                && now.state() != HealthState.UNKNOWN
+                && now.incidents().stream()
+                        .allMatch(incident -> incident.endMicros().isPresent());
     }
 
     private static boolean isDue(Incident incident, HealthState state, DeploymentStatus now) {

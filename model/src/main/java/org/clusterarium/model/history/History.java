@@ -42,4 +42,9 @@ public interface History {
 
     /** The moments at which the topology changed, in order of time. */
     List<Long> changes(String deployment, long fromMicros, long toMicros) throws IOException;
+
+    /** The operations that this program has carried out on the deployment from this computer, and that overlap the period. Empty if the source knows none. */
+    default List<Change.Operated> operations(String deployment, long fromMicros, long toMicros) throws IOException {
+        return List.of();
+    }
 }

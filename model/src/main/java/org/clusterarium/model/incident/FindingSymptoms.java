@@ -49,8 +49,11 @@ final class FindingSymptoms {
         this.report = report;
     }
 
-    /** @param hasLoss whether a server is lost; most findings then only repeat that */
-    void note(Health health, boolean hasLoss, long nowMicros, long changeMicros) {
+    /**
+     * @param hasLoss whether a server is lost; most findings then only repeat that
+     * @param isOperating whether this process runs an operation. One of another process shows in the findings
+     */
+    void note(Health health, boolean hasLoss, boolean isOperating, long nowMicros, long changeMicros) {
         Map<Class<?>, Finding> found = kinds(health);
         lossMicros = hasLoss ? nowMicros : lossMicros;
         if (nowMicros - startMicros < WARM_UP_MICROS && lossMicros < startMicros) {
@@ -68,8 +71,13 @@ final class FindingSymptoms {
             }
         });
         boolean isCalm = nowMicros - lossMicros >= Episode.SETTLE_MICROS;
+        boolean isWork = isOperating
+                || health.findings().stream()
+                        .anyMatch(finding ->
+                                finding instanceof ServiceFinding.OperationUnfinished open && open.isUnderWay());
         found.forEach((kind, finding) -> {
-            if (!baseline.containsKey(kind)) {
+            boolean isPassing = isWork && finding.state() != HealthState.OUTAGE && !symptoms.containsKey(kind);
+            if (!baseline.containsKey(kind) && !isPassing) {
                 Symptom symptom = symptoms.computeIfAbsent(kind, unseen -> begin(finding, changeMicros));
                 symptom.resume();
                 boolean isOutage = finding.state() == HealthState.OUTAGE;

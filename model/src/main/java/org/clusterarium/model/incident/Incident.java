@@ -1,8 +1,10 @@
 package org.clusterarium.model.incident;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
@@ -58,6 +60,17 @@ public record Incident(
                 : refusals()
                         .mapToLong(fact -> fact.untilMicros().getAsLong() - fact.timeMicros())
                         .max();
+    }
+
+    /** The period in which writes were refused: one that has no known end, or else the longest. It can lie far inside a longer risk. */
+    public Optional<IncidentFact.Lasting> outage() {
+        return refusals()
+                .max(Comparator.comparingLong(fact -> fact.untilMicros().orElse(Long.MAX_VALUE) - fact.timeMicros()));
+    }
+
+    /** The moment by which people know the incident: the start of its {@link #outage}, or else its own. */
+    public long headlineMicros() {
+        return outage().map(IncidentFact::timeMicros).orElse(startMicros);
     }
 
     private Stream<IncidentFact.Lasting> refusals() {

@@ -2,6 +2,7 @@ package org.clusterarium.model.incident;
 
 import java.util.OptionalLong;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeId;
 
@@ -59,6 +60,15 @@ public sealed interface IncidentFact {
     /** The health check found something new that the failure of a server does not explain. */
     @WireName("Found")
     record NewFinding(long timeMicros, Finding finding, OptionalLong untilMicros) implements Lasting {}
+
+    /**
+     * The user began an operation shortly before the incident, or during it. It is added when the history is read.
+     *
+     * @param setting the option that it has set, with its new value; empty if it has set none
+     * @param slots how many it was to move
+     */
+    @WireName("OwnChange")
+    record OwnChange(long timeMicros, PlanKind kind, String setting, int slots) implements IncidentFact {}
 
     /** The program stopped watching before the incident was over. */
     @WireName("NotWatched")

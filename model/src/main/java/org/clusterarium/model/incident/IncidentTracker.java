@@ -26,18 +26,18 @@ public final class IncidentTracker {
     private final NavigableMap<Long, Incident> recent = new TreeMap<>();
 
     private Optional<Watch> watch = Optional.empty();
+    private boolean isOperating;
 
     /** An uninterrupted period of monitoring. */
     private final class Watch {
         private final NodeSymptoms nodes = new NodeSymptoms(this::add);
-        private final FindingSymptoms findings;
+        private Optional<FindingSymptoms> findings = Optional.empty();
         private Optional<Symptom> noAnswer = Optional.empty();
         private PollResult last;
         private long nowMicros;
 
         Watch(PollResult first) {
             last = first;
-            findings = new FindingSymptoms(first.timeMicros(), this::add);
         }
 
         void note(PollResult now, Health health) {
@@ -55,7 +55,10 @@ public final class IncidentTracker {
                 noAnswer.ifPresent(symptom -> symptom.end(change));
                 noAnswer = Optional.empty();
                 nodes.note(last, now, change);
-                findings.note(health, nodes.hasLoss() || last.hasNoAnswer(), nowMicros, change);
+                // risks that the first answers show are no incidents
+                boolean hasLoss = nodes.hasLoss() || last.hasNoAnswer() && findings.isPresent();
+                findings = findings.or(() -> Optional.of(new FindingSymptoms(nowMicros, this::add)));
+                findings.orElseThrow().note(health, hasLoss, isOperating, nowMicros, change);
             }
             last = now;
         }
@@ -66,6 +69,11 @@ public final class IncidentTracker {
             episode.add(symptom);
             open.add(episode);
         }
+    }
+
+    /** Tells whether an operation of this program runs. The risks through which it passes are no incidents. */
+    public void setOperating(boolean isUnderWay) {
+        isOperating = isUnderWay;
     }
 
     /**
@@ -81,7 +89,7 @@ public final class IncidentTracker {
             open.clear();
             watch = Optional.empty();
         }
-        if (watch.isEmpty() && !now.hasNoAnswer()) {
+        if (watch.isEmpty()) {
             watch = Optional.of(new Watch(now));
         }
         watch.ifPresent(one -> one.note(now, health));

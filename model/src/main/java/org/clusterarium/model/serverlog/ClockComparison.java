@@ -2,10 +2,10 @@ package org.clusterarium.model.serverlog;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Function;
@@ -25,7 +25,24 @@ final class ClockComparison {
     /** A Sentinel names its connection after the first eight digits of its id. */
     private static final Pattern SENTINEL_CLIENT = Pattern.compile(" name=sentinel-([0-9a-f]{8})-cmd");
 
-    private final Map<LoggedServer, Map<LoggedServer, List<Long>>> differences = new HashMap<>();
+    /** No message is under way this long, so a larger difference is that of the clocks. */
+    private static final long MAX_DELAY_MICROS = 600_000_000;
+
+    private final Map<LoggedServer, Map<LoggedServer, List<Sample>>> differences = new HashMap<>();
+
+    /**
+     * One message between two servers.
+     *
+     * @param aheadMicros the time in the second server's log minus that in the first's
+     * @param isReceivedBySecond whether a delay makes the second clock seem ahead; otherwise it seems behind
+     */
+    private record Sample(long sentMicros, long aheadMicros, boolean isReceivedBySecond) {
+        /** Whether no delay explains the difference: the message arrived before it was sent, or far too late. */
+        boolean isProof() {
+            long delay = isReceivedBySecond ? aheadMicros : -aheadMicros;
+            return delay < 0 || delay > MAX_DELAY_MICROS;
+        }
+    }
 
     private ClockComparison() {}
 
@@ -65,9 +82,11 @@ final class ClockComparison {
             case VOTED -> new Mark("vote " + remark.subject() + " " + remark.number(), false);
             case TOLD_TO_LEAD, TOLD_TO_FOLLOW -> {
                 Matcher sentinel = SENTINEL_CLIENT.matcher(remark.other());
-                yield sentinel.find() ? new Mark("order " + sentinel.group(1) + " " + by, false) : Mark.NONE;
+                yield sentinel.find()
+                        ? new Mark(order(remark.kind() == RemarkKind.TOLD_TO_LEAD, sentinel.group(1), by), false)
+                        : Mark.NONE;
             }
-            case EVENT -> mark(ParsedSentinelEvent.of(remark.subject(), remark.other()), by);
+            case EVENT -> mark(remark.event(), by);
             default -> Mark.NONE;
         };
     }
@@ -80,10 +99,18 @@ final class ClockComparison {
             case "+failover-state-wait-promotion", "+slave-reconf-sent", "+convert-to-slave", "+fix-slave-config" ->
                 news.subject()
                         .map(to -> new Mark(
-                                "order %.8s %s".formatted(by, AddressId.of(to).value()), true))
+                                order(
+                                        news.event().endsWith("promotion"),
+                                        by,
+                                        AddressId.of(to).value()),
+                                true))
                         .orElse(Mark.NONE);
             default -> Mark.NONE;
         };
+    }
+
+    private static String order(boolean promotes, String sentinel, String server) {
+        return "%s %.8s %s".formatted(promotes ? "lead" : "follow", sentinel, server);
     }
 
     /** Records the time differences between sending and receiving. A repeated message counts only if both sides logged it equally often. */
@@ -91,17 +118,17 @@ final class ClockComparison {
         if (sender != receiver && sent.size() == received.size()) {
             for (int i = 0; i < sent.size(); i++) {
                 long later = received.get(i) - sent.get(i);
-                note(sender, receiver, later);
-                note(receiver, sender, -later);
+                note(sender, receiver, new Sample(sent.get(i), later, true));
+                note(receiver, sender, new Sample(sent.get(i), -later, false));
             }
         }
     }
 
-    private void note(LoggedServer from, LoggedServer to, long ahead) {
+    private void note(LoggedServer from, LoggedServer to, Sample sample) {
         differences
                 .computeIfAbsent(from, none -> new LinkedHashMap<>())
                 .computeIfAbsent(to, none -> new ArrayList<>())
-                .add(ahead);
+                .add(sample);
     }
 
     private Map<LoggedServer, Long> ahead() {
@@ -124,14 +151,31 @@ final class ClockComparison {
             long ahead = group.getOrDefault(one, 0L);
             differences.getOrDefault(one, Map.of()).forEach((other, found) -> {
                 if (!group.containsKey(other)) {
-                    Collections.sort(found);
-                    long median = found.get(found.size() / 2);
-                    group.put(other, ahead + zeroIfNegligible(median));
+                    group.put(other, ahead + offset(found));
                     next.add(other);
                 }
             });
         }
         return group;
+    }
+
+    /** How far the second clock is ahead. A server that hangs reads its messages late, so a single late message proves nothing. */
+    private static long offset(List<Sample> samples) {
+        long median = samples.stream()
+                .mapToLong(Sample::aheadMicros)
+                .sorted()
+                .skip(samples.size() / 2)
+                .findFirst()
+                .orElseThrow();
+        List<Sample> agreeing = samples.stream()
+                .filter(sample -> Math.abs(sample.aheadMicros() - median) < TOLERANCE_MICROS)
+                .toList();
+        LongSummaryStatistics sent =
+                agreeing.stream().mapToLong(Sample::sentMicros).summaryStatistics();
+        boolean isRefuted = samples.stream().anyMatch(sample -> Math.abs(sample.aheadMicros()) < TOLERANCE_MICROS);
+        boolean isProven =
+                agreeing.stream().anyMatch(Sample::isProof) || sent.getMax() - sent.getMin() > 5 * TOLERANCE_MICROS;
+        return isProven && !isRefuted ? zeroIfNegligible(median) : 0;
     }
 
     private static long zeroIfNegligible(long differenceMicros) {

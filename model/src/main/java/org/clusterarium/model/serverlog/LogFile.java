@@ -1,13 +1,16 @@
 package org.clusterarium.model.serverlog;
 
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -20,14 +23,26 @@ public final class LogFile {
     /** What rotation and compression add to a name. */
     private static final Pattern ROTATED = Pattern.compile("(?:[-.]\\d+|\\.gz)+$");
 
+    /** A signal handler writes a line of its own kind, whose time has no fraction of a second. */
+    private static final Pattern SIGNAL = Pattern.compile("signal-handler[ \\]]+\\(\\d+\\) (.*)");
+
+    /** A server that shows its logo names its port only there. */
+    private static final Pattern LOGO_PORT = Pattern.compile("[|'] +Port: (\\d{1,5})$");
+
     private static final int MAX_NODES = 10_000;
 
     private final String name;
     private final String unrotated;
     private final ZoneId zone;
-    private final LogLineReader reader = new LogLineReader();
+    private final LogLineReader reader;
     private final Map<Source, Process> processes = new LinkedHashMap<>();
     private final List<String> nodes = new ArrayList<>();
+    /** The process that has last written at each place, apart from children. */
+    private final Map<String, Process> parents = new HashMap<>();
+
+    /** A message without a usable time. It gets the time and the process of the next line. */
+    private Optional<LogQuote> pending = Optional.empty();
+
     private long lines;
     private long serverLines;
 
@@ -63,34 +78,69 @@ public final class LogFile {
      * Creates an empty log file.
      *
      * @param zone the time zone of servers that do not log theirs
+     * @param written when the file was last written; it gives the year to times that have none
      */
-    public LogFile(String name, ZoneId zone) {
+    public LogFile(String name, ZoneId zone, Instant written) {
         this.name = name;
         this.unrotated = ROTATED.matcher(name).replaceFirst("");
         this.zone = zone;
+        reader = new LogLineReader(written.toEpochMilli() * 1_000);
     }
 
     public void add(String line) {
         lines++;
-        Optional<LogLine> found = reader.read(line);
+        Optional<LogLine> found = line.contains("signal-handler") ? Optional.empty() : reader.read(line);
         if (found.isPresent()) {
             serverLines++;
-            add(found.get());
+            pending.ifPresent(quote -> addPending(quote, found.get()));
+            add(found.get(), RemarkReader.read(found.get(), name, lines));
         } else if (nodes.size() < MAX_NODES && NODE.matcher(line).matches()) {
             nodes.add(line);
+        } else if (line.contains("signal-handler") || line.contains(" Port: ")) {
+            keepPending(line);
         }
     }
 
-    private void add(LogLine line) {
-        Optional<Remark> remark = RemarkKind.read(line);
+    private void keepPending(String line) {
+        Matcher signal = SIGNAL.matcher(line);
+        Matcher port = LOGO_PORT.matcher(line);
+        if (signal.find()) {
+            pending = Optional.of(new LogQuote(name, lines, signal.group(1)));
+        } else if (port.find()) {
+            pending = Optional.of(new LogQuote(name, lines, "Running mode=unknown, port=" + port.group(1) + "."));
+        }
+    }
+
+    private void addPending(LogQuote quote, LogLine next) {
+        pending = Optional.empty();
+        LogLine timed = new LogLine(
+                next.place(), next.process(), next.role(), next.micros(), next.isUniversal(), false, quote.text());
+        add(timed, RemarkReader.read(timed, name, quote.line()));
+    }
+
+    private void add(LogLine line, Optional<Remark> remark) {
         if (line.role() == 'C' && remark.isEmpty()) {
             return;
         }
-        Source source = new Source(unrotated, line.place(), line.process());
-        Process process = processes.computeIfAbsent(source, Process::new);
+        Process process = parents.get(line.place());
+        boolean isParent = process != null && process.source.process() == line.process();
+        if (process == null || !isParent && !mayBeChild(line, remark)) {
+            process = processes.computeIfAbsent(new Source(unrotated, line.place(), line.process()), Process::new);
+            parents.put(line.place(), process);
+        }
         long micros = line.isUniversal() ? line.micros() : universal(line.micros());
         process.add(line, micros);
-        remark.ifPresent(one -> process.remarks.add(one.at(micros)));
+        if (remark.isPresent()) {
+            process.remarks.add(remark.get().at(micros));
+        }
+    }
+
+    /** Whether a process that saves a snapshot may have written the line. Such a child has its own process id, but is no server. */
+    private static boolean mayBeChild(LogLine line, Optional<Remark> remark) {
+        return (line.role() == 'C' || line.role() == LogLine.NO_ROLE)
+                && remark.map(Remark::kind)
+                        .filter(kind -> kind != RemarkKind.DISK_FULL && kind != RemarkKind.NOT_UNDERSTOOD)
+                        .isEmpty();
     }
 
     private long universal(long localMicros) {
@@ -115,6 +165,11 @@ public final class LogFile {
     /** Whether the file has neither server log lines nor CLUSTER NODES lines. */
     public boolean isForeign() {
         return serverLines == 0 && nodes.isEmpty();
+    }
+
+    /** Whether the year of some lines was taken from the date of the file. */
+    boolean hasGuessedYear() {
+        return reader.hasGuessedYear();
     }
 
     List<Process> processes() {

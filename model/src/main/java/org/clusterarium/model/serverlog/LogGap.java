@@ -11,6 +11,12 @@ public sealed interface LogGap {
         }
     }
 
+    /** So many warnings have no known meaning, and may show more than the story tells. */
+    record NotUnderstood(long count, LogQuote first) implements LogGap {}
+
+    /** Some lines have no year. They got the year of their file. */
+    record YearAssumed() implements LogGap {}
+
     /** The files do not show which nodes own which slots. */
     record NoSlots() implements LogGap {}
 

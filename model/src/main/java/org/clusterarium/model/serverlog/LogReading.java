@@ -26,6 +26,7 @@ import org.clusterarium.model.trace.TraceEvent;
 public final class LogReading {
     private final List<LoggedServer> servers;
     private final ClusterTopology described;
+    private final Identities identities;
     private final Directory directory;
     private final Map<LoggedServer, Long> ahead;
     private final boolean isCluster;
@@ -39,12 +40,13 @@ public final class LogReading {
                 .findFirst()
                 .orElse(ClusterTopology.EMPTY);
         isCluster = !described.nodes().isEmpty() || servers.stream().anyMatch(LoggedServer::isInCluster);
-        directory = new Directory(servers, described, isCluster);
+        identities = IdentityLinks.find(servers, described);
+        directory = new Directory(identities, isCluster);
         ahead = ClockComparison.of(servers, directory::of);
     }
 
     /**
-     * Reconstructs a recording from the files and lists the gaps in them.
+     * Finds the incidents in the files, reconstructs a recording, and lists the gaps.
      *
      * @param name of the recording
      * @throws IllegalArgumentException if no server wrote a line of them
@@ -55,9 +57,25 @@ public final class LogReading {
             throw new IllegalArgumentException("No line was written by a Redis or Valkey server.");
         }
         Recording recording = reading.recording(name);
-        GapFinder gaps = new GapFinder(reading.directory, reading.servers);
-        return new LogReport(
-                recording, gaps.names(), gaps.find(recording.snapshots().getLast(), reading.ahead));
+        Entries entries = new Entries(reading.servers, reading.identities, reading.ahead);
+        List<LogIncident> incidents = IncidentFinder.find(entries);
+        GapFinder finder = new GapFinder(reading.directory, reading.servers);
+        List<LogGap> gaps = new ArrayList<>();
+        List<Entry> unknown = entries.all().stream()
+                .filter(entry -> entry.is(RemarkKind.NOT_UNDERSTOOD))
+                // a bug report has hundreds of lines
+                .filter(entry -> entries.of(entry.by(), entry.micros() - Entries.SECOND, entry.micros())
+                        .noneMatch(one -> one.is(RemarkKind.CRASHED)))
+                .toList();
+        if (!unknown.isEmpty()) {
+            gaps.add(new LogGap.NotUnderstood(
+                    unknown.size(), unknown.getFirst().remark().quote()));
+        }
+        gaps.addAll(finder.find(recording.snapshots().getLast(), reading.ahead));
+        if (files.stream().anyMatch(LogFile::hasGuessedYear)) {
+            gaps.add(new LogGap.YearAssumed());
+        }
+        return new LogReport(recording, finder.names(), incidents, gaps);
     }
 
     private Recording recording(String name) {
@@ -129,10 +147,10 @@ public final class LogReading {
     private Optional<NodeId> firstMaster(LoggedServer server) {
         for (Remark remark : server.remarks()) {
             switch (remark.kind()) {
-                case CONNECTS, RECONNECTS -> {
+                case CONNECTS -> {
                     return directory.at(remark.subject());
                 }
-                case FOLLOWS, TOLD_TO_FOLLOW, TOLD_TO_LEAD, WON -> {
+                case FOLLOWS, TOLD_TO_FOLLOW, TOLD_TO_LEAD, WON, TAKEOVER -> {
                     return Optional.empty();
                 }
                 default -> {}
@@ -160,8 +178,7 @@ public final class LogReading {
         }
 
         private String name(LoggedServer server) {
-            String address = directory.address(directory.of(server)).hostAndPort();
-            return address.startsWith(":") ? server.name() : address;
+            return directory.name(directory.of(server));
         }
 
         /**
@@ -174,7 +191,7 @@ public final class LogReading {
             List<LogGap> gaps = new ArrayList<>();
             List<String> unread = last.topology().nodes().stream()
                     .filter(node -> !directory.hasLog(node.id()))
-                    .map(ClusterNode::name)
+                    .map(node -> directory.name(node.id()))
                     .toList();
             add(gaps, unread, new LogGap.NoLog(unread));
             if (last.topology().has(Capability.BUS) && !last.topology().has(Capability.SLOTS)) {
@@ -267,11 +284,17 @@ public final class LogReading {
         /** Splits a process's log into runs at each start. In containers the process id is always 1, so it does not reveal a restart. */
         private static void split(LogFile.Process process, List<LoggedServer.Run> runs) {
             int begin = 0;
-            long from = process.fromMicros;
             List<Remark> all = process.remarks;
+            // newer servers write warnings just before they say that they start
+            Optional<Remark> start = all.stream()
+                    .filter(remark -> remark.kind() != RemarkKind.NOT_UNDERSTOOD)
+                    .findFirst()
+                    .filter(first -> first.kind() == RemarkKind.STARTING
+                            && first.micros() - process.fromMicros < 2 * Entries.SECOND);
+            long from = start.map(Remark::micros).orElse(process.fromMicros);
             for (int i = 1; i <= all.size(); i++) {
                 boolean isLast = i == all.size();
-                if (isLast || all.get(i).kind() == RemarkKind.STARTING) {
+                if (isLast || all.get(i).kind() == RemarkKind.STARTING && !start.equals(Optional.of(all.get(i)))) {
                     long to = isLast ? process.toMicros : all.get(i - 1).micros();
                     runs.add(new LoggedServer.Run(process, all.subList(begin, i), from, to));
                     begin = i;

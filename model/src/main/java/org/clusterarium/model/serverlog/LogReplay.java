@@ -78,13 +78,13 @@ final class LogReplay {
                 member(by).isRefusing = !isOk;
                 events.add(new TraceEvent.ClusterStateChanged(now, by, isOk));
             }
-            case SUSPECTS, SUSPECTS_TOO -> {
+            case SUSPECTS -> {
                 NodeId subject = new NodeId(remark.subject());
                 member(subject).isSuspected = true;
                 events.add(new TraceEvent.Suspected(now, subject, by, true));
             }
             case AGREED, TOLD, CLEARED -> setFailed(one, remark.kind() != RemarkKind.CLEARED);
-            case DELAYED, ELECTION, VOTED, WON, TOLD_TO_LEAD -> elect(one);
+            case DELAYED, ELECTION, VOTED, WON, TAKEOVER, TOLD_TO_LEAD -> elect(one);
             case FOLLOWS -> follow(one, Optional.of(new NodeId(remark.subject())));
             case REPLICATES -> applyReplicaGossip(one);
             case TOLD_TO_FOLLOW, CONNECTS -> follow(one, directory.at(remark.subject()));
@@ -100,8 +100,8 @@ final class LogReplay {
         Member member = member(subject);
         member.hasFailed = hasFailed;
         member.isSuspected = false;
-        int needed = (int) members.values().stream().filter(Member::isVoting).count() / 2 + 1;
-        events.add(new TraceEvent.Failed(one.micros(), subject, one.by(), hasFailed, hasFailed ? needed : 0, needed));
+        // logs do not say how many masters agreed
+        events.add(new TraceEvent.Failed(one.micros(), subject, one.by(), hasFailed, 0, 0));
     }
 
     private void elect(Statement one) {

@@ -5,10 +5,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A server as its own log shows it: all runs of its process, from one or more files. */
 final class LoggedServer {
+    /** The address at which a client has reached the server, in the description of that client. */
+    private static final Pattern LOCAL_ADDRESS = Pattern.compile(" laddr=\\[?([^/\\s\\]]+)]?:(\\d{1,5}) ");
+
     final Set<String> files = new TreeSet<>();
     final List<Run> runs = new ArrayList<>();
     /** Its own id from the log; null if no line has it. */
@@ -47,9 +52,7 @@ final class LoggedServer {
         @Nullable
         String id() {
             return remarks.stream()
-                    .filter(one -> one.kind() == RemarkKind.ID
-                            || one.kind() == RemarkKind.ID_LOADED
-                            || one.kind() == RemarkKind.SENTINEL_ID)
+                    .filter(one -> one.kind() == RemarkKind.ID || one.kind() == RemarkKind.SENTINEL_ID)
                     .map(Remark::subject)
                     .findFirst()
                     .orElse(null);
@@ -84,7 +87,13 @@ final class LoggedServer {
             case VERSION -> version = remark.subject();
             case MODE -> mode = remark.subject();
             case OWN_IP -> ip = remark.subject();
-            case TOLD_TO_FOLLOW, TOLD_TO_LEAD -> ip = remark.other().replaceFirst(":\\d+ .*", "");
+            case TOLD_TO_FOLLOW, TOLD_TO_LEAD -> {
+                Matcher own = LOCAL_ADDRESS.matcher(remark.other());
+                if (own.find()) {
+                    ip = own.group(1);
+                    port = Integer.parseInt(own.group(2));
+                }
+            }
             default -> {}
         }
     }
@@ -104,13 +113,16 @@ final class LoggedServer {
     boolean isInCluster() {
         return mode.equals("cluster")
                 || remarks().stream().map(Remark::kind).anyMatch(kind -> switch (kind) {
-                    case ID, ID_LOADED, CLUSTER_STATE, AGREED, TOLD, CLEARED, ELECTION, VOTED, WON -> true;
+                    case ID, CLUSTER_STATE, AGREED, TOLD, CLEARED, ELECTION, VOTED, WON, TAKEOVER, FOLLOWS -> true;
                     default -> false;
                 });
     }
 
     boolean isSentinel() {
-        return mode.equals("sentinel") || runs.getFirst().firstRole == 'X';
+        return mode.equals("sentinel")
+                || runs.stream()
+                        .anyMatch(run -> run.firstRole == 'X'
+                                || run.remarks.stream().anyMatch(one -> one.kind() == RemarkKind.EVENT));
     }
 
     /** All its relevant log lines, ordered by its own clock. */

@@ -59,11 +59,6 @@ final class Member {
         });
     }
 
-    /** Whether it votes on the failure of other nodes. */
-    boolean isVoting() {
-        return !isReplica && successor.isEmpty();
-    }
-
     /** The slots that it serves; none while it is down, suspected or refusing commands. */
     SlotSet covered() {
         return isSilent || isSuspected || hasFailed || isRefusing ? SlotSet.EMPTY : slots;

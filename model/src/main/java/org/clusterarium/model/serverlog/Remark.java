@@ -1,13 +1,24 @@
 package org.clusterarium.model.serverlog;
 
+import org.clusterarium.model.topology.ParsedSentinelEvent;
+
 /**
- * A parsed log line that is relevant to failovers; {@link RemarkKind} says what its parts mean. Unused ones are empty or 0.
+ * A parsed log line that is relevant to incidents; {@link RemarkKind} says what its parts mean. Unused ones are empty or 0.
  *
  * @param role of the process when it wrote it, as in {@link LogLine}
- * @param micros when the server wrote it, by its own clock
+ * @param micros when the server wrote it
  */
-record Remark(char role, long micros, RemarkKind kind, String subject, String other, long number) {
+record Remark(char role, long micros, RemarkKind kind, String subject, String other, long number, LogQuote quote) {
     Remark at(long otherMicros) {
-        return new Remark(role, otherMicros, kind, subject, other, number);
+        return new Remark(role, otherMicros, kind, subject, other, number, quote);
+    }
+
+    /** The event of a remark of the kind {@link RemarkKind#EVENT}. */
+    ParsedSentinelEvent event() {
+        return ParsedSentinelEvent.of(subject, other);
+    }
+
+    boolean isEvent(String name) {
+        return kind == RemarkKind.EVENT && subject.equals(name);
     }
 }

@@ -51,8 +51,7 @@ record Silence(long micros, NodeId node, boolean isOver) {
             for (Statement one : said) {
                 Remark remark = one.remark();
                 switch (remark.kind()) {
-                    case CONNECTS, RECONNECTS ->
-                        directory.at(remark.subject()).ifPresent(master -> masters.put(one.by(), master));
+                    case CONNECTS -> directory.at(remark.subject()).ifPresent(master -> masters.put(one.by(), master));
                     case MASTER_LOST, REFUSED -> {
                         NodeId master = masters.get(one.by());
                         if (master != null) {
@@ -84,7 +83,7 @@ record Silence(long micros, NodeId node, boolean isOver) {
         private Optional<NodeId> suspected(Remark event) {
             return Optional.of(event)
                     .filter(said -> said.subject().equals("+sdown"))
-                    .map(said -> ParsedSentinelEvent.of(said.subject(), said.other()))
+                    .map(Remark::event)
                     .filter(news -> !news.type().equals("sentinel"))
                     .flatMap(ParsedSentinelEvent::subject)
                     .flatMap(address -> directory.at(address.hostAndPort()));

@@ -58,6 +58,12 @@ final class ProcessStory {
                                 Math.min(had, Integer.MAX_VALUE)));
     }
 
+    /** Whether the servers were asked. A timeline that was made from logs has no figures, and cannot prove that all is well again. */
+    static boolean wasPolled(long timeMicros, Timeline timeline) {
+        return timeline.snapshotAt(timeMicros).nodes().values().stream()
+                .noneMatch(status -> status.reachable() && !status.hasFigures() && Double.isNaN(status.opsPerSecond()));
+    }
+
     /** Whether the first poll from a moment on finds replicas only. */
     static boolean lacksMaster(long timeMicros, Timeline timeline) {
         return timeline.snapshots(timeMicros, timeMicros + NEAR_MICROS).stream()

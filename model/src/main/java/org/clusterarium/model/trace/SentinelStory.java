@@ -24,12 +24,25 @@ final class SentinelStory {
     private final Set<List<Object>> down = new HashSet<>();
 
     private final Set<NodeId> promoters = new HashSet<>();
+    private final Set<NodeId> leaders = new HashSet<>();
 
     SentinelStory(Timeline timeline) {
         this.timeline = timeline;
     }
 
+    /** Whether a Sentinel was elected, and has not finished. It promotes a replica even if the master returns meanwhile. */
+    boolean isFailingOver() {
+        return !leaders.isEmpty();
+    }
+
     List<StoryStepBuilder> of(SentinelPublished sentinelEvent) {
+        if (sentinelEvent.event().equals("+elected-leader")) {
+            leaders.add(sentinelEvent.sentinel());
+        } else if (sentinelEvent.event().equals("+switch-master")) {
+            leaders.clear();
+        } else if (sentinelEvent.event().startsWith("-failover-abort")) {
+            leaders.remove(sentinelEvent.sentinel());
+        }
         // after a promotion, it only means that the other Sentinels no longer watch the old master
         if (sentinelEvent.event().equals("-odown") && promoters.remove(sentinelEvent.sentinel())) {
             return List.of();

@@ -65,7 +65,7 @@ public final class SplitBrain {
     private static boolean areMasters(NodeId one, NodeId other, DeploymentSnapshot snapshot) {
         return snapshot.topology().masters().stream()
                 .map(ClusterNode::id)
-                .filter(snapshot::answers)
+                .filter(snapshot::acceptsWrites)
                 .toList()
                 .containsAll(List.of(one, other));
     }

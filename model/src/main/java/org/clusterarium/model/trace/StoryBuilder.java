@@ -415,8 +415,16 @@ final class StoryBuilder {
     }
 
     private void addAllReturned(long now) {
-        boolean isServed = covered >= coveredBefore && !refusals.isAnyRefusing() && rivals.isEmpty() && !hasLostKeys;
-        boolean isNews = absent.allReturned() && isServed && !hasReturned && !ProcessStory.lacksMaster(now, timeline);
+        boolean isServed = covered >= coveredBefore
+                && !refusals.isAnyRefusing()
+                && rivals.isEmpty()
+                && !hasLostKeys
+                && !sentinels.isFailingOver();
+        boolean isNews = absent.allReturned()
+                && isServed
+                && !hasReturned
+                && !ProcessStory.lacksMaster(now, timeline)
+                && ProcessStory.wasPolled(now, timeline);
         if (isNews) {
             add(new StoryStepBuilder(StoryKind.ALL_RETURNED, now).count(absent.size(), 0));
         }

@@ -73,11 +73,17 @@ class NotificationPolicyTest {
     }
 
     @Test
-    void anEndIsOnlyAnnouncedIfItWasSeenAndItsBeginningWasAnnounced() {
+    void anEndIsOnlyAnnouncedIfItsBeginningWasAnnounced() {
         assertThat(at(9, HealthState.HEALTHY, over())).isEmpty();
+    }
+
+    @Test
+    void anOutageThatEndedDuringASleepGetsItsAllClearOnceTheServersAnswer() {
+        Incident missed = open(HealthState.OUTAGE).interrupted(0);
         at(10, HealthState.OUTAGE, open(HealthState.OUTAGE));
 
-        assertThat(at(99, HealthState.HEALTHY, open(HealthState.OUTAGE).interrupted(0)))
-                .isEmpty();
+        assertThat(at(98, HealthState.UNKNOWN, missed)).isEmpty();
+        assertThat(at(99, HealthState.HEALTHY, missed)).containsExactly("RECOVERED HEALTHY");
+        assertThat(at(100, HealthState.HEALTHY, missed)).isEmpty();
     }
 }

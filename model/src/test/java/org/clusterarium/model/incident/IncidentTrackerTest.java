@@ -263,4 +263,33 @@ class IncidentTrackerTest {
         assertThat(only().facts()).last().isEqualTo(new IncidentFact.NotWatched(last));
         assertThat(only().isResolved()).isFalse();
     }
+
+    @Test
+    void aDeploymentThatIsDownFromTheFirstPollOnIsAnIncident() {
+        dead = Set.copyOf(topology.byId().keySet());
+        poll(5);
+
+        assertThat(only().facts()).singleElement().isInstanceOf(IncidentFact.NoAnswer.class);
+
+        dead = Set.of();
+        findings = List.of(RISK);
+        poll(30);
+
+        assertThat(only().isResolved())
+                .as("a risk that was there before is no part of it")
+                .isTrue();
+    }
+
+    @Test
+    void aRiskThroughWhichAnOperationPassesIsNoIncident() {
+        poll(30);
+        tracker.setOperating(true);
+        findings = List.of(RISK);
+        poll(30);
+        assertThat(tracker.incidents()).isEmpty();
+
+        tracker.setOperating(false);
+        poll(5);
+        assertThat(only().facts()).singleElement().isInstanceOf(IncidentFact.NewFinding.class);
+    }
 }

@@ -44,7 +44,9 @@ class LogReadingTest {
                         StoryKind.ANSWERS,
                         StoryKind.RETURNED_AS_REPLICA,
                         StoryKind.SYNCHRONISED_FULLY);
-        assertThat(story.getLast().kind()).isEqualTo(StoryKind.ALL_RETURNED);
+        assertThat(story)
+                .as("logs cannot prove that all are back")
+                .noneMatch(step -> step.kind() == StoryKind.ALL_RETURNED);
         assertThat(story.stream().filter(step -> step.kind() == StoryKind.VOTE)).hasSize(2);
         assertThat(recording.snapshots().getFirst().topology().assignedSlots().size())
                 .isEqualTo(HashSlot.COUNT);
@@ -134,7 +136,7 @@ class LogReadingTest {
 
     @Test
     void otherFilesAreRefused() {
-        LogFile file = new LogFile("letter.txt", ZoneOffset.UTC);
+        LogFile file = new LogFile("letter.txt", ZoneOffset.UTC, Instant.EPOCH);
         file.add("Dear Sir or Madam,");
         assertThat(file.isForeign()).isTrue();
         assertThatThrownBy(() -> LogReading.read("logs", List.of(file))).isInstanceOf(IllegalArgumentException.class);

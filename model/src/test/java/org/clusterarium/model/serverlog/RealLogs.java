@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -42,7 +43,7 @@ final class RealLogs {
 
     private static LogFile read(Path path, ZoneId zone, BiFunction<String, String, String> change) {
         String name = path.getFileName().toString();
-        LogFile file = new LogFile(name, zone);
+        LogFile file = new LogFile(name, zone, Instant.parse("2026-12-27T00:00:00Z"));
         try {
             Files.readAllLines(path).forEach(line -> file.add(change.apply(name, line)));
         } catch (IOException e) {

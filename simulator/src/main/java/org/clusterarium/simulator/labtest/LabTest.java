@@ -163,6 +163,9 @@ public final class LabTest implements AutoCloseable {
         // the return of the old master can disturb the application again
         long healthy = logbook.now();
         awaitRecovery(usage, start, healthy, deposed, hasRecovered ? timeout : LAST_CHANCE_MILLIS);
+        logbook.await(
+                Duration.ofMillis(usage.habitsMillis()),
+                () -> usage.hasResumedHabits(logbook.since(done)) || hasEnded(logbook.since(start)));
         long end = logbook.now();
         List<Sighting> seen = logbook.since(start).stream()
                 .filter(one -> one.atMillis() <= end)

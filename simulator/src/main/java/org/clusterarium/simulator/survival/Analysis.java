@@ -41,7 +41,9 @@ public final class Analysis {
                 .max(Comparator.comparingLong(
                         spans -> spans.stream().mapToLong(Span::millis).sum()))
                 .orElse(List.of());
-        Verdict verdict = verdict(play, usage, seen, served);
+        List<String> stopped =
+                Habit.stopped(usage.habits(), seen, times.ready(), served.orElse(times.end()), times.end());
+        Verdict verdict = verdict(play, usage, seen, served, stopped);
         // the longest time in which the servers were ready and the application was not
         Span behind = Stream.concat(
                         Stream.of(new Span(times.done(), served.orElse(times.end()))),
@@ -67,14 +69,17 @@ public final class Analysis {
                         .toList(),
                 errors(seen),
                 tally(Usage.only(Sighting.Output.class, seen).map(line -> new Tally(line.line(), 1))),
-                new Explanation(play, seen).of(verdict, behind, !outages.isEmpty(), lost));
+                new Explanation(play, seen).of(verdict, behind, !outages.isEmpty(), lost, stopped));
     }
 
-    private static Verdict verdict(Play play, Usage usage, List<Sighting> seen, OptionalLong served) {
+    private static Verdict verdict(
+            Play play, Usage usage, List<Sighting> seen, OptionalLong served, List<String> stopped) {
         if (Usage.only(Sighting.Exit.class, seen).findAny().isPresent()) {
             return Verdict.ENDED;
         } else if (usage.servedAt(seen, play.times().healthy(), play.deposed()).isEmpty()) {
             return Verdict.STUCK;
+        } else if (!stopped.isEmpty()) {
+            return Verdict.PARTLY;
         }
         return served.orElseThrow() > play.times().repaired() ? Verdict.LATE : Verdict.RECOVERED;
     }

@@ -18,6 +18,8 @@ public final class Explanation {
     /** A shorter delay needs no explanation. */
     private static final long PROMPT_MILLIS = 1_000;
 
+    private static final int MAX_NAMED = 5;
+
     private final Play play;
     private final Play.Times times;
     private final List<Sighting> seen;
@@ -42,14 +44,20 @@ public final class Explanation {
      * Explains the outcome in a few sentences.
      *
      * @param behind the period in which the servers were ready and the application was not
+     * @param stopped the commands that never succeeded again
      */
-    List<String> of(Verdict verdict, Span behind, boolean hasFailed, List<Answer> lost) {
+    List<String> of(Verdict verdict, Span behind, boolean hasFailed, List<Answer> lost, List<String> stopped) {
         List<String> why = new ArrayList<>(List.of(servers()));
         if (verdict == Verdict.ENDED) {
             Sighting.Exit exit =
                     Usage.only(Sighting.Exit.class, seen).findFirst().orElseThrow();
             why.add("The application ended with exit code " + exit.code() + ", "
                     + seconds(exit.atMillis() - times.start()) + " after the fault began.");
+        } else if (verdict == Verdict.PARTLY) {
+            why.add("The application sent these commands regularly before the fault, and never again with success: "
+                    + String.join(", ", stopped.subList(0, Math.min(MAX_NAMED, stopped.size())))
+                    + (stopped.size() > MAX_NAMED ? ", …" : "."));
+            why.add("Its other commands came back. A worker may have ended at its first error.");
         } else if (verdict != Verdict.RECOVERED || behind.millis() > PROMPT_MILLIS) {
             // what it did while the fault lasted is the cause; the repair only hides it
             boolean spansRepair = behind.from() + PROMPT_MILLIS < times.repaired() && times.repaired() < behind.to();
@@ -157,7 +165,7 @@ public final class Explanation {
             case RECOVERED -> "Then it recovered by itself.";
             case LATE ->
                 "It recovered only " + seconds(behind.to() - times.repaired()) + " after the lab had undone the fault.";
-            case STUCK, ENDED ->
+            case PARTLY, STUCK, ENDED ->
                 "It still failed " + seconds(times.end() - times.repaired()) + " after the lab had undone the fault.";
         };
     }

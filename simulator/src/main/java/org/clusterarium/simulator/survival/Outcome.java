@@ -28,6 +28,8 @@ public record Outcome(
         RECOVERED("recovered"),
         /** It recovered only after the timeout, or when the old master was back. */
         LATE("recovered late"),
+        /** Some commands that it had sent regularly never succeeded again. */
+        PARTLY("recovered only in part"),
         /** It did not recover during the test, although all servers were back. */
         STUCK("did not recover"),
         /** Its process ended. */

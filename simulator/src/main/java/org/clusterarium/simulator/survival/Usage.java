@@ -13,8 +13,9 @@ import org.clusterarium.simulator.survival.Sighting.Answer;
  * The application's regular traffic while the lab is healthy. It fails when one of these flows stops.
  *
  * @param flows the busiest first; empty if the application did too little
+ * @param habits the commands that it sends regularly
  */
-public record Usage(List<Flow> flows) {
+public record Usage(List<Flow> flows, List<Habit> habits) {
     private static final int MIN_COMMANDS = 3;
     /** Flows that are this many times slower than the busiest one are ignored: their pauses would look like outages. */
     private static final int MAX_INTERVAL_FACTOR = 10;
@@ -52,10 +53,14 @@ public record Usage(List<Flow> flows) {
             }
         });
         flows.sort(Comparator.comparingLong(Flow::intervalMillis));
-        return new Usage(flows.stream()
-                .filter(flow -> flow.intervalMillis()
-                        <= Math.max(200, MAX_INTERVAL_FACTOR * flows.getFirst().intervalMillis()))
-                .toList());
+        return new Usage(
+                flows.stream()
+                        .filter(flow -> flow.intervalMillis()
+                                <= Math.max(
+                                        200,
+                                        MAX_INTERVAL_FACTOR * flows.getFirst().intervalMillis()))
+                        .toList(),
+                Habit.of(calm));
     }
 
     /** The master that gets most writes, or else most reads. There must be a flow. */
@@ -87,6 +92,16 @@ public record Usage(List<Flow> flows) {
             latest = Math.max(latest, first.getAsLong());
         }
         return OptionalLong.of(latest);
+    }
+
+    /** How long the lab must watch before it can tell that a habit has stopped, in milliseconds. */
+    public long habitsMillis() {
+        return habits.stream().mapToLong(Habit::absenceMillis).max().orElse(0);
+    }
+
+    /** Whether each habit has succeeded among these sightings. */
+    public boolean hasResumedHabits(List<Sighting> seen) {
+        return Habit.stopped(habits, seen, Long.MIN_VALUE, 0, Long.MAX_VALUE).isEmpty();
     }
 
     /** The sightings of one kind. */

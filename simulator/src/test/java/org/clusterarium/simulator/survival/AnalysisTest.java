@@ -145,4 +145,21 @@ class AnalysisTest {
         assertThat(IdleApplication.of(List.of(write(1, "old", ""), new Sighting.Exit(3, 0)), 3, "a:1"))
                 .contains("in a loop");
     }
+
+    @Test
+    void aCommandThatNeverComesBackIsNamedAndIsNoRecovery() {
+        List<Sighting> calm = new ArrayList<>();
+        for (long at = -1_000; at < 0; at += 100) {
+            calm.add(write(at, "old", ""));
+            calm.add(new Answer(
+                    at, at, "old", new Call("SET", "order:" + -at, 0, Call.Kind.WRITE), "", Optional.empty()));
+        }
+        repeat(3_200, 10_000, at -> write(at, "new", ""));
+
+        Outcome outcome = Analysis.of(PLAY, Usage.of(calm, 1_000, MASTERS), seen, List.of());
+
+        assertThat(outcome.verdict()).isEqualTo(Verdict.PARTLY);
+        assertThat(outcome.why()).anyMatch(sentence -> sentence.endsWith("never again with success: SET order:*."));
+        assertThat(Limits.NONE.violations(outcome)).containsExactly("The application recovered only in part.");
+    }
 }

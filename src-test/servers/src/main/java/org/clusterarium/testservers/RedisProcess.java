@@ -277,6 +277,16 @@ public final class RedisProcess implements AutoCloseable {
         awaitExit();
     }
 
+    /** Sends SIGABRT and waits for the exit. From Redis 6.2 on, the server writes a bug report first. */
+    public void abort() {
+        Signals.abort(process);
+        awaitExit();
+    }
+
+    public long pid() {
+        return process.pid();
+    }
+
     /** Sends SIGKILL and waits for the exit. */
     public void kill() {
         killWithoutWaiting();

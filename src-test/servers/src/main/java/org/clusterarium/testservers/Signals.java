@@ -20,6 +20,11 @@ public final class Signals {
         proceed(List.of(process));
     }
 
+    /** SIGABRT: a server writes its bug report, and ends. */
+    static void abort(Process process) {
+        send("-ABRT", List.of(process));
+    }
+
     /** SIGCONT to all at once. */
     static void proceed(List<Process> processes) {
         send("-CONT", processes);

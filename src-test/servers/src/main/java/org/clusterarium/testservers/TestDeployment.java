@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.HashSlot;
@@ -158,7 +159,12 @@ public final class TestDeployment implements AutoCloseable {
         int share = HashSlot.COUNT / masters;
         for (int i = 0; i < masters; i++) {
             int last = i == masters - 1 ? HashSlot.COUNT - 1 : (i + 1) * share - 1;
-            expectOk(server(i), "CLUSTER", "ADDSLOTSRANGE", "" + (i * share), "" + last);
+            // servers before 7.0 have no ADDSLOTSRANGE
+            Stream<String> slots = IntStream.rangeClosed(i * share, last).mapToObj(Integer::toString);
+            expectOk(
+                    server(i),
+                    "CLUSTER",
+                    Stream.concat(Stream.of("ADDSLOTS"), slots).toArray(String[]::new));
             expectOk(server(i), "CLUSTER", "SET-CONFIG-EPOCH", "" + (i + 1));
         }
     }

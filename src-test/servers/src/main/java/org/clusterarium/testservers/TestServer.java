@@ -12,7 +12,11 @@ import org.junit.jupiter.api.condition.OS;
  * folder {@code CLUSTERARIUM_SERVERS}, by default {@code ~/.cache/clusterarium/servers}.
  */
 public enum TestServer {
+    REDIS_6("redis60"),
+    REDIS_6_2("redis62"),
     REDIS_7(""),
+    REDIS_7_2("redis72"),
+    REDIS_7_4("redis74"),
     REDIS_8("redis8"),
     REDIS_8_6("redis86"),
     REDIS_8_8("redis88"),

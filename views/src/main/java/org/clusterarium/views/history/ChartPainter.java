@@ -9,6 +9,7 @@ import javafx.scene.shape.StrokeLineCap;
 import javafx.scene.shape.StrokeLineJoin;
 import javafx.scene.text.TextAlignment;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.history.Change;
 import org.clusterarium.model.history.Chart;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.model.history.Point;
@@ -88,6 +89,7 @@ final class ChartPainter {
     void paint(GraphicsContext graphics) {
         axes(graphics);
         review.slots().ifPresentOrElse(samples -> heat(graphics, samples), () -> lines(graphics));
+        review.chronicle().changes().forEach(change -> mark(graphics, change));
         // the worst lies on top
         review.incidents().stream()
                 .sorted(Comparator.comparing(Incident::worst).reversed())
@@ -187,18 +189,26 @@ final class ChartPainter {
         }
     }
 
+    private void mark(GraphicsContext graphics, Change change) {
+        double at = Math.round(x(change.fromMicros()));
+        graphics.setFill(palette.color(Token.ACCENT));
+        graphics.fillRect(at, top, 1, height);
+        Brush.polygon(graphics, at + 0.5, top * 0.6, top * 0.3, 4, 0, palette.color(Token.ACCENT));
+    }
+
     private void mark(GraphicsContext graphics, Incident incident) {
         Token colour = Axes.colour(incident);
         double from = x(incident.startMicros());
         graphics.setFill(palette.color(Axes.bandColour(incident), 0.13));
         graphics.fillRect(
                 from, top, Math.max(MIN_MARK, x(incident.endMicros().orElse(review.nowMicros())) - from), height);
+        double at = x(incident.headlineMicros());
         graphics.setFill(palette.color(colour));
-        graphics.fillRect(Math.round(from), top, 1, height);
+        graphics.fillRect(Math.round(at), top, 1, height);
         boolean isOutage = incident.worst() == HealthState.OUTAGE;
         Brush.polygon(
                 graphics,
-                Math.round(from) + 0.5,
+                Math.round(at) + 0.5,
                 top * 0.6,
                 top * 0.4,
                 isOutage ? 8 : 3,

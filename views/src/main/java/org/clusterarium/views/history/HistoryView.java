@@ -82,7 +82,12 @@ public final class HistoryView extends StackPane {
         Parts.style(this, HistoryView.class, "History.css");
         periods = new PeriodBar(viewModel, words);
         chart = new ChartView(viewModel, words, navigation);
-        incidents = new IncidentList(words, viewModel.chosenIncident(), navigation::open);
+        incidents = new IncidentList(words, viewModel.chosenIncident(), entry -> {
+            switch (entry) {
+                case ChronicleEntry.OfIncident row -> navigation.open(row.incident());
+                case ChronicleEntry.OfChange row -> navigation.open(row.change().toMicros());
+            }
+        });
         evidence = evidence();
         ProgressIndicator wheel = new ProgressIndicator();
         wheel.setAccessibleText(words.text("reading"));
@@ -165,7 +170,7 @@ public final class HistoryView extends StackPane {
     }
 
     private void show(Optional<Review> review) {
-        incidents.show(review.map(Review::incidents).orElse(List.of()));
+        incidents.show(review.map(Review::chronicle).map(ChronicleEntry::of).orElse(List.of()));
         List<Named<Optional<Metric>>> figures = new ArrayList<>();
         Stream.of(Metric.values()).forEach(metric -> figures.add(new Named<>(words.name(metric), Optional.of(metric))));
         if (viewModel.present().topology().has(Capability.SLOTS)) {

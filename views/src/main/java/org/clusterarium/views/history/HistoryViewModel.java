@@ -16,6 +16,7 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.history.Chart;
+import org.clusterarium.model.history.Chronicle;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.MemoryForecast;
 import org.clusterarium.model.history.Metric;
@@ -270,7 +271,7 @@ public final class HistoryViewModel {
                 Review read = new Review(
                         wanted.span(),
                         Chart.read(history, name, wanted.metric().orElse(Metric.KEYS), period, topology),
-                        history.incidents(name, period.fromMicros(), period.toMicros()),
+                        Chronicle.read(history, name, period.fromMicros(), period.toMicros()),
                         wanted.metric().isPresent()
                                 ? Optional.empty()
                                 : Optional.of(

@@ -10,8 +10,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.clusterarium.model.history.Change;
 import org.clusterarium.model.history.MemoryForecast;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Period;
@@ -64,7 +67,7 @@ public final class HistoryWords {
                 .map(worst -> text(
                         review.incidents().size() == 1 ? "answer.one" : "answer.many",
                         when,
-                        headline(worst, moment(worst.startMicros(), review)),
+                        headline(worst, moment(headlineMicros(worst), review)),
                         review.incidents().size()))
                 .orElseGet(() -> text(
                         review.chart().lines().isEmpty()
@@ -118,10 +121,26 @@ public final class HistoryWords {
     public String headline(Incident incident, long nowMicros) {
         return headline(
                 incident,
-                moment(incident.startMicros(), Times.at(nowMicros, zone).toLocalDate()));
+                moment(headlineMicros(incident), Times.at(nowMicros, zone).toLocalDate()));
+    }
+
+    private static long headlineMicros(Incident incident) {
+        return silence(incident).map(IncidentFact::timeMicros).orElse(incident.headlineMicros());
+    }
+
+    /** The period without any answer, if it still lasts. It matters more than an outage that is over. */
+    private static Optional<IncidentFact> silence(Incident incident) {
+        return incident.facts().stream()
+                .filter(fact -> fact instanceof IncidentFact.NoAnswer none
+                        && none.untilMicros().isEmpty())
+                .filter(any -> incident.endMicros().isEmpty() && !incident.isRefusing())
+                .findFirst();
     }
 
     private String headline(Incident incident, String when) {
+        if (silence(incident).isPresent()) {
+            return text("headline.silent", when);
+        }
         if (incident.refusalMicros().isPresent()) {
             return text(
                     "headline.refused", when, duration(incident.refusalMicros().getAsLong()));
@@ -151,15 +170,23 @@ public final class HistoryWords {
                 : text("moment.day", format("clock", micros), format("day", micros));
     }
 
-    /** An incident's title: its start, its worst state and its duration. */
+    /** An incident's title: its start, its worst state and its duration. An outage that is over has its own start and duration. */
     public String title(Incident incident) {
-        return text(
-                "incident.title",
-                second(incident.startMicros()),
-                health.name(incident.worst()),
-                text(
-                        "incident." + outcome(incident),
-                        duration(incident.endMicros().orElse(0) - incident.startMicros())));
+        String end = text(
+                "incident." + outcome(incident), duration(incident.endMicros().orElse(0) - incident.startMicros()));
+        OptionalLong refused = incident.refusalMicros();
+        if (refused.isPresent()) {
+            boolean isAll = incident.isResolved()
+                    && incident.endMicros().orElseThrow() - incident.startMicros()
+                            < refused.getAsLong() + Period.MINUTE;
+            end = text(isAll ? "incident.over" : "incident.inside", duration(refused.getAsLong()), end);
+        }
+        return text("incident.title", second(incident.headlineMicros()), health.name(incident.worst()), end);
+    }
+
+    /** A change, with its time. */
+    public String title(Change change) {
+        return text("change.title", second(change.fromMicros()), incidents.change(change));
     }
 
     private static String outcome(Incident incident) {

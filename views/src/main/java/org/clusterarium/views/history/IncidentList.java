@@ -12,6 +12,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.clusterarium.model.history.Change;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
@@ -21,17 +22,17 @@ import org.clusterarium.views.doctor.HealthMark;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The incidents of a period with their sentences. A click or Enter opens one, Ctrl+C copies it. */
-final class IncidentList extends ListView<Incident> {
+/** The incidents and changes of a period with their sentences. A click or Enter opens one, Ctrl+C copies it. */
+final class IncidentList extends ListView<ChronicleEntry> {
     /** With more incidents than this, only the selected one is shown step by step. */
     private static final int MAX_EXPANDED = 2;
 
     private final HistoryWords words;
-    private final Consumer<Incident> open;
+    private final Consumer<ChronicleEntry> open;
     private final ObjectProperty<Optional<Long>> chosen;
 
     /** @param chosen the start of the selected incident */
-    IncidentList(HistoryWords words, ObjectProperty<Optional<Long>> chosen, Consumer<Incident> open) {
+    IncidentList(HistoryWords words, ObjectProperty<Optional<Long>> chosen, Consumer<ChronicleEntry> open) {
         this.words = words;
         this.open = open;
         this.chosen = chosen;
@@ -45,29 +46,30 @@ final class IncidentList extends ListView<Incident> {
         setCellFactory(list -> new Row());
         getSelectionModel().selectedItemProperty().subscribe(now -> {
             if (now != null) {
-                chosen.set(Optional.of(now.startMicros()));
+                chosen.set(start(now));
             }
         });
         setOnKeyPressed(event -> Optional.ofNullable(getSelectionModel().getSelectedItem())
-                .ifPresent(incident -> {
+                .ifPresent(entry -> {
                     if (event.getCode() == KeyCode.ENTER) {
-                        open.accept(incident);
+                        open.accept(entry);
                         event.consume();
                     } else if (event.getCode() == KeyCode.C && event.isShortcutDown()) {
-                        Clip.copy(text(incident));
+                        Clip.copy(text(entry));
                         event.consume();
                     }
                 }));
     }
 
-    void show(List<Incident> incidents) {
+    void show(List<ChronicleEntry> entries) {
         Optional<Long> start = chosen.get();
-        if (!incidents.equals(getItems())) {
+        if (!entries.equals(getItems())) {
             getSelectionModel().clearSelection();
-            getItems().setAll(incidents);
+            getItems().setAll(entries);
         }
-        incidents.stream()
-                .filter(one -> start.equals(Optional.of(one.startMicros()))
+        entries.stream()
+                .filter(one -> start.isPresent()
+                        && start.equals(start(one))
                         && !one.equals(getSelectionModel().getSelectedItem()))
                 .forEach(one -> {
                     getSelectionModel().select(one);
@@ -75,13 +77,24 @@ final class IncidentList extends ListView<Incident> {
                 });
     }
 
-    private String text(Incident incident) {
-        return words.story(incident, true).stream()
-                .map(step -> "\n" + step.time() + " " + step.text())
-                .collect(Collectors.joining("", words.title(incident), ""));
+    /** The start that identifies an incident; empty for a change. */
+    private static Optional<Long> start(ChronicleEntry entry) {
+        return entry instanceof ChronicleEntry.OfIncident row
+                ? Optional.of(row.incident().startMicros())
+                : Optional.empty();
     }
 
-    private final class Row extends ListCell<Incident> {
+    private String text(ChronicleEntry entry) {
+        return switch (entry) {
+            case ChronicleEntry.OfChange(Change change) -> words.title(change);
+            case ChronicleEntry.OfIncident(Incident incident) ->
+                words.story(incident, true).stream()
+                        .map(step -> "\n" + step.time() + " " + step.text())
+                        .collect(Collectors.joining("", words.title(incident), ""));
+        };
+    }
+
+    private final class Row extends ListCell<ChronicleEntry> {
         private final Label title = Parts.label("", "strong");
         private final VBox lines = new VBox(title);
 
@@ -107,19 +120,26 @@ final class IncidentList extends ListView<Incident> {
         }
 
         @Override
-        protected void updateItem(@Nullable Incident incident, boolean isEmpty) {
-            super.updateItem(incident, isEmpty);
-            setGraphic(incident == null ? null : lines);
-            setAccessibleText(incident == null ? null : text(incident));
-            if (incident != null) {
+        protected void updateItem(@Nullable ChronicleEntry entry, boolean isEmpty) {
+            super.updateItem(entry, isEmpty);
+            setGraphic(entry == null ? null : lines);
+            setAccessibleText(entry == null ? null : text(entry));
+            if (entry instanceof ChronicleEntry.OfIncident(Incident incident)) {
                 HealthMark mark = HealthMark.of(incident.worst());
                 FontIcon icon = mark.icon();
                 Pill.setTone(icon, mark.tone());
                 title.setGraphic(icon);
                 title.setText(words.title(incident));
                 lines.getChildren().setAll(title);
-                words.story(incident, IncidentList.this.getItems().size() <= MAX_EXPANDED || isSelected())
-                        .forEach(this::add);
+                long incidents = IncidentList.this.getItems().stream()
+                        .filter(ChronicleEntry.OfIncident.class::isInstance)
+                        .count();
+                words.story(incident, incidents <= MAX_EXPANDED || isSelected()).forEach(this::add);
+            } else if (entry != null) {
+                Label change = Parts.label(text(entry), "history-story");
+                change.setWrapText(true);
+                change.setGraphic(new FontIcon("mdi2w-wrench-outline"));
+                lines.getChildren().setAll(change);
             }
         }
 

@@ -4,26 +4,27 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.history.Chart;
+import org.clusterarium.model.history.Chronicle;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.incident.Incident;
 
 /**
- * The recorded history of a period: chart, incidents and slot heat map.
+ * The recorded history of a period: chart, incidents, changes and slot heat map.
  *
  * @param span the preset that chose the period; empty for any other period
- * @param incidents the newest first
  * @param slots empty unless the heat map was asked for
  * @param nowMicros when it was read
  */
 public record Review(
-        Optional<Span> span, Chart chart, List<Incident> incidents, Optional<List<SlotSample>> slots, long nowMicros) {
+        Optional<Span> span, Chart chart, Chronicle chronicle, Optional<List<SlotSample>> slots, long nowMicros) {
     /** By state; among equals, the one that refused writes longest comes first. */
     public static final Comparator<Incident> WORST_FIRST =
             Comparator.comparing(Incident::worst).thenComparingLong(incident -> -refusedMicros(incident));
 
-    public Review {
-        incidents = List.copyOf(incidents);
+    /** The newest first. */
+    public List<Incident> incidents() {
+        return chronicle.incidents();
     }
 
     public Period period() {
@@ -33,7 +34,8 @@ public record Review(
     /** Whether there are figures, and neither they nor an incident begin before this moment. */
     boolean isAllAfter(long micros) {
         return chart.recordedMicros() > 0
-                && incidents.stream().allMatch(incident -> incident.startMicros() >= micros)
+                && incidents().stream().allMatch(incident -> incident.startMicros() >= micros)
+                && chronicle.changes().stream().allMatch(change -> change.fromMicros() >= micros)
                 && chart.lines().stream()
                         .flatMap(line -> line.series().stretches().stream())
                         .allMatch(stretch -> stretch.startMicros() >= micros);
@@ -41,12 +43,12 @@ public record Review(
 
     /** The incident with the worst state; among equals, the one that refused writes longest, then the newest. */
     public Optional<Incident> worst() {
-        return incidents.stream().min(WORST_FIRST);
+        return incidents().stream().min(WORST_FIRST);
     }
 
     /** The incident with the given start time, if the period has it; otherwise the worst. */
     public Optional<Incident> chosenOrWorst(Optional<Long> startMicros) {
-        return incidents.stream()
+        return incidents().stream()
                 .filter(one -> startMicros.equals(Optional.of(one.startMicros())))
                 .findFirst()
                 .or(this::worst);

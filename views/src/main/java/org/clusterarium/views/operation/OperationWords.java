@@ -100,7 +100,7 @@ final class OperationWords {
     }
 
     String kind(Plan plan) {
-        return get("kind." + plan.kind().name().toLowerCase(Locale.ROOT));
+        return plans.kind(plan.kind());
     }
 
     String obstacle(Obstacle obstacle) {

@@ -13,12 +13,14 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.history.Change;
 import org.clusterarium.model.history.Chart;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.ShardNumbering;
+import org.clusterarium.views.history.ChronicleEntry;
 import org.clusterarium.views.history.HistoryWords;
 import org.clusterarium.views.history.Review;
 import org.clusterarium.views.words.FindingWords;
@@ -73,15 +75,21 @@ public final class ReportAuthor {
     }
 
     private void incidents() {
-        if (!facts.review().incidents().isEmpty()) {
+        List<ChronicleEntry> entries = ChronicleEntry.of(facts.review().chronicle());
+        if (!entries.isEmpty()) {
             section("incidents");
         }
-        for (Incident incident : facts.review().incidents()) {
-            blocks.add(new Block.Heading(3, words.title(incident)));
-            blocks.add(grid(
-                    "incident",
-                    incidents.lines(incident).stream()
-                            .map(line -> List.of(incidents.dateAndTime(line.timeMicros()), line.text()))));
+        for (ChronicleEntry entry : entries) {
+            switch (entry) {
+                case ChronicleEntry.OfChange(Change change) -> addParagraph(words.title(change));
+                case ChronicleEntry.OfIncident(Incident incident) -> {
+                    blocks.add(new Block.Heading(3, words.title(incident)));
+                    blocks.add(grid(
+                            "incident",
+                            incidents.lines(incident).stream()
+                                    .map(line -> List.of(incidents.dateAndTime(line.timeMicros()), line.text()))));
+                }
+            }
         }
     }
 
@@ -183,7 +191,7 @@ public final class ReportAuthor {
                     chart.lines().isEmpty()
                             ? new Block.Paragraph(words.text("chart.empty"))
                             : new Block.Figure(
-                                    SvgChart.of(chart, facts.review().incidents(), words),
+                                    SvgChart.of(chart, facts.review().chronicle(), words),
                                     grid(
                                             "figure",
                                             chart.lines().stream()

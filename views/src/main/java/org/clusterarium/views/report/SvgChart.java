@@ -1,15 +1,15 @@
 package org.clusterarium.views.report;
 
-import java.util.List;
 import java.util.Locale;
 import org.clusterarium.model.history.Chart;
+import org.clusterarium.model.history.Chronicle;
 import org.clusterarium.model.history.Series;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.views.history.Axes;
 import org.clusterarium.views.history.HistoryWords;
 import org.clusterarium.views.theme.Token;
 
-/** A chart of the history as SVG, with its incidents and a legend. */
+/** A chart of the history as SVG, with its incidents, its changes and a legend. */
 final class SvgChart {
     private static final int WIDTH = 1_000;
     private static final int LEFT = 80;
@@ -27,7 +27,7 @@ final class SvgChart {
         this.chart = chart;
     }
 
-    static String of(Chart chart, List<Incident> incidents, HistoryWords words) {
+    static String of(Chart chart, Chronicle chronicle, HistoryWords words) {
         SvgChart drawing = new SvgChart(chart);
         drawing.add(
                 "<svg viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">",
@@ -40,7 +40,8 @@ final class SvgChart {
         }
         Axes.times(chart.period(), TICKS, words)
                 .forEach(tick -> drawing.text(x(tick.part()), BOTTOM + ROW, "middle", tick.label()));
-        incidents.forEach(drawing::mark);
+        chronicle.changes().forEach(change -> drawing.rule(change.fromMicros(), Token.ACCENT));
+        chronicle.incidents().forEach(drawing::mark);
         for (int at = chart.lines().size() - 1; at >= 0; at--) {
             drawing.line(chart.lines().get(at), at);
         }
@@ -52,7 +53,11 @@ final class SvgChart {
         double to = x(chart.period()
                 .fraction(incident.endMicros().orElse(chart.period().toMicros())));
         box(from, TOP, to - from, BOTTOM - TOP, Axes.bandColour(incident), 0.13);
-        box(from, TOP, 1.5, BOTTOM - TOP, Axes.colour(incident), 1);
+        rule(incident.headlineMicros(), Axes.colour(incident));
+    }
+
+    private void rule(long micros, Token colour) {
+        box(x(chart.period().fraction(micros)), TOP, 1.5, BOTTOM - TOP, colour, 1);
     }
 
     private void line(Chart.Line line, int number) {

@@ -68,7 +68,11 @@ final class RecentEvents {
             case TraceEvent.Suspected it ->
                 suspecters.getOrDefault(it.subject(), new HashSet<>()).remove(it.by());
             case TraceEvent.Failed it when it.failed() -> reports.merge(it.subject(), it.reports(), Math::max);
-            case TraceEvent.Failed it -> reports.remove(it.subject());
+            case TraceEvent.Failed it -> {
+                reports.remove(it.subject());
+                // FAIL has replaced the suspicions, and no event ends them
+                suspecters.remove(it.subject());
+            }
             case ElectionScheduled it when age < it.delayMillis() * 1_000 -> scheduled.put(it.candidate(), it);
             case TraceEvent.ElectionStarted it when age < electionMicros -> votes.put(it.candidate(), 0);
             case TraceEvent.VoteGranted it -> {
@@ -95,6 +99,7 @@ final class RecentEvents {
         endElection(change.node());
         if (change.state() == ProcessState.RUNNING) {
             silentSince.remove(change.node());
+            suspecters.remove(change.node());
         } else {
             silentSince.putIfAbsent(change.node(), change.timeMicros());
         }

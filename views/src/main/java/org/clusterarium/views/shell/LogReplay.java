@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.recording.Recording;
+import org.clusterarium.model.serverlog.LogIncident;
 import org.clusterarium.model.serverlog.LogReport;
 import org.clusterarium.model.serverlog.LoggedSentinels;
 import org.clusterarium.model.topology.Capability;
@@ -20,9 +21,10 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.RecordedDeployment;
 import org.clusterarium.views.words.LogGapWords;
+import org.clusterarium.views.words.LogIncidentWords;
 import org.clusterarium.views.words.Messages;
 
-/** Replays the last failover found in server logs, lists the gaps in those logs, and offers to simulate the failover with other settings. */
+/** Replays the worst incident found in server logs, lists the gaps in those logs, and offers to simulate the failover with other settings. */
 public final class LogReplay {
     private static final long LEAD_MICROS = 2_000_000;
     private static final long MIN_SHOWN_MICROS = 30_000_000;
@@ -47,17 +49,19 @@ public final class LogReplay {
     public void show(List<String> readErrors) {
         Locale language = window.language().get();
         Messages texts = Messages.of(WindowView.class, "Shell", language);
-        Optional<Long> start = FailoverStory.latest(recording.timeline(), recording.nowMicros())
-                .map(FailoverStory::startMicros);
+        Optional<Long> start = report.incidents().stream().findFirst().map(this::replayStart);
         window.watch(recording);
         window.navigation().show("state");
         start.ifPresent(micros -> {
             window.timeline().showAround(micros - LEAD_MICROS, MIN_SHOWN_MICROS);
             window.moment().play(1);
         });
-        List<String> sentences = new ArrayList<>(List.of(texts.get(
-                start.isPresent() ? "logs.failover" : "logs.calm",
-                report.servers().size())));
+        LogIncidentWords words = new LogIncidentWords(language);
+        List<String> sentences = new ArrayList<>();
+        sentences.add(
+                report.incidents().stream().map(words::headline).findFirst().orElse(words.none()));
+        sentences.add(texts.get(
+                "logs.read", report.incidents().size(), report.servers().size()));
         report.gaps().stream()
                 .map(new LogGapWords(language, ZoneId.systemDefault())::of)
                 .forEach(sentences::add);
@@ -70,6 +74,15 @@ public final class LogReplay {
                         .flatMap(micros -> simulationSource(micros)
                                 .map(copy ->
                                         new Notice.Step(texts.get("logs.simulate"), () -> simulate(copy, micros))))));
+    }
+
+    /** When the story of the recording begins for an incident. */
+    private long replayStart(LogIncident incident) {
+        return FailoverStory.latest(
+                        recording.timeline(), incident.evidence().getLast().micros())
+                .map(FailoverStory::startMicros)
+                .filter(micros -> micros >= incident.startMicros() - LEAD_MICROS)
+                .orElse(incident.startMicros());
     }
 
     /** The deployment that a simulation can copy. Empty for a cluster without known slots or a master without known Sentinels: neither would fail over. */

@@ -13,7 +13,7 @@ final class Outages {
     /** Polls see the end of an outage a little later than the promotion that ends it. */
     private static final long POLL_LAG_MICROS = 1_000_000;
 
-    /** A phase of a failover that takes longer is stuck, and the rest of it is an outage. */
+    /** A phase of a failover that takes longer is stuck, and is shown as an outage. */
     private static final long MAX_PHASE_MICROS = 8_000_000;
 
     private Outages() {}
@@ -73,22 +73,28 @@ final class Outages {
     static List<Phase> cover(List<Phase> phases, Phase outage, BiPredicate<Phase, Long> hides) {
         List<Phase> all = new ArrayList<>();
         for (Phase phase : phases) {
-            long usual = outage.kind() == Kind.UNSERVED && isUnderWay(phase.kind()) ? MAX_PHASE_MICROS : 0;
-            long from = Math.max(phase.fromMicros() + usual, outage.fromMicros());
+            boolean isOnTime =
+                    outage.kind() == Kind.UNSERVED && isUnderWay(phase.kind()) && phase.micros() <= MAX_PHASE_MICROS;
+            long from = Math.max(phase.fromMicros(), outage.fromMicros());
             long to = Math.min(phase.toMicros(), outage.toMicros());
             boolean isFirst = all.isEmpty();
-            if (from >= to || !hides.test(phase, isFirst ? Long.MAX_VALUE : to - from)) {
+            if (from >= to || isOnTime || !hides.test(phase, isFirst ? Long.MAX_VALUE : to - from)) {
                 all.add(phase);
                 continue;
             }
             // keep the start of a phase visible, even if the outage covers all of it
-            if (isFirst || phase.fromMicros() < from || phase.kind() == Kind.PROMOTED) {
+            if (isFirst
+                    || phase.fromMicros() < from
+                    || phase.kind() == Kind.PROMOTED
+                    || isUnderWay(phase.kind()) && outage.kind() == Kind.UNSERVED) {
                 all.add(new Phase(phase.kind(), phase.fromMicros(), from));
             }
             boolean goesOn = all.getLast().kind() == outage.kind();
             all.add(new Phase(outage.kind(), goesOn ? all.removeLast().fromMicros() : from, to));
             if (to < phase.toMicros()) {
-                boolean isOver = isFirst || phase.kind() == Kind.REPAIRED;
+                boolean isOver = isFirst
+                        || phase.kind() == Kind.REPAIRED
+                        || phase.kind() == Kind.PROMOTED && outage.kind() == Kind.SPLIT;
                 all.add(new Phase(isOver ? Kind.SERVED : phase.kind(), to, phase.toMicros()));
             }
         }
@@ -104,7 +110,9 @@ final class Outages {
         if (outage == Kind.UNSERVED) {
             return phase == Kind.SERVED
                     || isUnderWay(phase)
-                    || micros >= POLL_LAG_MICROS && (phase == Kind.PROMOTED || !phase.isFailoverPhase());
+                    || micros >= POLL_LAG_MICROS
+                            && phase != Kind.STUCK
+                            && (phase == Kind.PROMOTED || !phase.isFailoverPhase());
         }
         return phase != Kind.WAITING && phase != Kind.ELECTION && phase != Kind.PROMOTION;
     }

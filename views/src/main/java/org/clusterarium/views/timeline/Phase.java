@@ -3,10 +3,13 @@ package org.clusterarium.views.timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
@@ -21,6 +24,8 @@ import org.clusterarium.views.theme.Token;
  * @param toMicros its end, not before its start
  */
 public record Phase(Kind kind, long fromMicros, long toMicros) {
+    private static final Set<StoryKind> FAILURES = Set.of(StoryKind.SILENT, StoryKind.PFAIL, StoryKind.FAIL_AGREED);
+
     /** The kinds of phases. Those from {@link #OFF} to {@link #PROMOTED} are declared in the order of a failover. */
     public enum Kind {
         CALM(Token.LINE_STRONG),
@@ -39,6 +44,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         ANSWERS(Token.LINE_STRONG),
         EMPTIED(Token.DANGER),
         BACK(Token.OK),
+        STUCK(Token.DANGER),
         /** The kinds from here on come from {@link Outages}. */
         SPLIT(Token.DANGER),
         REFUSED(Token.DANGER),
@@ -78,9 +84,27 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                     : ClientOutages.withoutIncident(interruptions, begin, endMicros);
         }
         long start = story.get().startMicros();
-        boolean wasHealthy = wasHealthy(timeline, start) && !ClientOutages.isAnyBefore(interruptions, start);
+        List<StoryStep> steps = withoutReplicaFailures(story.get().steps(), timeline);
+        boolean wasHealthy = steps.stream()
+                        .limit(1)
+                        .allMatch(first -> first == story.get().steps().getFirst())
+                && wasHealthy(timeline, start)
+                && !ClientOutages.isAnyBefore(interruptions, start);
         Phase whole = new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros);
-        return ClientOutages.overlay(of(whole, story.get().steps()), interruptions);
+        return ClientOutages.overlay(of(whole, steps), interruptions);
+    }
+
+    /** Leaves out what happens to replicas if a master fails, too. The phases and their durations are then those of the master. */
+    private static List<StoryStep> withoutReplicaFailures(List<StoryStep> steps, Timeline timeline) {
+        Predicate<StoryStep> isOfReplica = step -> step.subject()
+                .flatMap(node ->
+                        timeline.snapshotAt(step.timeMicros() - 1).topology().node(node))
+                .filter(ClusterNode::isReplica)
+                .isPresent();
+        Predicate<StoryStep> isFailure = step -> FAILURES.contains(step.kind());
+        return steps.stream().anyMatch(isFailure.and(isOfReplica.negate()))
+                ? steps.stream().filter(isFailure.and(isOfReplica).negate()).toList()
+                : steps;
     }
 
     /** Whether nothing had gone wrong before an incident, in all the time that the bar shows. */
@@ -108,7 +132,9 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             if (losesMaster && isAboutOthers(step) && !(isPromoted && isAboutReplica(step))) {
                 continue;
             }
-            if (isLoss(step) && phases.stream().anyMatch(phase -> phase.kind.compareTo(Kind.PROMOTED) >= 0)) {
+            if (isLoss(step)
+                    && phases.stream()
+                            .anyMatch(phase -> phase.kind.compareTo(Kind.PROMOTED) >= 0 && phase.kind != Kind.STUCK)) {
                 // without injected faults, failures in quick succession form one story; show only the latest
                 phases.clear();
                 phases.add(new Phase(Kind.BEFORE, whole.fromMicros, whole.toMicros));
@@ -150,10 +176,13 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
 
     /** Whether a step begins a new phase. Many nodes take the same steps at different times, and only the first one counts. */
     private static boolean beginsNewPhase(Kind kind, List<Phase> phases) {
+        if (phases.getLast().kind == Kind.STUCK) {
+            return kind.compareTo(Kind.PROMOTED) >= 0 && kind != Kind.STUCK;
+        }
         return phases.stream().map(Phase::kind).noneMatch(earlier -> switch (kind) {
             case FAULT, SILENT -> earlier.isFailoverPhase();
-            case ANSWERS -> earlier.compareTo(Kind.REPAIRED) >= 0;
-            case REPAIRED, EMPTIED, BACK -> earlier == kind;
+            case ANSWERS -> earlier.compareTo(Kind.REPAIRED) >= 0 && earlier != Kind.STUCK;
+            case REPAIRED, EMPTIED, BACK, STUCK -> earlier == kind;
             default -> earlier.isFailoverPhase() && earlier.compareTo(kind) >= 0;
         });
     }
@@ -173,6 +202,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             case REPAIR -> Optional.of(Kind.REPAIRED);
             case ANSWERS, PFAIL_CLEARED -> Optional.of(Kind.ANSWERS);
             case RETURNED_EMPTY -> Optional.of(Kind.EMPTIED);
+            case NO_REPLICA, NO_MAJORITY, TOO_FEW_SENTINELS -> Optional.of(Kind.STUCK);
             case ALL_RETURNED -> Optional.of(Kind.BACK);
             case SENTINEL_EVENT -> step.news().flatMap(news -> kind(news.event()));
             default -> Optional.empty();
@@ -186,6 +216,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             case "+try-failover", "+vote-for-leader" -> Optional.of(Kind.ELECTION);
             case "+elected-leader" -> Optional.of(Kind.PROMOTION);
             case "+promoted-slave", "+switch-master" -> Optional.of(Kind.PROMOTED);
+            case "-failover-abort-no-good-slave" -> Optional.of(Kind.STUCK);
             case "-sdown" -> Optional.of(Kind.ANSWERS);
             default -> Optional.empty();
         };

@@ -128,7 +128,7 @@ final class PhaseBar {
         Brush brush = canvas.brush();
         double room = scale.width(index) - 4 * brush.zoom();
         String timed = name(phase) + " · " + quantities.seconds(phase.micros());
-        boolean isOver = index > 0 && index < phases.size() - 1;
+        boolean isOver = index > 0 && index < phases.size() - 1 && phase.micros() > 0;
         return isOver && brush.width(timed, Lettering.BODY) <= room
                 ? timed
                 : brush.cut(name(phase), room, Lettering.BODY);

@@ -11,19 +11,23 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.health.Notification;
+import org.clusterarium.model.history.Change;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /** The report of an incident in one language. Servers are named by their addresses, because they may be gone when it is read. */
 public final class IncidentWords {
     private static final long MICROS_PER_MILLI = 1_000;
+    private static final long EXACT_MICROS = 15_000_000;
     private static final int MAX_LISTED = 3;
     /** The maximum number of sentences in a summary. */
     private static final int MAX_SUMMARY_SENTENCES = 3;
 
     private final Messages texts;
+
     private final Quantities quantities;
     private final ZoneId zone;
 
@@ -38,6 +42,7 @@ public final class IncidentWords {
     /** @param zone the time zone for dates and times */
     public IncidentWords(Locale language, ZoneId zone) {
         texts = Messages.of(IncidentWords.class, "Incident", language);
+
         quantities = new Quantities(language);
         this.zone = zone;
     }
@@ -52,12 +57,49 @@ public final class IncidentWords {
     /** The first sentences, such as "Master X failed. 5,461 slots refused writes for 7.9 s. Y took over." */
     public String summary(Incident incident) {
         boolean hasRefusal = incident.facts().stream().anyMatch(IncidentFact.WritesRefused.class::isInstance);
+        long from = incident.outage()
+                .map(outage -> outage.timeMicros() - EXACT_MICROS)
+                .orElse(Long.MIN_VALUE);
+        Optional<IncidentFact> change = incident.facts().reversed().stream()
+                .filter(fact ->
+                        fact instanceof IncidentFact.OwnChange && fact.timeMicros() <= incident.headlineMicros())
+                .findFirst();
         return incident.facts().stream()
+                // an outage matters more than the risk before it, and of the user's changes only the last one before it
+                .filter(fact -> fact instanceof IncidentFact.OwnChange
+                        ? change.equals(Optional.of(fact))
+                        : fact.timeMicros() >= from)
                 // the slots of the failed master refuse writes for longer
                 .filter(fact -> !(hasRefusal && fact instanceof IncidentFact.ClusterDown))
-                .limit(MAX_SUMMARY_SENTENCES)
+                .limit(MAX_SUMMARY_SENTENCES + change.stream().count())
                 .map(fact -> sentence(incident, fact))
                 .collect(Collectors.joining(texts.get("between")));
+    }
+
+    /** A change as a sentence. It names the period in which the change happened, unless that is only seconds long. */
+    public String change(Change change) {
+        String what = switch (change) {
+            case Change.Operated c ->
+                texts.get(c.isDone() ? "own.done" : "own.open", operation(c.kind(), c.setting(), c.slots()));
+            case Change.MasterReplaced c ->
+                texts.get(
+                        "change.master", c.successor().hostAndPort(), c.former().hostAndPort());
+            case Change.NodeAdded c -> texts.get("change.added", c.node().hostAndPort());
+            case Change.NodeRemoved c -> texts.get("change.removed", c.node().hostAndPort());
+            case Change.SlotsMoved c -> texts.get("change.slots", c.slots());
+        };
+        boolean isExact = change instanceof Change.Operated || change.toMicros() - change.fromMicros() <= EXACT_MICROS;
+        return isExact
+                ? what
+                : texts.get("change.between", what, dateAndTime(change.fromMicros()), dateAndTime(change.toMicros()));
+    }
+
+    private String operation(PlanKind kind, String setting, int slots) {
+        String name = new PlanWords(texts.locale(), NodeId::shortForm).kind(kind);
+        if (!setting.isEmpty()) {
+            return texts.get("own.detail", name, setting);
+        }
+        return slots == 0 ? name : texts.get("own.detail", name, texts.get("own.slots", slots));
     }
 
     /** The title of a notification, such as "orders has an outage." */
@@ -117,6 +159,7 @@ public final class IncidentWords {
             case IncidentFact.CutOff f -> texts.get("cutOff", name.apply(f.node()));
             case IncidentFact.TookOver f -> texts.get("tookOver", name.apply(f.replica()));
             case IncidentFact.Returned f -> texts.get("returned", name.apply(f.node()));
+            case IncidentFact.OwnChange f -> texts.get("own.began", operation(f.kind(), f.setting(), f.slots()));
             case IncidentFact.NotWatched f -> texts.get("notWatched");
             case IncidentFact.WritesRefused f ->
                 span(f.slots() == 0 ? "writes" : "slots", incident, f, quantities.count(f.slots()));

@@ -24,6 +24,12 @@ public final class LogGapWords {
         return switch (gap) {
             case LogGap.NoLog missing ->
                 messages.get(missing.servers().size() == 1 ? "noLog" : "noLog.many", names(missing.servers()));
+            case LogGap.NotUnderstood unknown ->
+                messages.get(
+                        "notUnderstood",
+                        unknown.count(),
+                        unknown.first().file() + ":" + unknown.first().line());
+            case LogGap.YearAssumed() -> messages.get("yearAssumed");
             case LogGap.NoSlots() -> messages.get("noSlots");
             case LogGap.ZoneAssumed assumed -> messages.get("zoneAssumed", zone.getId());
             case LogGap.ClockAhead ahead ->

@@ -1,5 +1,6 @@
 package org.clusterarium.views.words;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -48,16 +49,37 @@ public final class NodeNames {
             for (NodeId id : host.nodes()) {
                 ClusterNode node = nodes.get(id);
                 if (node != null) {
-                    names.put(id, of(onlyHost, host.host().name(), node.address()));
+                    // logs may tell no address of a node
+                    boolean isLocated =
+                            !node.address().host().isEmpty() && node.address().port() != 0;
+                    names.put(id, isLocated ? of(onlyHost, host.host().name(), node.address()) : unlocated(node));
                 }
             }
         }
+        keepApart(names, nodes);
         snapshot.sentinels()
                 .addresses()
                 .forEach((id, address) ->
                         names.computeIfAbsent(id, unseen -> of(onlyHost, hostName(snapshot, address), address)));
         names.putAll(new LabNames(snapshot.hosts()).all());
         return new NodeNames(names, snapshot);
+    }
+
+    private static String unlocated(ClusterNode node) {
+        return node.address().host().isEmpty()
+                ? node.id().shortForm()
+                : shorten(node.address().host());
+    }
+
+    /** Gives nodes their whole address if shortening has made their names equal. */
+    private static void keepApart(Map<NodeId, String> names, Map<NodeId, ClusterNode> nodes) {
+        Map<String, Integer> uses = new HashMap<>();
+        names.values().forEach(name -> uses.merge(name, 1, Integer::sum));
+        nodes.forEach((id, node) -> {
+            if (uses.getOrDefault(names.get(id), 0) > 1) {
+                names.put(id, node.name());
+            }
+        });
     }
 
     /** The address of the host if there is just one and it has no other name. */

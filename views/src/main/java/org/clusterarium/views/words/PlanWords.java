@@ -10,6 +10,7 @@ import org.clusterarium.model.plan.Balance;
 import org.clusterarium.model.plan.Balance.MoveReason;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -219,5 +220,10 @@ public final class PlanWords {
 
     private Object[] of(Object... facts) {
         return reasons.facts(facts);
+    }
+
+    /** What a kind of plan is called, such as "Move slots". */
+    public String kind(PlanKind kind) {
+        return texts.get("kind." + kind.name().toLowerCase(Locale.ROOT));
     }
 }

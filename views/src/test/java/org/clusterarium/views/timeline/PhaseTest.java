@@ -181,4 +181,16 @@ class PhaseTest {
                 .containsExactly(
                         new Phase(Kind.BEFORE, 0, 4), new Phase(Kind.UNSERVED, 4, 7), new Phase(Kind.SERVED, 7, 20));
     }
+
+    @Test
+    void aFailoverWithoutAReplicaIsStuckUntilAServerAnswers() {
+        List<StoryStep> steps = List.of(
+                said("+elected-leader", "", 1),
+                said("-failover-abort-no-good-slave", "", 2),
+                said("+try-failover", "", 5),
+                said("-sdown", "", 9));
+
+        assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 20), steps))
+                .endsWith(new Phase(Kind.STUCK, 2, 9), new Phase(Kind.ANSWERS, 9, 20));
+    }
 }

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.clusterarium.app.cli.base.BaseCommand;
 import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.cli.base.NameChoice;
@@ -20,10 +21,13 @@ import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.history.CollectorHistory;
 import org.clusterarium.app.engine.history.HistoryStore;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.operation.run.PastOperations;
 import org.clusterarium.app.engine.storage.AtomicFile;
 import org.clusterarium.app.launch.FileKind;
 import org.clusterarium.app.report.Report;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
+import org.clusterarium.model.history.Change;
+import org.clusterarium.model.history.Chronicle;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.model.incident.Incident;
@@ -55,6 +59,9 @@ public abstract class IncidentCommand extends BaseCommand {
 
     final IncidentWords words = new IncidentWords(Locale.ENGLISH, ZoneId.systemDefault());
 
+    /** The changes of the period that was read, each with the name of its deployment. */
+    final List<Map.Entry<String, Change>> changes = new ArrayList<>();
+
     /** Prints incidents, each with the name of its deployment. Returns the exit code. */
     abstract int printIncidents(List<Map.Entry<String, Incident>> found, History history) throws IOException;
 
@@ -65,7 +72,8 @@ public abstract class IncidentCommand extends BaseCommand {
             throw usageError("--from needs http://HOST:PORT or ssh://USER@HOST, without a password.");
         }
 
-        try (HistoryStore local = new HistoryStore(environment.history(), Clock.systemUTC());
+        try (HistoryStore local = new HistoryStore(environment.history(), Clock.systemUTC())
+                        .including(new PastOperations(environment.journals()));
                 Tunnel tunnel = source.ssh().enabled() ? environment.ssh(source.ssh(), "") : Tunnel.NONE) {
             History history = source.isLocal() ? local : new CollectorHistory(source, tunnel, List::of);
             return printIncidents(read(history, days), history);
@@ -86,7 +94,9 @@ public abstract class IncidentCommand extends BaseCommand {
         long since = WallClock.micros() - TimeUnit.DAYS.toMicros(days);
         List<Map.Entry<String, Incident>> found = new ArrayList<>();
         for (String name : deployment.map(List::of).orElse(names)) {
-            history.incidents(name, since, Long.MAX_VALUE).forEach(incident -> found.add(Map.entry(name, incident)));
+            Chronicle chronicle = Chronicle.read(history, name, since, Long.MAX_VALUE);
+            chronicle.incidents().forEach(incident -> found.add(Map.entry(name, incident)));
+            chronicle.changes().forEach(change -> changes.add(Map.entry(name, change)));
         }
         found.sort(Comparator.comparingLong(one -> -one.getValue().startMicros()));
         return found;
@@ -97,9 +107,13 @@ public abstract class IncidentCommand extends BaseCommand {
         String end = incident.isResolved()
                 ? "resolved after " + words.duration(incident.endMicros().orElseThrow() - incident.startMicros())
                 : incident.endMicros().isEmpty() ? "not resolved" : "not watched to its end";
+        if (incident.refusalMicros().isPresent()) {
+            end = "writes refused for "
+                    + words.duration(incident.refusalMicros().getAsLong()) + "; the whole incident: " + end;
+        }
         return "%s  %s  %s, %s  (id %s)"
                 .formatted(
-                        words.dateAndTime(incident.startMicros()),
+                        words.dateAndTime(incident.headlineMicros()),
                         one.getKey(),
                         words.state(incident.worst()),
                         end,
@@ -107,7 +121,9 @@ public abstract class IncidentCommand extends BaseCommand {
     }
 
     /** {@code incident list}. */
-    @Command(name = "list", description = "Lists the incidents that the window or clusterarium watch has recorded.")
+    @Command(
+            name = "list",
+            description = "Lists the incidents and changes that the window or clusterarium watch has recorded.")
     public static final class ListAll extends IncidentCommand {
         @Option(
                 names = "--days",
@@ -133,11 +149,18 @@ public abstract class IncidentCommand extends BaseCommand {
                                 ? "No incident was"
                                 : Counted.of(found.size(), "incident") + (found.size() == 1 ? " was" : " were"))
                         + " recorded in the last " + period + ".");
-                for (Map.Entry<String, Incident> one : found) {
-                    out.println();
-                    out.println(heading(one));
-                    out.println("  " + words.summary(one.getValue()));
-                }
+                Stream.concat(
+                                found.stream()
+                                        .map(one -> Map.entry(
+                                                one.getValue().headlineMicros(),
+                                                heading(one) + "\n  " + words.summary(one.getValue()))),
+                                changes.stream()
+                                        .map(one -> Map.entry(
+                                                one.getValue().fromMicros(),
+                                                words.dateAndTime(one.getValue().fromMicros()) + "  " + one.getKey()
+                                                        + "  " + words.change(one.getValue()))))
+                        .sorted(Map.Entry.<Long, String>comparingByKey().reversed())
+                        .forEach(entry -> ("\n" + entry.getValue()).lines().forEach(out::println));
             });
             return 0;
         }

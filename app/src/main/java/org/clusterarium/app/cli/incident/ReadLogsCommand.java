@@ -13,14 +13,14 @@ import org.clusterarium.app.cli.base.BaseCommand;
 import org.clusterarium.app.cli.base.Counted;
 import org.clusterarium.app.engine.storage.RecordingStore;
 import org.clusterarium.app.logs.LogFiles;
+import org.clusterarium.model.serverlog.Claim;
 import org.clusterarium.model.serverlog.LogFile;
+import org.clusterarium.model.serverlog.LogIncident;
+import org.clusterarium.model.serverlog.LogQuote;
 import org.clusterarium.model.serverlog.LogReading;
 import org.clusterarium.model.serverlog.LogReport;
-import org.clusterarium.model.trace.FailoverStory;
-import org.clusterarium.model.trace.Timeline;
-import org.clusterarium.views.chaos.StoryFormatter;
-import org.clusterarium.views.chaos.StorySentence;
 import org.clusterarium.views.words.LogGapWords;
+import org.clusterarium.views.words.LogIncidentWords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -29,12 +29,20 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "read",
         description = {
-            "Reads log files of Redis or Valkey servers and Sentinels, and tells the last failover.",
+            "Reads log files of Redis or Valkey servers and Sentinels, and tells what happened, and why.",
             "Name the logs of all servers: plain, rotated or compressed files, or folders with them.",
             "Logs do not say who owns which slots. To add that, name a nodes.conf, too."
         })
 public final class ReadLogsCommand extends BaseCommand {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT);
+
+    /** Milder incidents get only their headline. */
+    private static final int MAX_INCIDENTS_IN_FULL = 5;
+
+    /** Most paragraphs, and most lines of evidence, for one incident. The JSON answer has all. */
+    private static final int MAX_LINES = 40;
+
+    private static final int MAX_QUOTE_LENGTH = 140;
 
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "Log files, or folders with them.")
     private List<Path> files = List.of();
@@ -49,21 +57,7 @@ public final class ReadLogsCommand extends BaseCommand {
                     "Time zone of servers whose logs do not tell it, such as Europe/Berlin or UTC (default: that of this computer).")
     private Optional<String> zoneName = Optional.empty();
 
-    /** The sentences that describe the last failover in the logs, in chronological order. */
-    private record Story(long startMicros, List<StorySentence> sentences) {
-        static Story of(LogReport report) {
-            Timeline timeline = report.recording().timeline();
-            long end = report.recording().toMicros();
-            Optional<FailoverStory> story = FailoverStory.latest(timeline, end);
-            return new Story(
-                    story.map(FailoverStory::startMicros).orElse(0L),
-                    new StoryFormatter(Locale.ENGLISH).sentences(story, timeline.snapshotAt(end), timeline));
-        }
-
-        Instant at(StorySentence sentence) {
-            return Instant.EPOCH.plus(startMicros + sentence.sinceFaultMicros(), ChronoUnit.MICROS);
-        }
-    }
+    private final LogIncidentWords words = new LogIncidentWords(Locale.ENGLISH);
 
     /** Returns 0 if there was something to read, 1 otherwise. */
     @Override
@@ -80,35 +74,88 @@ public final class ReadLogsCommand extends BaseCommand {
         if (out.isPresent()) {
             RecordingStore.save(report.recording(), out.get());
         }
-        Story failoverStory = Story.of(report);
-        LogGapWords gaps = new LogGapWords(Locale.ENGLISH, zone);
+        List<String> gaps = report.gaps().stream()
+                .map(new LogGapWords(Locale.ENGLISH, zone)::of)
+                .toList();
         console.printResult(
                 () -> new Document(
-                        List.copyOf(report.servers()),
-                        failoverStory.sentences().stream()
-                                .map(one -> new Line(failoverStory.at(one), one.text()))
-                                .toList(),
-                        report.gaps().stream().map(gaps::of).toList()),
+                        report.servers(),
+                        report.incidents().stream().map(this::story).toList(),
+                        gaps),
                 () -> {
-                    print(report, read.files(), failoverStory, zone);
-                    report.gaps().forEach(gap -> console.println(gaps.of(gap)));
+                    printIncidents(report.incidents(), zone);
+                    long lines = read.files().stream().mapToLong(LogFile::lines).sum();
+                    console.println(Counted.of(lines, "line") + " of "
+                            + Counted.of(report.servers().size(), "server") + " read.");
+                    gaps.forEach(console::println);
                     out.ifPresent(file -> console.println("Saved as " + file + "."));
                 });
         return 0;
     }
 
-    private void print(LogReport report, List<LogFile> files, Story failoverStory, ZoneId zone) {
-
-        long lines = files.stream().mapToLong(LogFile::lines).sum();
-        console.println(
-                Counted.of(lines, "line") + " of " + Counted.of(report.servers().size(), "server") + " read.");
-        if (failoverStory.sentences().isEmpty()) {
-            console.println("No server failed, and no replica took over.");
+    private void printIncidents(List<LogIncident> incidents, ZoneId zone) {
+        if (incidents.isEmpty()) {
+            console.println(words.none());
         }
-        failoverStory
-                .sentences()
-                .forEach(sentence ->
-                        console.println(TIME.format(failoverStory.at(sentence).atZone(zone)) + "  " + sentence.text()));
+        for (int i = 0; i < incidents.size(); i++) {
+            LogIncident incident = incidents.get(i);
+            console.println(words.headline(incident));
+            String place = incidents.size() == 1
+                    ? "It"
+                    : "This is incident " + (i + 1) + " of " + incidents.size() + ", the worst first. It";
+            boolean isInFull = i < MAX_INCIDENTS_IN_FULL;
+            printAtMost(isInFull ? words.details(incident) : List.of());
+            console.println(
+                    place + " began at " + time(incident.startMicros(), zone) + (isInFull ? ". The evidence:" : "."));
+            printAtMost(incident.evidence().stream()
+                    .filter(any -> isInFull)
+                    .map(line -> evidence(line, zone))
+                    .toList());
+            console.println("");
+        }
+    }
+
+    private void printAtMost(List<String> lines) {
+        lines.stream().limit(MAX_LINES).forEach(console::println);
+        if (lines.size() > MAX_LINES) {
+            console.println("  … and " + (lines.size() - MAX_LINES) + " more. --json lists all.");
+        }
+    }
+
+    private static String evidence(LogIncident.Evidence line, ZoneId zone) {
+        LogQuote quote = line.quote();
+        String text = quote.text().length() > MAX_QUOTE_LENGTH
+                ? quote.text().substring(0, MAX_QUOTE_LENGTH) + "…"
+                : quote.text();
+        String writer = line.server().equals(quote.file()) ? "" : line.server() + "  ";
+        return "  " + time(line.micros(), zone) + "  " + writer + text + "  (" + quote.file() + ":" + quote.line()
+                + ")";
+    }
+
+    private static String time(long micros, ZoneId zone) {
+        return TIME.format(instant(micros).atZone(zone));
+    }
+
+    private static Instant instant(long micros) {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+    }
+
+    private Story story(LogIncident incident) {
+        LogIncident.Outcome worst = incident.outcomes().getFirst();
+        return new Story(
+                instant(incident.startMicros()),
+                worst.result().kind(),
+                worst.causes().getFirst().kind(),
+                words.headline(incident),
+                words.details(incident),
+                incident.evidence().stream()
+                        .map(line -> new Line(
+                                instant(line.micros()),
+                                line.server(),
+                                line.quote().text(),
+                                line.quote().file(),
+                                line.quote().line()))
+                        .toList());
     }
 
     private ZoneId zone(String name) {
@@ -119,7 +166,15 @@ public final class ReadLogsCommand extends BaseCommand {
         }
     }
 
-    record Document(List<String> servers, List<Line> story, List<String> gaps) {}
+    record Document(List<String> servers, List<Story> incidents, List<String> gaps) {}
 
-    record Line(Instant time, String text) {}
+    record Story(
+            Instant start,
+            Claim.Kind result,
+            Claim.Kind cause,
+            String headline,
+            List<String> details,
+            List<Line> evidence) {}
+
+    record Line(Instant time, String server, String text, String file, long line) {}
 }

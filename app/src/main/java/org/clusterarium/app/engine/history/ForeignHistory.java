@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.history.Change;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Point;
@@ -110,5 +111,11 @@ public final class ForeignHistory implements History {
     @Override
     public List<Long> changes(String deployment, long fromMicros, long toMicros) throws IOException {
         return events().changes(deployment, fromMicros, toMicros);
+    }
+
+    /** The journals are on this computer, also if a collector has the rest. */
+    @Override
+    public List<Change.Operated> operations(String deployment, long fromMicros, long toMicros) throws IOException {
+        return local.operations(deployment, fromMicros, toMicros);
     }
 }

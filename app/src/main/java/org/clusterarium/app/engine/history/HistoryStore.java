@@ -16,15 +16,18 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.history.Change;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Point;
@@ -47,7 +50,14 @@ public final class HistoryStore implements History, AutoCloseable {
 
     private final Database writer;
     private final Database reader;
+    private volatile OperationSource operations = (nodes, from, to) -> List.of();
     private final Map<String, Long> packedHours = new HashMap<>();
+
+    /** Knows the operations of this program. */
+    public interface OperationSource {
+        /** The operations on any of these nodes that overlap a period, in microseconds of Unix time. */
+        List<Change.Operated> find(Set<NodeId> nodes, long fromMicros, long toMicros) throws IOException;
+    }
 
     /** @param file created on first use */
     public HistoryStore(Path file, Clock clock) {
@@ -58,6 +68,21 @@ public final class HistoryStore implements History, AutoCloseable {
     HistoryStore(Database writer, Database reader) {
         this.writer = writer;
         this.reader = reader;
+    }
+
+    /** Makes the history include the operations of this source, and returns this store. */
+    public HistoryStore including(OperationSource source) {
+        operations = source;
+        return this;
+    }
+
+    @Override
+    public List<Change.Operated> operations(String deployment, long fromMicros, long toMicros) throws IOException {
+        Set<NodeId> members = new HashSet<>(
+                reader.use(connection -> nodes(connection, deployment)).keySet());
+        snapshotAt(deployment, Long.MAX_VALUE)
+                .ifPresent(last -> members.addAll(last.topology().byId().keySet()));
+        return operations.find(members, fromMicros, toMicros);
     }
 
     /** Adds the figures of a minute. Those of a minute that is there already are ignored. */

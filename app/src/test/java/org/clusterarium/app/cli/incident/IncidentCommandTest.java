@@ -30,8 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code incident read}, with logs of real servers as people have them. */
 class IncidentCommandTest {
     private static final Path LOGS = Path.of("../model/src/test/resources/server-logs");
-    private static final List<String> STORY =
-            List.of("No answer from 27020", "FAIL: 27020", "27025 asks for votes", "27025 has replaced 27020");
+    private static final List<String> STORY = List.of(
+            "127.0.0.1:27025 has replaced 127.0.0.1:27020",
+            "Cause: The process of 127.0.0.1:27020 ended",
+            "Failover election won");
 
     @TempDir
     private Path folder;
@@ -90,7 +92,8 @@ class IncidentCommandTest {
                 "--out",
                 recording.toString());
         assertThat(status).as(commands.said()).isZero();
-        assertThat(commands.out()).contains("2026-12-22 17:06:35.922  27025 has replaced 27020");
+        assertThat(commands.out())
+                .contains("2026-12-22 17:06:35.922  127.0.0.1:27025  Failover election won", "27025.log:");
         assertThat(commands.out()).containsSubsequence(STORY);
         assertThat(RecordingStore.load(recording).events()).hasAtLeastOneElementOfType(TraceEvent.Promoted.class);
     }

@@ -51,7 +51,10 @@ class TypedCommandsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(TestServer.class)
+    @EnumSource(
+            value = TestServer.class,
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"REDIS_6", "REDIS_6_2", "REDIS_7_2", "REDIS_7_4"})
     void aReadOnlyConnectionRefusesOnlyWhatChangesSomething(TestServer kind) {
         try (RedisProcess server = RedisProcess.start(kind);
                 ServerGateway gateway = gateway(ConnectionMode.OBSERVE, ExchangeListener.NONE)) {

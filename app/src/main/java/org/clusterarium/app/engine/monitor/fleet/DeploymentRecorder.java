@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
 final class DeploymentRecorder {
     private static final long MINUTE_MICROS = 60_000_000;
 
+    private static final long MIN_STORED_GAP_MICROS = 5_000_000;
+
     /** Maximum number of minutes, and of changes, that are queued while the disk is full. Older ones are dropped. */
     private static final int MAX_WAITING = 600;
 
@@ -49,6 +51,7 @@ final class DeploymentRecorder {
     private volatile Readings readings = new Readings(0, Map.of(), Map.of());
     private Optional<ProcessLock> lock = Optional.empty();
     private List<?> outline = List.of();
+    private long storedMicros;
     private long askedMinute;
     private boolean isClosed;
 
@@ -85,11 +88,16 @@ final class DeploymentRecorder {
 
     /** Receives the latest status, and queues its snapshot if the topology has changed. Call it from one thread only. Never blocks. */
     void note(DeploymentStatus now) {
+        Optional<DeploymentSnapshot> before = status.map(DeploymentStatus::snapshot);
         status = Optional.of(now);
         List<?> seen = outline(now.snapshot());
         if (!seen.equals(outline)) {
             outline = seen;
+            // the last sight of the former state tells a change that was seen from one during a gap
+            before.filter(last -> last.timeMicros() - storedMicros > MIN_STORED_GAP_MICROS)
+                    .ifPresent(last -> enqueue(changes, last));
             enqueue(changes, now.snapshot());
+            storedMicros = now.snapshot().timeMicros();
         }
     }
 
@@ -216,6 +224,7 @@ final class DeploymentRecorder {
         try {
             if (lock.isPresent() && status.isPresent()) {
                 write(askedMinute * MINUTE_MICROS);
+                store.put(session.name(), status.get().snapshot());
                 put(status.get().incidents().stream()
                         .map(one -> one.endMicros().isEmpty() ? one.interrupted(session.nowMicros()) : one)
                         .toList());

@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import org.clusterarium.app.engine.history.HistoryStore;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.operation.run.PastOperations;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.history.History;
 import org.slf4j.Logger;
@@ -50,6 +51,12 @@ public final class Recorder implements AutoCloseable {
         this.store = new HistoryStore(file, Clock.systemUTC());
         this.complain = complain;
         thread.scheduleWithFixedDelay(this::write, PACE_MILLIS, PACE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Makes the {@link #history} include the operations whose journals are in this folder, and returns this recorder. */
+    public Recorder withJournals(Path folder) {
+        store.including(new PastOperations(folder));
+        return this;
     }
 
     /** Returns the history that this or another process has recorded. */

@@ -82,6 +82,7 @@ final class WatchedDeployment {
         Optional<OperationState> underWay = underWay();
         if (isOperating != underWay.isPresent()) {
             isOperating = underWay.isPresent();
+            tracker.setOperating(isOperating);
             monitor.forgetSurvey();
             hasChanged = true;
         }

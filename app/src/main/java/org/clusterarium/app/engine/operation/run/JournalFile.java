@@ -25,6 +25,9 @@ import org.clusterarium.model.operation.OperationJournal.JournalEntry;
 public final class JournalFile implements AutoCloseable {
     static final String SUFFIX = ".journal";
 
+    /** The folder, beside the journals, of those whose operation has ended. */
+    static final String ARCHIVE = "ended";
+
     private final Path path;
     private final ProcessLock lock;
     private final FileChannel channel;
@@ -103,7 +106,7 @@ public final class JournalFile implements AutoCloseable {
             return;
         }
         try {
-            Path ended = OwnerOnly.folder(path.resolveSibling("ended"));
+            Path ended = OwnerOnly.folder(path.resolveSibling(ARCHIVE));
             Files.move(path, ended.resolve(path.getFileName()));
             ProcessLock.forget(path);
         } catch (IOException stays) {

@@ -16,12 +16,17 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.ShardHistory;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.chaos.MomentWriter;
 import org.clusterarium.views.chaos.StoryFormatter;
 import org.clusterarium.views.chaos.StorySentence;
 import org.clusterarium.views.doctor.HealthWords;
+import org.clusterarium.views.scene.Focus;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.Moment;
+import org.clusterarium.views.scene.Viewport;
 import org.clusterarium.views.timeline.Phase;
 import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Test;
@@ -116,6 +121,29 @@ class TrueWordsTest {
         assertThat(story(lab))
                 .contains("A stopped by itself: its disk is full")
                 .noneMatch(line -> line.startsWith("B stopped"));
+    }
+
+    @Test
+    void aReplacedMasterWithAFullDiskIsNoSplitBrainAndNoOutageOfClients() {
+        VirtualLab lab = form(LabOptions.SENTINELS);
+        play(lab, new Fault.FullDisk("host01"), 30);
+
+        assertThat(story(lab)).anyMatch(line -> line.contains("has replaced A"));
+        assertThat(headline(lab)).doesNotContain("Split brain");
+        assertThat(phase(lab).looksWell()).isTrue();
+    }
+
+    @Test
+    void aNodeThatIsPausedAfterAnEarlierFailureIsNotSuspectedAtOnce() {
+        VirtualLab lab = form(CLUSTER);
+        play(lab, new Fault.KillHost("host02"), 6);
+        play(lab, new Fault.BootHost("host02"), 8);
+        play(lab, new Fault.PauseHost("host02"), 1);
+        lab.runFor(SECOND / 2);
+
+        Moment moment = Moment.of(lab, lab.nowMicros(), new ShardHistory(lab.timeline()).at(lab.nowMicros()));
+        LiveScene scene = new LiveScene(moment, Focus.NONE, new Viewport(900, 450, Locale.ENGLISH, true, false));
+        assertThat(scene.labels().toString()).contains("paused").doesNotContain("suspected");
     }
 
     private static VirtualLab form(LabOptions options) {

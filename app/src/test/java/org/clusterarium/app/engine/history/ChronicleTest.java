@@ -1,0 +1,139 @@
+package org.clusterarium.app.engine.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.deployment.ClusterHealth;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.history.Change;
+import org.clusterarium.model.history.Chronicle;
+import org.clusterarium.model.history.Period;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.Shape;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.history.HistoryWords;
+import org.clusterarium.views.words.IncidentWords;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Incidents, operations and changes of the topology, read from one store. */
+class ChronicleTest {
+    private static final long MINUTE = Period.MINUTE;
+    private static final long START = 30_000_000 * MINUTE;
+    private static final NodeAddress FIRST = NodeAddress.of("10.0.0.1", 6379);
+    private static final NodeAddress SECOND = NodeAddress.of("10.0.0.2", 6379);
+
+    private final List<Change.Operated> operations = new ArrayList<>();
+    private final HistoryWords words = new HistoryWords(Locale.ENGLISH, ZoneOffset.UTC);
+    private HistoryStore store;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        store = new HistoryStore(folder.resolve("history.sqlite"), Clock.systemUTC())
+                .including((nodes, from, to) -> operations);
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    @Test
+    void aFailoverDuringAGapIsToldWithTheGap() throws IOException {
+        store.put("shop", state(START, FIRST, SECOND));
+        store.put("shop", state(START + 90 * MINUTE, SECOND, FIRST));
+
+        assertThat(read().changes())
+                .containsExactly(new Change.MasterReplaced(START, START + 90 * MINUTE, SECOND, FIRST));
+        assertThat(words.title(read().changes().getFirst()))
+                .contains("10.0.0.2:6379 replaced 10.0.0.1:6379", "This happened between");
+    }
+
+    @Test
+    void anOwnFailoverIsOneEntryAndNoIncident() throws IOException {
+        operations.add(new Change.Operated(START, START + 2_000_000, PlanKind.FAILOVER, true, "", 0));
+        store.put("shop", state(START, FIRST, SECOND));
+        store.put("shop", state(START + 1_000_000, SECOND, FIRST));
+        store.put("shop", incident(START + 3_000_000, HealthState.AT_RISK, risk(START + 3_000_000)));
+
+        assertThat(read().changes()).containsExactlyElementsOf(operations);
+        assertThat(read().incidents()).isEmpty();
+    }
+
+    @Test
+    void anOutageInsideARiskHasItsOwnTimeAndNamesTheChangeBeforeIt() throws IOException {
+        long outage = START + 10 * MINUTE;
+        operations.add(new Change.Operated(outage - 1_000_000, outage, PlanKind.CONFIGURE, true, "maxmemory 1mb", 0));
+        store.put(
+                "shop",
+                incident(
+                        START + 20 * MINUTE,
+                        HealthState.OUTAGE,
+                        risk(START + 20 * MINUTE),
+                        new IncidentFact.WritesRefused(outage, 0, OptionalLong.of(outage + 38_000_000))));
+
+        Incident incident = read().incidents().getFirst();
+
+        assertThat(words.title(incident))
+                .startsWith(words.second(outage))
+                .contains("over after 38 s", "risk: over after 20 min");
+        assertThat(new IncidentWords(Locale.ENGLISH, ZoneOffset.UTC).summary(incident))
+                .isEqualTo("You began a change: Change an option (maxmemory 1mb). Clients could not write for 38 s.");
+    }
+
+    private Chronicle read() throws IOException {
+        return Chronicle.read(store, "shop", START, START + Period.DAY);
+    }
+
+    private static IncidentFact risk(long untilMicros) {
+        return new IncidentFact.NewFinding(
+                START, new MembershipFinding.SlowNode(AddressId.of(FIRST), 200), OptionalLong.of(untilMicros));
+    }
+
+    private static Incident incident(long endMicros, HealthState worst, IncidentFact... facts) {
+        return new Incident(START, OptionalLong.of(endMicros), worst, List.of(facts), Map.of());
+    }
+
+    private static DeploymentSnapshot state(long micros, NodeAddress master, NodeAddress replica) {
+        ClusterTopology topology = new ClusterTopology(
+                Shape.REPLICATION, List.of(node(master), node(replica).asReplicaOf(AddressId.of(master))));
+        return new DeploymentSnapshot(micros, topology, List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
+    }
+
+    private static ClusterNode node(NodeAddress address) {
+        return new ClusterNode(
+                AddressId.of(address),
+                address,
+                "",
+                Set.of(NodeFlag.MASTER),
+                Optional.empty(),
+                0,
+                0,
+                0,
+                true,
+                SlotSet.EMPTY,
+                List.of());
+    }
+}

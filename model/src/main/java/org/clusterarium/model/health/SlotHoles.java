@@ -1,0 +1,51 @@
+package org.clusterarium.model.health;
+
+import java.util.Map;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.Timeline;
+
+/**
+ * Tells slots without an owner from slots that changed hands between two answers. While slots move, an early answer of the target and a late one of the source both
+ * deny owning them, although one of them did at every moment.
+ */
+final class SlotHoles {
+    /** The view of a node can be this much older than its last answer. */
+    private static final long VIEW_AGE_MICROS = 3_000_000;
+
+    private SlotHoles() {}
+
+    /** Those of these slots that a single view shows without an owner, or that no node has claimed in two separate rounds of answers. */
+    static SlotSet confirmed(SlotSet unclaimed, DeploymentSnapshot now, Timeline timeline) {
+        if (now.views().isEmpty()) {
+            return unclaimed;
+        }
+        SlotSet certain = SlotSet.EMPTY;
+        for (Map.Entry<NodeId, ClusterTopology> view : now.views().entrySet()) {
+            // a node that has just joined knows no slots yet
+            if (!now.topology().slotsOf(view.getKey()).isEmpty()
+                    || now.topology().assignedSlots().isEmpty()) {
+                certain = certain.plus(unclaimed.minus(view.getValue().assignedSlots()));
+            }
+        }
+        long oldestAnswer = now.nodes().values().stream()
+                .filter(NodeStatus::reachable)
+                .mapToLong(NodeStatus::asOfMicros)
+                .min()
+                .orElse(now.timeMicros());
+        DeploymentSnapshot earlier = timeline.snapshotAt(oldestAnswer - VIEW_AGE_MICROS);
+        return certain.plus(unclaimed.minus(now.topology().assignedSlots()))
+                .plus(unclaimed.minus(claimed(now)).minus(claimed(earlier)));
+    }
+
+    private static SlotSet claimed(DeploymentSnapshot snapshot) {
+        return snapshot.topology().nodes().stream()
+                .map(node -> snapshot.views()
+                        .getOrDefault(node.id(), snapshot.topology())
+                        .slotsOf(node.id()))
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
+    }
+}

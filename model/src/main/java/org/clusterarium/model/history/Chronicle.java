@@ -1,0 +1,133 @@
+package org.clusterarium.model.history;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.plan.Plan.PlanKind;
+
+/**
+ * All that happened to a deployment in a period: its incidents, the user's own operations, and other changes.
+ *
+ * @param incidents the newest first; their facts include the operations shortly before and during them
+ * @param changes the newest first; without those that an operation or an incident tells already
+ */
+public record Chronicle(List<Incident> incidents, List<Change> changes) {
+    /** An operation that ended this long before an incident may be its cause. */
+    private static final long SHORTLY_BEFORE_MICROS = 10 * Period.MINUTE;
+
+    /** Polls see the effects of an operation a little later. */
+    private static final long POLL_LAG_MICROS = 10_000_000;
+
+    /** A reshard records a state every second. Only the newest are compared, because each takes a query. */
+    private static final int MAX_STATES = 300;
+
+    /** Operations during which servers stop as planned. */
+    private static final Set<PlanKind> STOPS_SERVERS = Set.of(PlanKind.MAINTENANCE, PlanKind.REMOVE_NODE);
+
+    public Chronicle {
+        incidents = List.copyOf(incidents);
+        changes = List.copyOf(changes);
+    }
+
+    /** Reads a period, {@code from <= time < to} in microseconds of Unix time. Do not call it on the UI thread. */
+    public static Chronicle read(History history, String deployment, long fromMicros, long toMicros)
+            throws IOException {
+        List<Incident> incidents = history.incidents(deployment, fromMicros, toMicros);
+        long earliest = incidents.stream().mapToLong(Incident::startMicros).reduce(fromMicros, Math::min);
+        List<Change.Operated> operations = history.operations(deployment, earliest - SHORTLY_BEFORE_MICROS, toMicros);
+        List<Change> changes = new ArrayList<>(seenChanges(history, deployment, fromMicros, toMicros));
+        changes.removeIf(change -> operations.stream().anyMatch(operation -> explains(operation, change))
+                || incidents.stream().anyMatch(incident -> tells(incident, change)));
+        operations.stream()
+                .filter(operation -> operation.toMicros() >= fromMicros)
+                .forEach(changes::add);
+        changes.sort(Comparator.comparingLong(Change::fromMicros).reversed());
+        return new Chronicle(
+                incidents.stream()
+                        .filter(incident -> operations.stream().noneMatch(operation -> isPartOf(operation, incident)))
+                        .map(incident -> withOperations(incident, operations))
+                        .toList(),
+                changes);
+    }
+
+    private static List<Change> seenChanges(History history, String deployment, long fromMicros, long toMicros)
+            throws IOException {
+        List<Long> times = history.changes(deployment, fromMicros, toMicros);
+        List<Change> changes = new ArrayList<>();
+        Optional<DeploymentSnapshot> before = Optional.empty();
+        for (long time : times.subList(Math.max(0, times.size() - MAX_STATES), times.size())) {
+            before = before.isPresent() ? before : history.snapshotAt(deployment, time - 1);
+            Optional<DeploymentSnapshot> now = history.snapshotAt(deployment, time)
+                    .filter(state -> !state.topology().nodes().isEmpty());
+            if (before.isPresent() && now.isPresent()) {
+                TopologyChanges.between(
+                                before.get().topology(),
+                                before.get().timeMicros(),
+                                now.get().topology(),
+                                time)
+                        .forEach(change -> add(changes, change));
+            }
+            before = now.isPresent() ? now : before;
+        }
+        return changes;
+    }
+
+    /** The steps of one reshard become one change. */
+    private static void add(List<Change> changes, Change change) {
+        if (change instanceof Change.SlotsMoved more
+                && !changes.isEmpty()
+                && changes.getLast() instanceof Change.SlotsMoved first
+                && more.toMicros() - first.toMicros() < Period.MINUTE) {
+            changes.set(
+                    changes.size() - 1,
+                    new Change.SlotsMoved(first.fromMicros(), more.toMicros(), first.slots() + more.slots()));
+        } else {
+            changes.add(change);
+        }
+    }
+
+    private static boolean explains(Change.Operated operation, Change change) {
+        return operation.kind() != PlanKind.CONFIGURE
+                && operation.fromMicros() - POLL_LAG_MICROS <= change.fromMicros()
+                && change.toMicros() <= operation.toMicros() + POLL_LAG_MICROS;
+    }
+
+    private static boolean tells(Incident incident, Change change) {
+        return change instanceof Change.MasterReplaced
+                && incident.facts().stream()
+                        .anyMatch(fact -> fact instanceof IncidentFact.TookOver
+                                && Math.abs(fact.timeMicros() - change.toMicros()) < POLL_LAG_MICROS);
+    }
+
+    /** Whether an incident is only a state through which an operation has passed. An outage is always an incident. */
+    private static boolean isPartOf(Change.Operated operation, Incident incident) {
+        return incident.worst() != HealthState.OUTAGE
+                && incident.isResolved()
+                && operation.fromMicros() - POLL_LAG_MICROS / 10 <= incident.startMicros()
+                && incident.endMicros().orElseThrow() <= operation.toMicros() + POLL_LAG_MICROS
+                && (STOPS_SERVERS.contains(operation.kind())
+                        || incident.facts().stream().allMatch(IncidentFact.NewFinding.class::isInstance));
+    }
+
+    private static Incident withOperations(Incident incident, List<Change.Operated> operations) {
+        long last = incident.endMicros().orElse(incident.headlineMicros());
+        Stream<IncidentFact> near = operations.stream()
+                .filter(operation -> operation.toMicros() >= incident.startMicros() - SHORTLY_BEFORE_MICROS
+                        && operation.fromMicros() <= last)
+                .map(operation -> new IncidentFact.OwnChange(
+                        operation.fromMicros(), operation.kind(), operation.setting(), operation.slots()));
+        List<IncidentFact> facts = Stream.concat(near, incident.facts().stream())
+                .sorted(Comparator.comparingLong(IncidentFact::timeMicros))
+                .toList();
+        return new Incident(
+                incident.startMicros(), incident.endMicros(), incident.worst(), facts, incident.addresses());
+    }
+}

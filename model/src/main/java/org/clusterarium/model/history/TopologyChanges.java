@@ -1,0 +1,58 @@
+package org.clusterarium.model.history;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.SlotSet;
+
+/** Compares two recorded states of a deployment. They can be seconds apart, or a whole night in which nothing was recorded. */
+final class TopologyChanges {
+    private final ClusterTopology before;
+    private final ClusterTopology now;
+
+    private TopologyChanges(ClusterTopology before, ClusterTopology now) {
+        this.before = before;
+        this.now = now;
+    }
+
+    /** What has changed; nothing if one of the states has no node. */
+    static List<Change> between(ClusterTopology before, long fromMicros, ClusterTopology now, long toMicros) {
+        List<Change> changes = new ArrayList<>();
+        if (before.nodes().isEmpty() || now.nodes().isEmpty()) {
+            return changes;
+        }
+        TopologyChanges both = new TopologyChanges(before, now);
+        int moved = 0;
+        for (ClusterNode node : now.nodes()) {
+            Optional<ClusterNode> former = both.replacedBy(node);
+            former.ifPresent(master ->
+                    changes.add(new Change.MasterReplaced(fromMicros, toMicros, node.address(), master.address())));
+            if (before.node(node.id()).isEmpty()) {
+                changes.add(new Change.NodeAdded(fromMicros, toMicros, node.address()));
+            }
+            SlotSet had = before.slotsOf(former.map(ClusterNode::id).orElse(node.id()));
+            moved += node.slots().minus(had).and(before.assignedSlots()).size();
+        }
+        // outside a cluster, a server that is down is missing, too
+        before.nodes().stream()
+                .filter(node -> now.has(Capability.BUS) && now.node(node.id()).isEmpty())
+                .forEach(node -> changes.add(new Change.NodeRemoved(fromMicros, toMicros, node.address())));
+        if (moved > 0) {
+            changes.add(new Change.SlotsMoved(fromMicros, toMicros, moved));
+        }
+        return changes;
+    }
+
+    /** The master whose place a node has taken. A replica that was only detached from its master has taken none. */
+    private Optional<ClusterNode> replacedBy(ClusterNode node) {
+        return before.node(node.id())
+                .filter(any -> node.isMaster())
+                .flatMap(ClusterNode::masterId)
+                .flatMap(before::node)
+                .filter(former -> !now.has(Capability.SLOTS)
+                        || !former.slots().and(node.slots()).isEmpty());
+    }
+}

@@ -1,0 +1,83 @@
+package org.clusterarium.model.serverlog;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A period in which a server was down or did not answer, with the lines that show it. Each field is the first line of its kind, or null if there is none. */
+final class Absence {
+    final Identity server;
+    final List<Entry> evidence = new ArrayList<>();
+
+    /** The servers that have reported it as failed. */
+    final Set<Identity> witnesses = new HashSet<>();
+
+    boolean isOfMaster;
+
+    /** Its own last words: a shutdown or a crash. */
+    @Nullable
+    Entry exit;
+
+    /** Its master or a replica lost the link to it, shortly before. */
+    @Nullable
+    Entry lostLink;
+
+    /** Another server found that no process listened, or that the process was a new one. */
+    @Nullable
+    Entry refusal;
+
+    /** Another server reported it as failed. */
+    @Nullable
+    Entry report;
+
+    /** Its own first line after a new start. */
+    @Nullable
+    Entry restart;
+
+    /** It answered again. */
+    @Nullable
+    Entry end;
+
+    Absence(Identity server) {
+        this.server = server;
+    }
+
+    /** The time of the first sign. */
+    long startMicros() {
+        return Stream.of(exit, lostLink, refusal, report, restart)
+                .filter(Objects::nonNull)
+                .mapToLong(Entry::micros)
+                .min()
+                .orElseThrow();
+    }
+
+    /** When it answered again; the largest value if the logs do not show that. */
+    long endMicros() {
+        return end == null ? Long.MAX_VALUE : end.micros();
+    }
+
+    boolean hasProcessEnded() {
+        return exit != null || refusal != null || restart != null;
+    }
+
+    /** When the process ended, if a line was written at that moment. A link closes at once when a process ends. */
+    OptionalLong processEndMicros() {
+        if (exit != null) {
+            return OptionalLong.of(exit.micros());
+        } else if (lostLink == null) {
+            return OptionalLong.empty();
+        }
+        long lost = lostLink.micros();
+        // servers before 6.2 connect again only once a second
+        return Stream.of(refusal, restart)
+                        .anyMatch(next ->
+                                next != null && next.micros() >= lost && next.micros() - lost < 2 * Entries.SECOND)
+                ? OptionalLong.of(lost)
+                : OptionalLong.empty();
+    }
+}

@@ -1,0 +1,129 @@
+package org.clusterarium.model.serverlog;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.clusterarium.model.serverlog.Claim.Kind;
+
+/** Tells why a server was away. Only its own log can tell a crash from a shutdown, or a hang from a partition. */
+final class AbsenceCauses {
+    private static final long SECOND = Entries.SECOND;
+
+    /** A node that is cut off notices it at about the same time as the others, even with a long node timeout. */
+    private static final long NOTICE_MICROS = 30 * SECOND;
+
+    private final Entries entries;
+    private final Absence absence;
+    private final Identity server;
+
+    private AbsenceCauses(Entries entries, Absence absence) {
+        this.entries = entries;
+        this.absence = absence;
+        server = absence.server;
+    }
+
+    /** The causes in order of time; never empty. Adds the lines that prove them to the absence. */
+    static List<Claim> of(Entries entries, Absence absence) {
+        return new AbsenceCauses(entries, absence).causes();
+    }
+
+    private List<Claim> causes() {
+        Entry report = absence.report;
+        if (!absence.hasProcessEnded()) {
+            return List.of(ofSilence(Objects.requireNonNull(report)));
+        }
+        boolean wasSilentFirst = report != null
+                && entries.hasLineBefore(server, report.micros())
+                && (absence.refusal == null || absence.refusal.micros() > report.micros())
+                && lastSignOfLife() > report.micros() + SECOND;
+        return wasSilentFirst
+                ? List.of(Claim.of(Kind.HUNG_OR_CUT_OFF, server), ofProcessEnd())
+                : List.of(ofProcessEnd());
+    }
+
+    private long lastSignOfLife() {
+        long restart = absence.restart == null ? absence.endMicros() : absence.restart.micros();
+        return absence.processEndMicros()
+                .orElseGet(() -> entries.of(server, absence.startMicros(), restart - 1)
+                        .mapToLong(Entry::micros)
+                        .max()
+                        .orElse(Long.MIN_VALUE));
+    }
+
+    private Claim ofProcessEnd() {
+        Entry exit = absence.exit;
+        if (exit != null) {
+            return switch (exit.kind()) {
+                case ENDED -> Claim.of(Kind.SHUT_DOWN, server, signal());
+                case OUT_OF_MEMORY -> Claim.of(Kind.OUT_OF_MEMORY, server);
+                case GIVES_UP -> Claim.of(isDiskFull(exit) ? Kind.DISK_FULL : Kind.GAVE_UP, server);
+                default -> Claim.of(Kind.CRASHED, server);
+            };
+        } else if (!entries.hasLineBefore(server, absence.startMicros())) {
+            return Claim.of(Kind.NOT_RUNNING, server);
+        }
+        // a firewall can refuse connections to a server that runs
+        boolean runsOn = absence.restart == null
+                && absence.refusal != null
+                && entries.hasLineAfter(server, absence.refusal.micros() + SECOND);
+        return Claim.of(runsOn ? Kind.UNKNOWN : Kind.KILLED, server);
+    }
+
+    private String signal() {
+        return absence.evidence.stream()
+                .filter(entry -> entry.is(RemarkKind.SIGNALLED))
+                .map(entry -> entry.remark().subject())
+                .findFirst()
+                .orElse("");
+    }
+
+    private boolean isDiskFull(Entry exit) {
+        return exit.remark().quote().text().contains("No space left")
+                || entries.of(server, exit.micros() - 5 * SECOND, exit.micros())
+                        .anyMatch(entry -> entry.is(RemarkKind.DISK_FULL));
+    }
+
+    private Claim ofSilence(Entry report) {
+        if (!entries.hasLineBefore(server, report.micros())) {
+            return Claim.of(Kind.UNKNOWN, server);
+        } else if (isCutOff(report)) {
+            return Claim.of(Kind.CUT_OFF, server);
+        } else if (absence.end == null && !entries.hasLineAfter(server, report.micros())) {
+            boolean hasClosedItsLink = absence.lostLink != null
+                    && absence.lostLink.micros() < report.micros()
+                    && !entries.hasLineAfter(server, absence.lostLink.micros() - SECOND / 10);
+            return Claim.of(hasClosedItsLink ? Kind.KILLED : Kind.VANISHED, server);
+        }
+        return Claim.of(hasHung(report) ? Kind.HUNG : Kind.HUNG_OR_CUT_OFF, server);
+    }
+
+    /** A cluster node that is cut off logs that it has lost the cluster, and then hears from no other node for a while. */
+    private boolean isCutOff(Entry report) {
+        Optional<Entry> alone = entries.of(
+                        server,
+                        report.micros() - NOTICE_MICROS,
+                        Math.min(report.micros() + NOTICE_MICROS, absence.endMicros() - SECOND))
+                .filter(entry -> ClusterOutages.isWithoutFailedNode(entries, entry))
+                .filter(entry -> entries.of(server, entry.micros(), Math.max(entry.micros(), report.micros()) + SECOND)
+                        .noneMatch(AbsenceCauses::isContact))
+                .findFirst();
+        alone.ifPresent(absence.evidence::add);
+        return alone.isPresent();
+    }
+
+    private static boolean isContact(Entry entry) {
+        return entry.is(RemarkKind.TOLD, RemarkKind.CLEARED, RemarkKind.FOLLOWS, RemarkKind.VOTED)
+                || entry.is(RemarkKind.CLUSTER_STATE)
+                        && entry.remark().subject().equals("ok");
+    }
+
+    /** A cluster node that runs would have logged something. Outside a cluster, a server that is cut off is silent, too. */
+    private boolean hasHung(Entry report) {
+        return report.is(RemarkKind.AGREED, RemarkKind.TOLD)
+                && absence.end != null
+                && absence.endMicros() - report.micros() > SECOND
+                && entries.of(server, report.micros() - SECOND / 2, report.micros() + SECOND)
+                        .findAny()
+                        .isEmpty();
+    }
+}

@@ -1,0 +1,220 @@
+package org.clusterarium.model.serverlog;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the entries of all logs in order, and finds the periods in which servers were away. */
+final class AbsenceFinder {
+    /** A report this soon after a return is a late echo of the absence that has ended. */
+    private static final long ECHO_MICROS = 3 * Entries.SECOND;
+
+    /** A node that hung reads old FAIL messages when it wakes up, and a Sentinel notices a restart only with its next INFO. */
+    private static final long LATE_NEWS_MICROS = 60 * Entries.SECOND;
+
+    private final Entries entries;
+    private final Identities identities;
+    private final List<Absence> found = new ArrayList<>();
+    private final Map<Identity, Absence> latest = new HashMap<>();
+    private final Map<Identity, Entry> lostLinks = new HashMap<>();
+
+    private AbsenceFinder(Entries entries) {
+        this.entries = entries;
+        identities = entries.identities;
+    }
+
+    /** All absences, in the order in which they were noticed. */
+    static List<Absence> find(Entries entries) {
+        AbsenceFinder finder = new AbsenceFinder(entries);
+        for (Entry entry : entries.all()) {
+            finder.readAboutWriter(entry);
+            finder.readAboutOthers(entry);
+        }
+        return finder.found.stream().filter(absence -> !isFlicker(absence)).toList();
+    }
+
+    /** A failover closes the connections of Sentinels, and one of them may report a healthy replica as down for a moment. */
+    private static boolean isFlicker(Absence absence) {
+        return absence.report != null
+                && absence.report.remark().event().type().equals("slave")
+                && !absence.hasProcessEnded()
+                && absence.witnesses.size() == 1
+                && absence.endMicros() - absence.report.micros() < Entries.SECOND;
+    }
+
+    private void readAboutWriter(Entry entry) {
+        switch (entry.kind()) {
+            case ENDED, CRASHED, OUT_OF_MEMORY, GIVES_UP -> onExit(entry);
+            case STARTING -> onStart(entry);
+            case READY, SENTINEL_ID, FOLLOWS, TOLD_TO_FOLLOW, TOLD_TO_LEAD, WON, ASKED, FULL_SYNC, SYNCED_PARTIALLY ->
+                onAnswer(entry.by(), entry);
+            default -> {}
+        }
+    }
+
+    private void readAboutOthers(Entry entry) {
+        Optional<Identity> master = Optional.ofNullable(entry.master());
+        String subject = entry.remark().subject();
+        switch (entry.kind()) {
+            case MASTER_LOST -> master.ifPresent(server -> onLostLink(server, entry));
+            case REPLICA_LOST -> identities.at(subject).ifPresent(server -> onLostLink(server, entry));
+            case REFUSED -> master.ifPresent(server -> onRefusal(server, entry, Entries.SECOND / 2, true));
+            case MASTER_SILENT -> master.ifPresent(server -> onReport(server, entry, ECHO_MICROS, true));
+            case REPLICA_SILENT ->
+                identities.at(subject).ifPresent(server -> onReport(server, entry, ECHO_MICROS, false));
+            case AGREED -> onReport(identities.withId(subject), entry, ECHO_MICROS, false);
+            case TOLD -> onReport(identities.withId(subject), entry, LATE_NEWS_MICROS, false);
+            case CLEARED -> onWithdrawal(identities.withId(subject), entry);
+            case MASTER_ANSWERS, FULL_SYNC, SYNCED_PARTIALLY -> master.ifPresent(server -> onAnswer(server, entry));
+            case ASKED -> identities.at(subject).ifPresent(server -> onAnswer(server, entry));
+            case EVENT -> readEvent(entry);
+            default -> {}
+        }
+    }
+
+    private void readEvent(Entry entry) {
+        ParsedSentinelEvent event = entry.remark().event();
+        boolean isMaster = event.type().equals("master");
+        event.subject().map(identities::at).ifPresent(server -> {
+            switch (event.event()) {
+                case "+sdown", "+odown" -> onReport(server, entry, ECHO_MICROS, isMaster);
+                case "-sdown" -> onWithdrawal(server, entry);
+                case "+convert-to-slave" -> onAnswer(server, entry);
+                case "+reboot" -> {
+                    onRefusal(server, entry, LATE_NEWS_MICROS, isMaster);
+                    onAnswer(server, entry);
+                }
+                default -> {}
+            }
+        });
+    }
+
+    private void onExit(Entry entry) {
+        Absence absence = open(entry.by(), entry);
+        if (absence.exit == null && absence.restart == null) {
+            absence.exit = entry;
+        }
+        entries.of(entry.by(), entry.micros() - LATE_NEWS_MICROS, entry.micros())
+                .filter(before ->
+                        before.is(RemarkKind.SIGNALLED, RemarkKind.SHUTTING_DOWN) && entry.is(RemarkKind.ENDED))
+                .filter(before -> entries.of(entry.by(), before.micros(), entry.micros())
+                        .noneMatch(one -> one.is(RemarkKind.STARTING)))
+                .forEach(absence.evidence::add);
+        absence.evidence.add(entry);
+    }
+
+    private void onStart(Entry entry) {
+        Identity server = entry.by();
+        if (isAway(server) || entries.hasLineBefore(server, entry.micros()) || recentLostLink(server, entry) != null) {
+            Absence absence = open(server, entry);
+            absence.restart = absence.restart == null ? entry : absence.restart;
+            absence.evidence.add(entry);
+        }
+    }
+
+    private void onLostLink(Identity server, Entry entry) {
+        if (recentLostLink(server, entry) == null || entry.is(RemarkKind.MASTER_LOST)) {
+            lostLinks.put(server, entry);
+        }
+        Absence absence = latest.get(server);
+        if (absence != null && absence.end == null && absence.lostLink == null && absence.restart == null) {
+            takeLostLink(absence, entry);
+        }
+    }
+
+    private void onRefusal(Identity server, Entry entry, long echoMicros, boolean isMaster) {
+        if (!isEcho(server, entry, echoMicros)) {
+            Absence absence = open(server, entry);
+            if (absence.refusal == null) {
+                absence.refusal = entry;
+                absence.isOfMaster |= isMaster;
+                absence.evidence.add(entry);
+            }
+        }
+    }
+
+    private void onReport(Identity server, Entry entry, long echoMicros, boolean isMaster) {
+        if (!isEcho(server, entry, echoMicros)) {
+            Absence absence = open(server, entry);
+            absence.isOfMaster |= isMaster;
+            absence.witnesses.add(entry.by());
+            boolean isFirstAgreement = entry.remark().isEvent("+odown")
+                    && absence.evidence.stream()
+                            .noneMatch(known -> known.remark().isEvent("+odown"));
+            if (absence.report == null || isFirstAgreement) {
+                absence.evidence.add(entry);
+            }
+            absence.report = absence.report == null ? entry : absence.report;
+        }
+    }
+
+    /** A cluster clears FAIL of a master only after a while, so that line may be about an earlier absence. */
+    private void onWithdrawal(Identity server, Entry entry) {
+        Absence absence = latest.get(server);
+        if (absence != null && absence.witnesses.contains(entry.by())) {
+            onAnswer(server, entry);
+        }
+    }
+
+    private void onAnswer(Identity server, Entry entry) {
+        lostLinks.remove(server);
+        Absence absence = latest.get(server);
+        // other servers log the last answers of a process a moment after its end
+        boolean isStale = absence != null
+                && absence.exit != null
+                && absence.restart == null
+                && absence.refusal == null
+                && entry.micros() - absence.exit.micros() < Entries.SECOND / 10;
+        if (absence != null && absence.end == null && !isStale) {
+            absence.end = entry;
+            absence.evidence.add(entry);
+        }
+    }
+
+    private boolean isAway(Identity server) {
+        Absence absence = latest.get(server);
+        return absence != null && absence.end == null;
+    }
+
+    private boolean isEcho(Identity server, Entry entry, long echoMicros) {
+        Absence absence = latest.get(server);
+        return absence != null
+                && absence.end != null
+                && entry.micros() - absence.end.micros() < echoMicros
+                && !lostLinks.containsKey(server);
+    }
+
+    private @Nullable Entry recentLostLink(Identity server, Entry now) {
+        Entry lost = lostLinks.get(server);
+        return lost != null && now.micros() - lost.micros() < LATE_NEWS_MICROS ? lost : null;
+    }
+
+    private Absence open(Identity server, Entry sign) {
+        Absence absence = latest.get(server);
+        if (absence == null || absence.end != null) {
+            absence = new Absence(server);
+            absence.isOfMaster = entries.wasMaster(server, sign.micros());
+            Entry lost = recentLostLink(server, sign);
+            // a server that still writes its log has only changed its role
+            if (lost != null
+                    && entries.of(server, lost.micros() + Entries.SECOND / 2, sign.micros() - 1)
+                            .findAny()
+                            .isEmpty()) {
+                takeLostLink(absence, lost);
+            }
+            latest.put(server, absence);
+            found.add(absence);
+        }
+        return absence;
+    }
+
+    private static void takeLostLink(Absence absence, Entry lost) {
+        absence.lostLink = lost;
+        absence.isOfMaster |= lost.is(RemarkKind.MASTER_LOST);
+        absence.evidence.add(lost);
+    }
+}

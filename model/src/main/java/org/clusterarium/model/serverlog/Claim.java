@@ -1,0 +1,106 @@
+package org.clusterarium.model.serverlog;
+
+/**
+ * One statement about an incident, which lines of the logs prove. The kind says what its parts mean; unused ones are empty or 0.
+ *
+ * @param server what the statement is about: an address, the name of a log, or the beginning of a node id
+ * @param other a second server, or a detail
+ * @param number a count, or a duration in microseconds
+ */
+public record Claim(Kind kind, String server, String other, long number) {
+    /** Results come first, from the worst to the mildest. Causes follow, then notes. */
+    public enum Kind {
+        /** The master restarted without data, and the replicas {@code other} then copied it. */
+        DATA_DROPPED,
+        /** The replica replaced its data with a copy of {@code other} that had no keys. */
+        EMPTY_COPY,
+        EMPTY_MASTER,
+        /** These nodes began to refuse commands, and no log shows an end of that. */
+        CLUSTER_STAYS_DOWN,
+        /** The logs show neither a successor of this master nor its return. {@code other} is the witness, if only a witness proves it. */
+        MASTER_LOST,
+        /** The master restarted from a snapshot, and the replicas {@code other} then copied it. */
+        ROLLED_BACK,
+        /** The server has replaced {@code other}, which is empty if the logs do not name it. */
+        FAILOVER,
+        /** The node refused commands for {@code number} microseconds. */
+        CLUSTER_WAS_DOWN,
+        /** As {@link #MASTER_LOST}, but it returned. */
+        MASTER_WAS_DOWN,
+        CANNOT_WRITE,
+        /** The server began {@code number} full syncs. */
+        SYNCS_REPEAT,
+        CANNOT_SYNC,
+        /** A replica, or a Sentinel, tried to fail over and did not succeed. */
+        NO_TAKEOVER,
+        /** As {@link #MASTER_LOST}, of a server that is not known to be a master. */
+        SERVER_LOST,
+        /** The candidate got the vote of {@code other}; the result is in no log. */
+        ELECTION_SEEN,
+        /** The Sentinel did not act, for {@code number} microseconds; 0 if its log shows no end. */
+        SENTINEL_IDLE,
+        NAME_UNUSABLE,
+        SERVER_WAS_DOWN,
+
+        CRASHED,
+        OUT_OF_MEMORY,
+        GAVE_UP,
+        /** The process ended, and its log shows no shutdown. */
+        KILLED,
+        /** It shut down in order; {@code other} is the signal, if the log has one. */
+        SHUT_DOWN,
+        /** The process ended or did not run; its own log of that time is missing. */
+        NOT_RUNNING,
+        /** Its log ends without a shutdown, before others lost it. */
+        VANISHED,
+        HUNG,
+        CUT_OFF,
+        HUNG_OR_CUT_OFF,
+        RESTARTED_EMPTY,
+        REQUESTED,
+        FORCED,
+        TAKEN_OVER,
+        HANDED_OVER,
+        SENTINEL_REQUESTED,
+        PROMOTED_BY_HAND,
+        NO_MAJORITY,
+        /** The node lost most masters, or a slot lost its owner. */
+        MINORITY_OR_SLOT,
+        NO_QUORUM,
+        NO_LEADER,
+        NO_GOOD_REPLICA,
+        TOO_OLD,
+        /** {@code other} refused its vote to the replica. */
+        VOTE_DENIED,
+        TOO_FEW_VOTES,
+        LOGIN_REFUSED,
+        BUFFER_FULL,
+        /** The replica cannot read the format {@code number}. */
+        FORMAT_UNKNOWN,
+        DISK_FULL,
+        TILT,
+        /** The host name {@code other} has no address. */
+        UNRESOLVED,
+        UNKNOWN,
+
+        /** The server was ready again {@code number} microseconds after the end of its process. */
+        DOWN_FOR,
+        /** The master was replaced, or ready again, {@code number} microseconds after the end of its process. */
+        WRITES_STOPPED,
+        /** The takeover came {@code number} microseconds after the first witness; the real beginning is unknown. */
+        BEGINNING_UNKNOWN,
+        CAME_BACK
+    }
+
+    static Claim of(Kind kind, Identity server) {
+        return new Claim(kind, server.name(), "", 0);
+    }
+
+    static Claim of(Kind kind, Identity server, String other) {
+        return new Claim(kind, server.name(), other, 0);
+    }
+
+    static Claim of(Kind kind, Identity server, long number) {
+        return new Claim(kind, server.name(), "", number);
+    }
+}

@@ -1,0 +1,108 @@
+package org.clusterarium.model.serverlog;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.clusterarium.model.serverlog.Claim.Kind;
+
+/** Finds masters that restarted with less data than they had, and replicas that then copied them. */
+final class DataLoss {
+    /** Replicas ask a restarted master for a copy at once, but a large copy takes a while. */
+    private static final long COPY_MICROS = 300 * Entries.SECOND;
+
+    private final Entries entries;
+
+    DataLoss(Entries entries) {
+        this.entries = entries;
+    }
+
+    /** The outcome for a master that came back without being replaced; empty if the logs show no loss. */
+    Optional<Draft> after(Absence absence) {
+        Entry ready = absence.end;
+        if (ready == null || !absence.isOfMaster) {
+            return Optional.empty();
+        } else if (absence.restart == null || !ready.is(RemarkKind.READY)) {
+            return emptyCopy(absence, ready);
+        }
+        List<Entry> start = entries.of(absence.server, absence.restart.micros(), ready.micros())
+                .toList();
+        boolean hasSnapshot = start.stream().anyMatch(entry -> entry.is(RemarkKind.SNAPSHOT_LOADED));
+        boolean hasNoKeys = start.stream()
+                .anyMatch(entry ->
+                        entry.is(RemarkKind.KEYS_LOADED) && entry.remark().number() == 0);
+        boolean ranBefore = absence.lostLink != null || entries.hasLineBefore(absence.server, absence.restart.micros());
+        if (!ranBefore
+                || start.stream().anyMatch(entry -> entry.is(RemarkKind.AOF_LOADED))
+                || becomesReplica(absence, ready)) {
+            return Optional.empty();
+        }
+        Map<String, Entry> copies = copies(absence, ready);
+        if (hasSnapshot && !hasNoKeys) {
+            boolean hasSaved = absence.exit != null && absence.exit.is(RemarkKind.ENDED);
+            return hasSaved || copies.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(draft(Kind.ROLLED_BACK, absence, copies));
+        }
+        return Optional.of(draft(copies.isEmpty() ? Kind.EMPTY_MASTER : Kind.DATA_DROPPED, absence, copies));
+    }
+
+    private Draft draft(Kind result, Absence absence, Map<String, Entry> copies) {
+        Draft draft =
+                new Draft(Claim.of(result, absence.server, String.join(", ", copies.keySet())), absence.startMicros());
+        draft.because(absence, entries);
+        if (result != Kind.ROLLED_BACK) {
+            draft.causes.add(Claim.of(Kind.RESTARTED_EMPTY, absence.server));
+        }
+        draft.evidence.addAll(copies.values());
+        return draft;
+    }
+
+    /** A server that starts as a master and is made a replica before any replica has asked it was replaced meanwhile. */
+    private boolean becomesReplica(Absence absence, Entry ready) {
+        return entries.of(absence.server, ready.micros(), ready.micros() + 60 * Entries.SECOND)
+                .filter(entry -> entry.is(RemarkKind.CONNECTS, RemarkKind.COPY_SENT, RemarkKind.STARTING))
+                .findFirst()
+                .filter(entry -> entry.is(RemarkKind.CONNECTS))
+                .isPresent();
+    }
+
+    /** The first copy that each replica got from this run of the master. The master's log is used only if no replica's log tells it. */
+    private Map<String, Entry> copies(Absence absence, Entry ready) {
+        long until = entries.of(absence.server, ready.micros() + 1, ready.micros() + COPY_MICROS)
+                .filter(entry -> entry.is(RemarkKind.STARTING, RemarkKind.CONNECTS))
+                .mapToLong(Entry::micros)
+                .findFirst()
+                .orElse(ready.micros() + COPY_MICROS);
+        Map<String, Entry> copies = new TreeMap<>();
+        entries.between(ready.micros(), until)
+                .filter(entry -> entry.is(RemarkKind.SYNCED_FULLY) && entry.master() == absence.server)
+                .forEach(entry -> copies.putIfAbsent(entry.by().name(), entry));
+        if (copies.isEmpty()) {
+            entries.of(absence.server, ready.micros(), until)
+                    .filter(entry -> entry.is(RemarkKind.COPY_SENT))
+                    .forEach(entry -> copies.putIfAbsent(entry.remark().subject(), entry));
+        }
+        return copies;
+    }
+
+    /** Without the master's log, only a replica of Redis 7.0 or newer tells how many keys its copy had. */
+    private Optional<Draft> emptyCopy(Absence absence, Entry back) {
+        if (absence.lostLink == null || !absence.hasProcessEnded()) {
+            return Optional.empty();
+        }
+        Identity replica = absence.lostLink.by();
+        return entries.of(replica, back.micros(), back.micros() + COPY_MICROS)
+                .filter(entry -> entry.is(RemarkKind.KEYS_LOADED, RemarkKind.SYNCED_PARTIALLY, RemarkKind.STARTING))
+                .findFirst()
+                .filter(loaded -> loaded.is(RemarkKind.KEYS_LOADED)
+                        && loaded.remark().number() == 0
+                        && loaded.master() == absence.server)
+                .map(loaded -> {
+                    Draft draft =
+                            new Draft(Claim.of(Kind.EMPTY_COPY, replica, absence.server.name()), absence.startMicros());
+                    draft.because(absence, entries).evidence.add(loaded);
+                    return draft;
+                });
+    }
+}

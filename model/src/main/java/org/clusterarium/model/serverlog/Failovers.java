@@ -1,0 +1,129 @@
+package org.clusterarium.model.serverlog;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.clusterarium.model.serverlog.Claim.Kind;
+
+/** Explains promotions: a client asked for them, or the master was away. */
+final class Failovers {
+    private static final long SECOND = Entries.SECOND;
+
+    /** A cluster gives up a requested failover after five seconds. */
+    private static final long REQUEST_MICROS = 6 * SECOND;
+
+    /** An election that has begun goes on, even if the master is back. */
+    private static final long AFTER_RETURN_MICROS = 5 * SECOND;
+
+    private final Entries entries;
+    private final List<Absence> absences;
+    private final Set<Absence> replaced = new HashSet<>();
+    private final Set<Entry> usedRequests = new HashSet<>();
+
+    Failovers(Entries entries, List<Absence> absences) {
+        this.entries = entries;
+        this.absences = absences;
+    }
+
+    /** Whether an outcome of {@link #explain} has told that a replica took over during this absence. */
+    boolean isReplaced(Absence absence) {
+        return replaced.contains(absence);
+    }
+
+    Draft explain(Promotion promotion) {
+        Optional<Absence> absence = absences.reversed().stream()
+                .filter(one -> one.server == promotion.former
+                        && !replaced.contains(one)
+                        && one.startMicros() <= promotion.micros())
+                .findFirst()
+                .filter(one -> promotion.micros() - (one.report == null ? 0 : AFTER_RETURN_MICROS) <= one.endMicros());
+        Draft draft = new Draft(
+                Claim.of(Kind.FAILOVER, promotion.successor, promotion.former == null ? "" : promotion.former.name()),
+                absence.map(Absence::startMicros).orElse(promotion.micros()));
+        addRequest(draft, promotion);
+        absence.filter(one -> draft.causes.isEmpty() || promotion.micros() <= one.endMicros())
+                .ifPresent(one -> {
+                    replaced.add(one);
+                    draft.because(one, entries);
+                    addTimes(draft, one, promotion);
+                });
+        entries.of(promotion.successor, promotion.micros() - REQUEST_MICROS, promotion.micros())
+                .filter(entry -> entry.is(RemarkKind.ELECTION))
+                .forEach(draft.evidence::add);
+        draft.evidence.addAll(promotion.evidence);
+        return draft;
+    }
+
+    private void addRequest(Draft draft, Promotion promotion) {
+        long micros = promotion.micros();
+        entries
+                .between(micros - (promotion.masterName.isEmpty() ? 1 : 3) * REQUEST_MICROS, micros)
+                .toList()
+                .reversed()
+                .stream()
+                .filter(entry -> !usedRequests.contains(entry))
+                .forEach(entry -> request(entry, promotion).ifPresent(cause -> {
+                    usedRequests.add(entry);
+                    // an earlier request of another kind has failed
+                    if (draft.causes.isEmpty()) {
+                        draft.because(cause, entry);
+                    }
+                }));
+    }
+
+    private Optional<Claim> request(Entry entry, Promotion promotion) {
+        Remark remark = entry.remark();
+        if (entry.is(RemarkKind.SENTINEL_REQUESTED)) {
+            boolean isAborted = entries.of(entry.by(), entry.micros(), promotion.micros())
+                    .anyMatch(later -> later.remark().subject().startsWith("-failover-abort"));
+            return Optional.of(Claim.of(Kind.SENTINEL_REQUESTED, entry.by()))
+                    .filter(any -> remark.subject().equals(promotion.masterName) && !isAborted);
+        }
+        Identity asked =
+                entry.is(RemarkKind.HANDOVER_REQUESTED) ? entries.identities.withId(remark.subject()) : entry.by();
+        boolean hasTimedOut = entries.of(entry.by(), entry.micros(), promotion.micros())
+                .anyMatch(later -> later.is(RemarkKind.FAILOVER_TIMED_OUT));
+        return asked != promotion.successor || hasTimedOut
+                ? Optional.empty()
+                : requestKind(remark).map(kind -> Claim.of(kind, asked));
+    }
+
+    private static Optional<Kind> requestKind(Remark remark) {
+        return switch (remark.kind()) {
+            case FAILOVER_REQUESTED, HANDOVER_REQUESTED -> Optional.of(Kind.REQUESTED);
+            case FAILOVER_FORCED -> Optional.of(Kind.FORCED);
+            case TAKEOVER -> Optional.of(Kind.TAKEN_OVER);
+            case HANDED_OVER -> Optional.of(Kind.HANDED_OVER);
+            case TOLD_TO_LEAD -> {
+                if (remark.other().startsWith("failover request")) {
+                    yield Optional.of(Kind.HANDED_OVER);
+                }
+                // Sentinels name their connections, and send the command in a transaction
+                boolean isSentinel = remark.other().contains(" name=sentinel-")
+                        || remark.other().contains(" cmd=exec");
+                yield Optional.of(Kind.PROMOTED_BY_HAND)
+                        .filter(any -> !isSentinel && remark.other().contains(" cmd="));
+            }
+            default -> Optional.empty();
+        };
+    }
+
+    private static void addTimes(Draft draft, Absence absence, Promotion promotion) {
+        long micros = promotion.micros();
+        OptionalLong ended = absence.processEndMicros();
+        Entry report = absence.report;
+        if (ended.isPresent()
+                && ended.getAsLong() <= micros
+                && (report == null || ended.getAsLong() <= report.micros())) {
+            draft.notes.add(Claim.of(
+                    Kind.WRITES_STOPPED, absence.server, Math.min(micros, absence.endMicros()) - ended.getAsLong()));
+        } else if (report != null && report.micros() <= micros) {
+            draft.notes.add(Claim.of(Kind.BEGINNING_UNKNOWN, absence.server, micros - report.micros()));
+        }
+        if (absence.end != null) {
+            draft.notes.add(Claim.of(Kind.CAME_BACK, absence.server));
+        }
+    }
+}

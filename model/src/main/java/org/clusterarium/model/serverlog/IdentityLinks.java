@@ -1,0 +1,226 @@
+package org.clusterarium.model.serverlog;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the lines that prove two names to mean the same server. Without such a line a server keeps two names, because a wrong link would make a story false. */
+final class IdentityLinks {
+    /** Two servers log the two ends of one request within this time. */
+    private static final long SAME_MOMENT_MICROS = 1_200_000;
+
+    private static final int DEFAULT_PORT = 6379;
+    private static final Pattern ID_WITH_ADDRESS = Pattern.compile("([0-9a-f]{40}) \\(([^)\\s]+:\\d{1,5})\\)");
+    private static final Pattern SENTINEL = Pattern.compile("sentinel ([0-9a-f]{40}) .*");
+
+    private final Identities identities = new Identities();
+    private final List<LoggedServer> servers;
+
+    /** The logs by the replication ids that their servers had as masters. */
+    private final Map<String, LoggedServer> replicationIds = new HashMap<>();
+
+    private final Map<Long, Set<String>> candidates = new HashMap<>();
+    private final Map<LoggedServer, Set<NodeAddress>> mentioned = new HashMap<>();
+    private final TreeMap<Long, List<Request>> requests = new TreeMap<>();
+
+    /** A line in which a server names another one that has just done something: asked for a sync, or become a master. */
+    private record Request(LoggedServer by, RemarkKind kind, NodeAddress about) {}
+
+    private IdentityLinks(List<LoggedServer> servers) {
+        this.servers = servers;
+    }
+
+    /** @param described the reply to CLUSTER NODES, or an empty one */
+    static Identities find(List<LoggedServer> servers, ClusterTopology described) {
+        IdentityLinks links = new IdentityLinks(servers);
+        Identities identities = links.identities;
+        for (ClusterNode node : described.nodes()) {
+            if (!node.address().host().isEmpty()) {
+                identities.link(identities.withId(node.id().value()), identities.at(node.address()));
+            }
+        }
+        servers.forEach(links::linkOwnNames);
+        servers.forEach(server -> server.remarks().forEach(remark -> links.collect(server, remark)));
+        servers.forEach(links::linkByPort);
+        // a link can make another one provable
+        for (int round = 0; round < 2; round++) {
+            servers.forEach(links::linkByMessages);
+        }
+        identities.makeNamesUnique();
+        return identities;
+    }
+
+    private void linkOwnNames(LoggedServer server) {
+        identities.of(server);
+        if (server.id != null) {
+            identities.link(identities.of(server), identities.withId(server.id));
+        }
+        if (!server.ip.isEmpty()
+                && server.port != 0
+                && identities.of(server).addresses.isEmpty()) {
+            linkTo(server, new NodeAddress(server.ip, server.port, 0));
+        }
+    }
+
+    private void collect(LoggedServer server, Remark remark) {
+        switch (remark.kind()) {
+            case OWN_REPLICATION_ID -> replicationIds.put(remark.subject(), server);
+            case VOTED ->
+                candidates
+                        .computeIfAbsent(remark.number(), none -> new HashSet<>())
+                        .add(remark.subject());
+            case CONNECTS, ASKED, REPLICA_LOST, TOLD_TO_FOLLOW ->
+                Identities.address(remark.subject()).ifPresent(address -> mention(server, remark, address));
+            case EVENT -> remark.event().subject().ifPresent(address -> mention(server, remark, address));
+            default -> {}
+        }
+        if (remark.subject().length() == NodeId.LENGTH) {
+            // Valkey writes the address behind an id
+            for (Matcher both = ID_WITH_ADDRESS.matcher(remark.quote().text()); both.find(); ) {
+                Identity node = identities.withId(both.group(1));
+                identities.at(both.group(2)).ifPresent(address -> identities.link(node, address));
+            }
+        }
+    }
+
+    private void mention(LoggedServer server, Remark remark, NodeAddress address) {
+        mentioned.computeIfAbsent(server, none -> new HashSet<>()).add(address);
+        if (remark.kind() == RemarkKind.ASKED || remark.isEvent("+promoted-slave")) {
+            requests.computeIfAbsent(remark.micros(), none -> new ArrayList<>())
+                    .add(new Request(server, remark.kind(), address));
+        }
+        Matcher sentinel = SENTINEL.matcher(remark.other());
+        if (remark.kind() == RemarkKind.EVENT && sentinel.matches()) {
+            identities.link(identities.withId(sentinel.group(1)), identities.at(address));
+        }
+    }
+
+    /** Gives a server the only address with its port. Servers on different hosts usually share the default port, so that one proves something only on a single host. */
+    private void linkByPort(LoggedServer server) {
+        List<NodeAddress> all =
+                mentioned.values().stream().flatMap(Set::stream).distinct().toList();
+        List<NodeAddress> withPort =
+                all.stream().filter(address -> address.port() == server.port).toList();
+        boolean isOneHost =
+                all.size() > 1 && all.stream().map(NodeAddress::host).distinct().count() == 1;
+        if (withPort.size() == 1
+                && identities.of(server).addresses.isEmpty()
+                && servers.stream().filter(other -> other.port == server.port).count() == 1
+                && !mentioned.getOrDefault(server, Set.of()).contains(withPort.getFirst())
+                && (server.port % 10_000 != DEFAULT_PORT || isOneHost)) {
+            linkTo(server, withPort.getFirst());
+        }
+    }
+
+    private void linkByMessages(LoggedServer server) {
+        NodeAddress master = null;
+        Remark previous = null;
+        Set<String> failed = new HashSet<>();
+        for (Remark remark : server.remarks()) {
+            switch (remark.kind()) {
+                case CONNECTS -> {
+                    master = Identities.address(remark.subject()).orElse(null);
+                    if (master != null && previous != null && previous.kind() == RemarkKind.FOLLOWS) {
+                        identities.link(identities.withId(previous.subject()), identities.at(master));
+                    }
+                }
+                case STARTING, FOLLOWS, WON, TAKEOVER -> master = null;
+                case FULL_SYNC, MASTER_ID, SYNCED_PARTIALLY -> linkSync(server, remark, master);
+                case AGREED, TOLD -> failed.add(remark.subject());
+                case CLEARED -> failed.remove(remark.subject());
+                case FAILOVER_REQUESTED, FAILOVER_FORCED, HANDED_OVER -> failed.add("");
+                case DELAYED, ELECTION -> linkFailedMaster(master, failed);
+                case EPOCH -> linkOnly(server, candidates.getOrDefault(remark.number(), Set.of()));
+                case TOLD_TO_LEAD -> linkPromoted(server, remark);
+                case EVENT -> linkOwnVote(server, previous, remark);
+                default -> {}
+            }
+            previous = remark.kind() == RemarkKind.MASTER_LOST || remark.isEvent("+new-epoch") ? previous : remark;
+        }
+    }
+
+    /** The replication id tells whose log is that of the master. The master's log tells the address of the replica, and the other way round. */
+    private void linkSync(LoggedServer replica, Remark sync, @Nullable NodeAddress master) {
+        if (master == null) {
+            return;
+        }
+        LoggedServer owner = replicationIds.get(sync.subject());
+        if (owner != null && owner != replica) {
+            linkTo(owner, master);
+        }
+        List<Request> asked = near(sync, RemarkKind.ASKED);
+        only(asked.stream()
+                        .filter(one -> identities.at(one.about()) == identities.of(replica))
+                        .map(Request::by))
+                .ifPresent(log -> linkTo(log, master));
+        only(asked.stream()
+                        .filter(one -> identities.of(one.by()) == identities.at(master))
+                        .map(Request::about))
+                .ifPresent(address -> linkTo(replica, address));
+    }
+
+    /** Unless a client has asked for it, a replica stands for election only if its master has failed. */
+    private void linkFailedMaster(@Nullable NodeAddress master, Set<String> failed) {
+        if (master != null && failed.size() == 1 && !failed.contains("")) {
+            identities.link(identities.withId(failed.iterator().next()), identities.at(master));
+        }
+    }
+
+    private void linkPromoted(LoggedServer server, Remark order) {
+        if (order.other().contains(" name=sentinel-")
+                && identities.of(server).addresses.isEmpty()) {
+            only(near(order, RemarkKind.EVENT).stream().map(Request::about))
+                    .ifPresent(address -> linkTo(server, address));
+        }
+    }
+
+    /** A Sentinel that tries a failover votes for itself at once. */
+    private void linkOwnVote(LoggedServer sentinel, @Nullable Remark previous, Remark vote) {
+        String candidate = vote.other().split(" ", 2)[0];
+        if (vote.isEvent("+vote-for-leader")
+                && candidate.matches("[0-9a-f]{40}")
+                && previous != null
+                && previous.isEvent("+try-failover")
+                && vote.micros() - previous.micros() < SAME_MOMENT_MICROS / 10) {
+            linkOnly(sentinel, Set.of(candidate));
+        }
+    }
+
+    private void linkOnly(LoggedServer server, Set<String> ids) {
+        only(ids.stream()).ifPresent(id -> identities.link(identities.of(server), identities.withId(id)));
+    }
+
+    private void linkTo(LoggedServer server, NodeAddress address) {
+        if (server.port == 0 || server.port == address.port()) {
+            identities.link(identities.of(server), identities.at(address));
+        }
+    }
+
+    private List<Request> near(Remark remark, RemarkKind kind) {
+        return requests
+                .subMap(remark.micros() - SAME_MOMENT_MICROS, remark.micros() + SAME_MOMENT_MICROS)
+                .values()
+                .stream()
+                .flatMap(List::stream)
+                .filter(request -> request.kind() == kind)
+                .toList();
+    }
+
+    private static <T> Optional<T> only(Stream<T> values) {
+        List<T> distinct = values.distinct().limit(2).toList();
+        return distinct.size() == 1 ? Optional.of(distinct.getFirst()) : Optional.empty();
+    }
+}

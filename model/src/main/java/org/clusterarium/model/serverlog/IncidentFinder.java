@@ -1,0 +1,181 @@
+package org.clusterarium.model.serverlog;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.model.serverlog.Claim.Kind;
+
+/** Derives the incidents of a deployment from the entries of its logs: what came of each, why, and which lines prove it. */
+final class IncidentFinder {
+    /** Outcomes that begin further apart are separate incidents. */
+    private static final long MAX_GAP_MICROS = 60 * Entries.SECOND;
+
+    private final Entries entries;
+    private final List<Absence> absences;
+    private final List<Promotion> promotions;
+    private final Failovers failovers;
+    private final Obstacles obstacles;
+    private final List<Draft> drafts = new ArrayList<>();
+
+    private IncidentFinder(Entries entries) {
+        this.entries = entries;
+        absences = AbsenceFinder.find(entries);
+        promotions = Promotion.find(entries);
+        failovers = new Failovers(entries, absences);
+        obstacles = new Obstacles(entries);
+    }
+
+    /** All incidents, the worst first. Equally bad ones are ordered from the newest to the oldest. */
+    static List<LogIncident> find(Entries entries) {
+        return new IncidentFinder(entries).incidents();
+    }
+
+    private List<LogIncident> incidents() {
+        promotions.forEach(promotion -> drafts.add(failovers.explain(promotion)));
+        DataLoss losses = new DataLoss(entries);
+        for (Absence absence : absences) {
+            if (!failovers.isReplaced(absence)) {
+                drafts.add(losses.after(absence).orElseGet(() -> explain(absence)));
+            }
+        }
+        ClusterOutages.find(entries).forEach(outage -> drafts.add(explain(outage)));
+        drafts.addAll(obstacles.others(promotions));
+        drafts.addAll(ServerTroubles.find(entries));
+        addElections();
+        return grouped();
+    }
+
+    private Draft explain(Absence absence) {
+        Kind result;
+        if (absence.end == null) {
+            result = absence.isOfMaster ? Kind.MASTER_LOST : Kind.SERVER_LOST;
+        } else {
+            result = absence.isOfMaster ? Kind.MASTER_WAS_DOWN : Kind.SERVER_WAS_DOWN;
+        }
+        Draft draft = new Draft(Claim.of(result, absence.server, witness(absence)), absence.startMicros())
+                .because(absence, entries);
+        obstacles.addTo(draft, absence);
+        if (absence.end != null && absence.end.is(RemarkKind.READY)) {
+            absence.processEndMicros()
+                    .ifPresent(ended ->
+                            draft.notes.add(Claim.of(Kind.DOWN_FOR, absence.server, absence.endMicros() - ended)));
+        }
+        return draft;
+    }
+
+    /** The server that reported an absence, if nothing else proves it. The witness may have been the one that was cut off. */
+    private String witness(Absence absence) {
+        Entry report = absence.report;
+        if (report == null || absence.hasProcessEnded()) {
+            return "";
+        }
+        return (report.is(RemarkKind.TOLD)
+                        ? entries.identities.withId(report.remark().other())
+                        : report.by())
+                .name();
+    }
+
+    private Draft explain(ClusterOutages.Outage outage) {
+        List<ClusterOutages.Period> lasting = outage.lasting();
+        ClusterOutages.Period period = lasting.isEmpty() ? outage.longest() : lasting.getFirst();
+        Entry start = period.start();
+        String nodes =
+                lasting.stream().map(one -> one.start().by().name()).sorted().collect(Collectors.joining(", "));
+        Draft draft = new Draft(
+                lasting.isEmpty()
+                        ? Claim.of(Kind.CLUSTER_WAS_DOWN, start.by(), period.micros())
+                        : new Claim(Kind.CLUSTER_STAYS_DOWN, nodes, "", lasting.size()),
+                outage.startMicros());
+        List<Absence> away = absences.stream()
+                .filter(one -> one.startMicros() <= start.micros() + Entries.SECOND
+                        && start.micros() - Entries.SECOND <= one.endMicros())
+                .filter(one -> one.isOfMaster || one.server == start.by() || isMarkedBefore(one, start))
+                .filter(one -> promotions.stream()
+                        .noneMatch(earlier -> earlier.former == one.server
+                                && earlier.micros() >= one.startMicros()
+                                && earlier.micros() < start.micros() - Entries.SECOND))
+                .toList();
+        if (ClusterOutages.isWithoutFailedNode(entries, start)
+                && away.stream().noneMatch(one -> one.server == start.by())) {
+            boolean isProven = away.size() > 1
+                    || entries.of(start.by(), start.micros(), start.micros() + Entries.SECOND)
+                            .anyMatch(entry -> entry.is(RemarkKind.IN_MINORITY));
+            draft.because(Claim.of(isProven ? Kind.NO_MAJORITY : Kind.MINORITY_OR_SLOT, start.by()), start);
+        }
+        away.forEach(absence -> draft.because(absence, entries));
+        away.stream()
+                .filter(absence -> !failovers.isReplaced(absence))
+                .forEach(absence -> obstacles.addTo(draft, absence));
+        Stream.of(start, period.end()).filter(Objects::nonNull).forEach(draft.evidence::add);
+        return draft;
+    }
+
+    /** Whether the node has learned of this failure just before it declared the cluster down. Only the failure of a master has that effect. */
+    private boolean isMarkedBefore(Absence absence, Entry clusterDown) {
+        return entries.of(clusterDown.by(), clusterDown.micros() - Entries.SECOND / 4, clusterDown.micros())
+                .anyMatch(entry -> entry.is(RemarkKind.AGREED, RemarkKind.TOLD)
+                        && entry.remark().subject().equals(absence.server.id));
+    }
+
+    /** A vote does not prove a promotion. It is told if no log has the result. */
+    private void addElections() {
+        Set<String> told = new HashSet<>();
+        for (Entry vote : entries.all()) {
+            if (vote.is(RemarkKind.VOTED)) {
+                Identity candidate = entries.identities.withId(vote.remark().subject());
+                boolean isDecided = entries.hasLineBefore(candidate, vote.micros())
+                        || promotions.stream()
+                                .anyMatch(one -> one.successor == candidate
+                                        && Math.abs(one.micros() - vote.micros()) < MAX_GAP_MICROS);
+                if (!isDecided
+                        && told.add(vote.remark().subject() + vote.remark().number())) {
+                    drafts.add(election(candidate, vote));
+                }
+            }
+        }
+    }
+
+    private Draft election(Identity candidate, Entry vote) {
+        Draft draft =
+                new Draft(Claim.of(Kind.ELECTION_SEEN, candidate, vote.by().name()), vote.micros());
+        draft.evidence.add(vote);
+        return draft;
+    }
+
+    private List<LogIncident> grouped() {
+        drafts.sort(Comparator.comparingLong(draft -> draft.startMicros));
+        List<LogIncident> incidents = new ArrayList<>();
+        int from = 0;
+        for (int i = 1; i <= drafts.size(); i++) {
+            if (i == drafts.size() || drafts.get(i).startMicros - drafts.get(i - 1).startMicros > MAX_GAP_MICROS) {
+                incidents.add(incident(drafts.subList(from, i)));
+                from = i;
+            }
+        }
+        return incidents.reversed().stream()
+                .sorted(Comparator.comparing(
+                        incident -> incident.outcomes().getFirst().result().kind()))
+                .toList();
+    }
+
+    private static LogIncident incident(List<Draft> drafts) {
+        return new LogIncident(
+                drafts.getFirst().startMicros,
+                drafts.stream()
+                        .sorted(Comparator.comparing(draft -> draft.result.kind()))
+                        .map(Draft::outcome)
+                        .toList(),
+                drafts.stream()
+                        .flatMap(draft -> draft.evidence.stream())
+                        .map(Entry::evidence)
+                        .distinct()
+                        .sorted(Comparator.comparingLong(LogIncident.Evidence::micros)
+                                .thenComparingLong(line -> line.quote().line()))
+                        .toList());
+    }
+}

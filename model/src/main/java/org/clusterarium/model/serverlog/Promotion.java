@@ -1,0 +1,106 @@
+package org.clusterarium.model.serverlog;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A replica became a master. Several logs may tell the same promotion, each with other details. */
+final class Promotion {
+    /** Sentinels learn of a promotion at different times. */
+    private static final long SAME_MICROS = 60 * Entries.SECOND;
+
+    private static final Pattern SWITCH = Pattern.compile("(\\S+) (\\S+) (\\d{1,5}) \\S+ \\d+");
+    private static final Pattern OF_MASTER = Pattern.compile(".* @ (\\S+) (\\S+) (\\d{1,5})");
+
+    final Identity successor;
+    final List<Entry> evidence = new ArrayList<>();
+
+    /** Null if no line names it. */
+    @Nullable
+    Identity former;
+
+    /** What Sentinels call the master; empty without Sentinels. */
+    String masterName = "";
+
+    private Promotion(Identity successor) {
+        this.successor = successor;
+    }
+
+    long micros() {
+        return evidence.getFirst().micros();
+    }
+
+    /** All promotions that the logs prove, in order of time. */
+    static List<Promotion> find(Entries entries) {
+        List<Promotion> found = new ArrayList<>();
+        Identities identities = entries.identities;
+        for (Entry entry : entries.all()) {
+            Remark remark = entry.remark();
+            switch (entry.kind()) {
+                case WON, TAKEOVER, TOLD_TO_LEAD -> add(found, entry.by(), entry.master(), entry);
+                case REPLACED ->
+                    add(found, identities.withId(remark.other()), identities.withId(remark.subject()), entry);
+                case FOLLOWS -> addIfElected(found, entries, entry);
+                case EVENT -> addEvent(found, identities, entry);
+                default -> {}
+            }
+        }
+        return found;
+    }
+
+    /** A master also follows another node when it has given away its last slot. So only a request to hand over makes that line a proof. */
+    private static void addIfElected(List<Promotion> found, Entries entries, Entry follows) {
+        Identity successor = entries.identities.withId(follows.remark().subject());
+        boolean wasAsked = entries.of(follows.by(), follows.micros() - 10 * Entries.SECOND, follows.micros())
+                .anyMatch(entry -> entry.is(RemarkKind.HANDOVER_REQUESTED)
+                        && entry.remark().subject().equals(follows.remark().subject()));
+        if (wasAsked) {
+            add(found, successor, follows.by(), follows);
+        }
+    }
+
+    private static void addEvent(List<Promotion> found, Identities identities, Entry entry) {
+        boolean isSwitch = entry.remark().isEvent("+switch-master");
+        Matcher parts = (isSwitch ? SWITCH : OF_MASTER).matcher(entry.remark().other());
+        if ((isSwitch || entry.remark().isEvent("+promoted-slave")) && parts.matches()) {
+            Identity former =
+                    identities.at(parts.group(2) + ":" + parts.group(3)).orElse(null);
+            identities
+                    .subjectOf(entry.remark())
+                    .filter(successor -> successor != former)
+                    .ifPresent(successor -> add(found, successor, former, entry).masterName = parts.group(1));
+        }
+    }
+
+    private static Promotion add(List<Promotion> found, Identity successor, @Nullable Identity former, Entry entry) {
+        for (Promotion known : found.reversed()) {
+            if (entry.micros() - known.micros() > SAME_MICROS) {
+                break;
+            } else if (known.isToldAgain(successor, entry)) {
+                // a replica may still follow an earlier master than the one that Sentinels replace
+                known.former =
+                        known.former == null || former != null && entry.is(RemarkKind.EVENT) ? former : known.former;
+                if (known.evidence.stream().noneMatch(one -> one.kind() == entry.kind())) {
+                    known.evidence.add(entry);
+                }
+                return known;
+            } else if (known.former == successor) {
+                break;
+            }
+        }
+        Promotion promotion = new Promotion(successor);
+        promotion.former = former;
+        promotion.evidence.add(entry);
+        found.add(promotion);
+        return promotion;
+    }
+
+    /** A server logs each of its own promotions once, and before any other server does. */
+    private boolean isToldAgain(Identity otherSuccessor, Entry entry) {
+        boolean isSecondOwnLine =
+                entry.by() == successor && evidence.stream().anyMatch(known -> known.by() == successor);
+        return otherSuccessor == successor && !isSecondOwnLine;
+    }
+}

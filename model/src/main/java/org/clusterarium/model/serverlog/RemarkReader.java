@@ -1,0 +1,87 @@
+package org.clusterarium.model.serverlog;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.clusterarium.model.topology.NodeId;
+
+/** Finds the kind of a log message. Most lines of a log are routine, so a message is first compared with the beginnings that share its first letter. */
+final class RemarkReader {
+    private record Beginning(String text, RemarkKind kind) {}
+
+    private static final Map<Character, List<Beginning>> BY_FIRST_LETTER = Stream.of(RemarkKind.values())
+            .flatMap(kind -> kind.beginnings.stream().map(text -> new Beginning(text, kind)))
+            .collect(Collectors.groupingBy(beginning -> beginning.text().charAt(0)));
+
+    /** The beginnings of warnings that healthy servers write, and of those that only accompany a line which is understood. */
+    private static final List<String> ROUTINE = List.of(
+            "WARNING overcommit_memory",
+            "WARNING Memory overcommit",
+            "WARNING you have Transparent",
+            "WARNING You have Transparent",
+            "WARNING: The TCP backlog",
+            "WARNING: Redis does not require auth",
+            "Warning: no config file",
+            "WARNING supervised by",
+            "WARNING: Changing databases number",
+            "Configuration loaded",
+            "Server initialized",
+            "Server started",
+            "systemd supervision",
+            "You requested maxclients",
+            "Server can't set maximum open files",
+            "Current maximum open files",
+            "configEpoch set to",
+            "New configEpoch set",
+            "configEpoch updated after importing",
+            "CONFIG REWRITE executed",
+            "Next failover delay",
+            "Received replication offset",
+            "All master replication stream",
+            "Currently unable to failover: Waiting",
+            "Cluster is currently down: At least one",
+            "Connection with replica client id",
+            "Connection with slave client id",
+            "Diskless rdb transfer, done",
+            "Failover target",
+            "Master did not respond to command during SYNC",
+            "Failed to read response from the server",
+            "Error reply to PING from",
+            "Error condition on socket for SYNC: Connection reset",
+            "Removing the pid file",
+            "DB saved on disk");
+
+    private RemarkReader() {}
+
+    /**
+     * Parses a log line; empty if it is routine.
+     *
+     * @param number of the line in its file
+     */
+    static Optional<Remark> read(LogLine line, String file, long number) {
+        String message = line.message();
+        if (message.isEmpty()) {
+            return Optional.empty();
+        }
+        for (Beginning beginning : BY_FIRST_LETTER.getOrDefault(message.charAt(0), List.of())) {
+            if (message.startsWith(beginning.text())) {
+                Optional<Remark> remark =
+                        beginning.kind().parse(line, beginning.text().length(), file, number);
+                if (remark.isPresent()) {
+                    return remark;
+                }
+            }
+        }
+        if (!line.isWarning()
+                || message.startsWith(" voted for ", NodeId.LENGTH)
+                || ROUTINE.stream().anyMatch(message::startsWith)) {
+            return Optional.empty();
+        }
+        boolean isDiskFull = message.contains("No space left on device") || message.contains("Disk quota exceeded");
+        RemarkKind kind = isDiskFull ? RemarkKind.DISK_FULL : RemarkKind.NOT_UNDERSTOOD;
+        return Optional.of(
+                new Remark(line.role(), line.micros(), kind, "", "", 0, new LogQuote(file, number, message)));
+    }
+}

@@ -1,0 +1,139 @@
+package org.clusterarium.model.serverlog;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.clusterarium.model.serverlog.Claim.Kind;
+
+/** Finds what goes wrong at a server that keeps running: a full disk, replication that fails, TILT, and host names that do not resolve. */
+final class ServerTroubles {
+    /** Lines of one kind that are further apart belong to separate troubles. */
+    private static final long MAX_GAP_MICROS = 600 * Entries.SECOND;
+
+    private static final int MIN_REPEATED_SYNCS = 3;
+
+    private final Entries entries;
+    private final List<Draft> found = new ArrayList<>();
+
+    private ServerTroubles(Entries entries) {
+        this.entries = entries;
+    }
+
+    static List<Draft> find(Entries entries) {
+        ServerTroubles troubles = new ServerTroubles(entries);
+        entries.byServer().forEach(troubles::read);
+        return troubles.found;
+    }
+
+    private void read(List<Entry> own) {
+        addEach(own, RemarkKind.DISK_FULL, Kind.CANNOT_WRITE, Kind.DISK_FULL);
+        addEach(own, RemarkKind.LOGIN_REFUSED, Kind.CANNOT_SYNC, Kind.LOGIN_REFUSED);
+        addEach(own, RemarkKind.UNRESOLVED, Kind.NAME_UNUSABLE, Kind.UNRESOLVED);
+        addEach(own, RemarkKind.FORMAT_UNKNOWN, Kind.CANNOT_SYNC, Kind.FORMAT_UNKNOWN);
+        series(
+                        own,
+                        entry -> entry.remark().isEvent("+tilt"),
+                        entry -> entry.remark().isEvent("-tilt"))
+                .forEach(this::addTilt);
+        // a restart or another master is reason enough for one more full sync
+        series(own, entry -> entry.is(RemarkKind.FULL_SYNC), ServerTroubles::explainsSync)
+                .forEach(this::addSyncs);
+        series(own, entry -> entry.is(RemarkKind.BUFFER_FULL), entry -> false).forEach(this::addDroppedReplicas);
+    }
+
+    private static boolean explainsSync(Entry entry) {
+        return entry.is(RemarkKind.STARTING, RemarkKind.FOLLOWS, RemarkKind.TOLD_TO_FOLLOW, RemarkKind.REFUSED);
+    }
+
+    private void addEach(List<Entry> own, RemarkKind line, Kind result, Kind cause) {
+        for (List<Entry> series : series(own, entry -> entry.is(line), entry -> false)) {
+            Entry first = series.getFirst();
+            Draft draft = new Draft(Claim.of(result, first.by()), first.micros());
+            for (Entry entry : series) {
+                draft.because(
+                        new Claim(
+                                cause,
+                                first.by().name(),
+                                entry.remark().subject(),
+                                entry.remark().number()),
+                        entry);
+            }
+            draft.evidence.add(series.getLast());
+            found.add(draft);
+        }
+    }
+
+    private void addTilt(List<Entry> series) {
+        Entry first = series.getFirst();
+        Optional<Entry> end = entries.of(
+                        first.by(), series.getLast().micros(), series.getLast().micros() + MAX_GAP_MICROS)
+                .filter(entry -> entry.remark().isEvent("-tilt") || entry.is(RemarkKind.STARTING))
+                .findFirst()
+                .filter(entry -> entry.is(RemarkKind.EVENT));
+        long micros = end.map(exit -> exit.micros() - first.micros()).orElse(0L);
+        Draft draft =
+                Draft.of(Claim.of(Kind.SENTINEL_IDLE, first.by(), micros), Claim.of(Kind.TILT, first.by()), first);
+        end.ifPresent(draft.evidence::add);
+        found.add(draft);
+    }
+
+    private void addSyncs(List<Entry> series) {
+        if (series.size() < MIN_REPEATED_SYNCS) {
+            return;
+        }
+        Entry first = series.getFirst();
+        Draft draft = new Draft(Claim.of(Kind.SYNCS_REPEAT, first.by(), series.size()), first.micros());
+        entries.between(first.micros(), series.getLast().micros()).forEach(entry -> {
+            if (entry.is(RemarkKind.BUFFER_FULL) && entry.by() == first.master()) {
+                draft.because(Claim.of(Kind.BUFFER_FULL, entry.by()), entry);
+            } else if (entry.is(RemarkKind.FORMAT_UNKNOWN) && entry.by() == first.by()) {
+                draft.because(
+                        Claim.of(Kind.FORMAT_UNKNOWN, entry.by(), entry.remark().number()), entry);
+            } else if (entry.is(RemarkKind.DISK_FULL) && (entry.by() == first.by() || entry.by() == first.master())) {
+                draft.because(Claim.of(Kind.DISK_FULL, entry.by()), entry);
+            }
+        });
+        draft.evidence.addAll(List.of(first, series.get(1), series.getLast()));
+        found.add(draft);
+    }
+
+    /** The master's side of repeated full syncs, for logs without that of the replica. */
+    private void addDroppedReplicas(List<Entry> series) {
+        Entry first = series.getFirst();
+        long last = series.getLast().micros();
+        boolean isToldByReplica = entries.between(first.micros(), last)
+                        .filter(entry -> entry.is(RemarkKind.FULL_SYNC) && entry.master() == first.by())
+                        .count()
+                >= MIN_REPEATED_SYNCS;
+        List<Entry> copies = entries.of(first.by(), first.micros() - MAX_GAP_MICROS, last + 10 * Entries.SECOND)
+                .filter(entry -> entry.is(RemarkKind.COPY_BEGINS))
+                .toList();
+        if (!isToldByReplica && copies.size() >= 2) {
+            Draft draft = Draft.of(
+                    Claim.of(Kind.SYNCS_REPEAT, first.by(), copies.size()),
+                    Claim.of(Kind.BUFFER_FULL, first.by()),
+                    first);
+            draft.evidence.addAll(List.of(copies.getFirst(), copies.getLast()));
+            found.add(draft);
+        }
+    }
+
+    /** Groups the wanted entries. A long gap begins a new group, and so does an entry that {@code ends} accepts. */
+    private static List<List<Entry>> series(List<Entry> own, Predicate<Entry> wanted, Predicate<Entry> ends) {
+        List<List<Entry>> groups = new ArrayList<>();
+        boolean isOpen = false;
+        for (Entry entry : own) {
+            if (wanted.test(entry)) {
+                if (!isOpen || entry.micros() - groups.getLast().getLast().micros() > MAX_GAP_MICROS) {
+                    groups.add(new ArrayList<>());
+                }
+                groups.getLast().add(entry);
+                isOpen = true;
+            } else if (ends.test(entry)) {
+                isOpen = false;
+            }
+        }
+        return groups;
+    }
+}

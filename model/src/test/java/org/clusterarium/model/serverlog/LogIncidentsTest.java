@@ -1,0 +1,182 @@
+package org.clusterarium.model.serverlog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The results and causes that {@link LogReading} finds. Each line is written as seconds, role, level and message. */
+class LogIncidentsTest {
+    private static final String A = "a".repeat(40);
+    private static final String B = "b".repeat(40);
+    private static final String C = "c".repeat(40);
+    private static final String START =
+            "0 M * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n0 M * Running mode=cluster, port=7000.\n"
+                    + "0 M * Node configuration loaded, I'm " + A
+                    + "\n0 M * IP address for this node updated to 10.0.0.1\n0 M * Ready to accept connections\n";
+    private static final String FAIL = "20 M * Marking node " + A + " as failing (quorum reached).\n";
+    private static final String CLEAR =
+            "30 M * Clear FAIL state for node " + A + ": master without slots is reachable again.\n";
+
+    static Stream<Arguments> cases() {
+        return Stream.of(
+                of(
+                        "MASTER_WAS_DOWN HUNG",
+                        START + "30 M * Configuration change detected. Reconfiguring myself as a replica of " + B,
+                        FAIL + CLEAR),
+                of(
+                        "MASTER_WAS_DOWN CUT_OFF",
+                        START + "20 M # Cluster state changed: fail\n33 M * Cluster state changed: ok",
+                        FAIL + CLEAR),
+                of(
+                        "MASTER_LOST SHUT_DOWN",
+                        START + "9 M # User requested shutdown...\n9 M # Redis is now ready to exit, bye bye..."),
+                of("MASTER_LOST CRASHED", START + "9 M # Redis 7.0.15 crashed by signal: 11, si_code: 1"),
+                of("MASTER_LOST VANISHED", START, FAIL),
+                of("SERVER_LOST UNKNOWN", FAIL),
+                of(
+                        "FAILOVER REQUESTED",
+                        "1 S # Manual failover user request accepted.\n2 S # Failover election won: I'm the new master."),
+                of(
+                        "FAILOVER FORCED",
+                        "1 S # Forced failover user request accepted.\n2 S # Failover election won: I'm the new master."),
+                of("FAILOVER TAKEN_OVER", "1 S # Taking over the master (user request)."),
+                of("FAILOVER UNKNOWN", "2 S # Failover election won: I'm the new master."),
+                of(
+                        "FAILOVER SENTINEL_REQUESTED",
+                        "1 X # Executing user requested FAILOVER of 'shop'\n3 X # +switch-master shop 10.0.0.1 6379 10.0.0.2 6379"),
+                of("ELECTION_SEEN UNKNOWN", "1 M # Failover auth granted to " + C + " for epoch 7"),
+                of("CLUSTER_STAYS_DOWN MINORITY_OR_SLOT", START + "20 M # Cluster state changed: fail"),
+                of(
+                        "MASTER_LOST NOT_RUNNING TOO_OLD",
+                        "1 S * Connecting to MASTER 10.0.0.1:7000\n1 S # Error condition on socket for SYNC: Connection refused\n"
+                                + "9 S # Currently unable to failover: Disconnected from master for longer than allowed."),
+                of(
+                        "MASTER_LOST NO_GOOD_REPLICA UNKNOWN",
+                        "1 X # +sdown master shop 10.0.0.1 6379\n1 X # +odown master shop 10.0.0.1 6379 #quorum 2/2\n"
+                                + "2 X # -failover-abort-no-good-slave master shop 10.0.0.1 6379"),
+                of("EMPTY_MASTER KILLED RESTARTED_EMPTY", START + START.replace("0 M", "9 M")),
+                of(
+                        "MASTER_WAS_DOWN KILLED",
+                        START
+                                + "9 M * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n9 M * DB loaded from append only file: 0.1 seconds\n9 M * Ready to accept connections"),
+                of(
+                        "SYNCS_REPEAT UNKNOWN",
+                        IntStream.of(1, 20, 40)
+                                .mapToObj(at -> at + " S * Full resync from master: " + A + ":1\n")
+                                .collect(Collectors.joining())),
+                of("CANNOT_WRITE DISK_FULL", START + "5 C # Write error saving DB on disk: No space left on device"),
+                of("SENTINEL_IDLE TILT", "1 X # +tilt #tilt mode entered\n31 X # -tilt #tilt mode exited"),
+                of("NAME_UNUSABLE UNRESOLVED", "1 X # Failed to resolve hostname 'redis-0.redis'"));
+    }
+
+    private static Arguments of(String expected, String... logs) {
+        return Arguments.of(expected, List.of(logs));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("cases")
+    void theWorstOutcomeHasItsCauses(String expected, List<String> logs) {
+        LogIncident.Outcome worst = read(logs).incidents().getFirst().outcomes().stream()
+                .filter(outcome -> outcome.result().kind() != Claim.Kind.CLUSTER_WAS_DOWN)
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(Stream.concat(Stream.of(worst.result()), worst.causes().stream())
+                        .map(claim -> claim.kind().name()))
+                .containsExactly(expected.split(" "));
+    }
+
+    @Test
+    void severalIncidentsAreListedWorstFirst() {
+        LogReport report = read(List.of("1 X # +switch-master shop 10.0.0.1 6379 10.0.0.2 6379\n"
+                + "150 X # +sdown sentinel " + B + " 10.0.0.3 26379 @ shop 10.0.0.2 6379\n"
+                + "160 X # -sdown sentinel " + B + " 10.0.0.3 26379 @ shop 10.0.0.2 6379"));
+
+        assertThat(report.incidents())
+                .extracting(incident -> incident.outcomes().getFirst().result().kind())
+                .containsExactly(Claim.Kind.FAILOVER, Claim.Kind.SERVER_WAS_DOWN);
+        assertThat(report.incidents().getLast().evidence())
+                .extracting(line -> line.quote().line())
+                .containsExactly(2L, 3L);
+    }
+
+    @Test
+    void warningsThatAreNotUnderstoodAreCounted() {
+        LogReport report = read(List.of(START + "5 M # Something new went wrong\n6 M * Something routine"));
+
+        assertThat(report.incidents()).isEmpty();
+        assertThat(report.gaps())
+                .contains(new LogGap.NotUnderstood(1, new LogQuote("a.log", 6, "Something new went wrong")));
+    }
+
+    @Test
+    void aReplicaOnTheDefaultPortIsNotTakenForItsMaster() {
+        LogReport report =
+                read(List.of("0 S * Running mode=standalone, port=6379.\n1 S * Connecting to MASTER 10.0.0.1:6379"));
+
+        assertThat(report.servers()).containsExactly("a.log");
+    }
+
+    @Test
+    void aMessageThatAHangingNodeReadsLateIsNoWrongClock() {
+        LogReport report = read(List.of(
+                START + "1 M * Marking node " + C + " as failing (quorum reached).",
+                "9 M * FAIL message received from " + A + " about " + C));
+
+        assertThat(report.gaps()).noneMatch(LogGap.ClockAhead.class::isInstance);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "7:X 04 Mar 10:00:0%1$d.100 # %2$s",
+                "[7] 04 Mar 10:00:0%1$d.100 # %2$s",
+                "2026-03-04 10:00:0%1$d.1 | 7:X 04 Mar 2026 10:00:0%1$d.100 # %2$s",
+                "2026/03/04 10:00:0%1$d [INFO] 7:X 04 Mar 2026 10:00:0%1$d.100 # %2$s",
+                "\u001b[36msentinel_1 |\u001b[0m 7:X 04 Mar 2026 10:00:0%1$d.100 # %2$s",
+                "Mar  4 10:00:0%1$d db1 redis[7]: %2$s",
+                "2026-03-04T10:00:0%1$d.100+00:00 db1 valkey[7]: %2$s",
+                "<132>1 2026-03-04T10:00:0%1$d.100Z db1 redis 7 - - %2$s",
+                "{\"pid\":7,\"role\":\"sentinel\",\"timestamp\":\"04 Mar 2026 10:00:0%1$d.100\",\"level\":\"warning\",\"message\":\"%2$s\"}",
+                "pid=7 role=sentinel timestamp=\"04 Mar 2026 10:00:0%1$d.100\" level=warning message=\"%2$s\""
+            })
+    void everyFormatTellsTheSameFailoverOfOneServer(String format) {
+        LogFile file = new LogFile("a.log", ZoneOffset.UTC, Instant.parse("2027-01-05T00:00:00Z"));
+        file.add(format.formatted(1, "+sdown master shop 192.0.2.1 6379"));
+        file.add(format.formatted(2, "+switch-master shop 192.0.2.1 6379 192.0.2.2 6379"));
+
+        LogReport report = LogReading.read("logs", List.of(file));
+
+        assertThat(report.servers()).hasSize(1);
+        LogIncident incident = report.incidents().getFirst();
+        assertThat(incident.outcomes().getFirst().result())
+                .isEqualTo(new Claim(Claim.Kind.FAILOVER, "192.0.2.2:6379", "192.0.2.1:6379", 0));
+        assertThat(incident.startMicros() / 1_000_000)
+                .isEqualTo(Instant.parse("2026-03-04T10:00:01Z").getEpochSecond());
+    }
+
+    private static LogReport read(List<String> logs) {
+        List<LogFile> files = new ArrayList<>();
+        for (String log : logs) {
+            LogFile file = new LogFile((char) ('a' + files.size()) + ".log", ZoneOffset.UTC, Instant.EPOCH);
+            log.lines()
+                    .map(line -> line.split(" ", 3))
+                    .forEach(parts -> file.add("1:%s 04 Mar 2026 %tT.000 %s"
+                            .formatted(parts[1], LocalTime.ofSecondOfDay(Integer.parseInt(parts[0])), parts[2])));
+            files.add(file);
+        }
+        return LogReading.read("logs", files);
+    }
+}
