@@ -474,6 +474,25 @@
 
   <profiles>
     <profile>
+      <id>random-order</id>
+      <properties>
+        <test.order>random</test.order>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <junit.jupiter.testmethod.order.default>org.junit.jupiter.api.MethodOrderer$Random</junit.jupiter.testmethod.order.default>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- a test that is named with -Dtest= also runs if it is slow -->
       <id>named-tests</id>
       <activation>

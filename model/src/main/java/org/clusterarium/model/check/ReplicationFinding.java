@@ -157,4 +157,22 @@ public sealed interface ReplicationFinding extends Finding {
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("NoAutomaticFailover")
     record NoAutomaticFailover(NodeId master) implements ReplicationFinding {}
+
+    /**
+     * The servers belong to a managed service. Their settings and their hosts were not checked.
+     *
+     * @param unasked replicas that their master reports as online, and that only it can reach
+     */
+    @Judgement(area = Area.REPLICATION, state = HealthState.HEALTHY, remedy = Remedy.DECIDE)
+    @WireName("ProviderFailsOver")
+    record ProviderFailsOver(List<NodeId> unasked) implements ReplicationFinding {
+        public ProviderFailsOver {
+            unasked = List.copyOf(unasked);
+        }
+    }
+
+    /** The nodes of this product answer as a cluster, but elect no master. A controller may do that, which the nodes cannot show. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
+    @WireName("NoElection")
+    record NoElection(String product) implements ReplicationFinding {}
 }

@@ -11,6 +11,7 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.NodeInfo.SyncStatistics;
+import org.clusterarium.model.parse.Platform;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -41,6 +42,7 @@ public record ServerState(
      * @param wantedReplicas {@code min-replicas-to-write}; 0 if it is off or unknown
      * @param hiddenKeys keys that the server holds, but shows in none of its slots; see {@link org.clusterarium.model.parse.KnownDefect#KEYS_HIDDEN}
      * @param repeatedImport a slot migration to this server that keeps failing
+     * @param lacksConfig whether it does not know CONFIG at all, as the servers of most managed services
      */
     public record Probes(
             long maxMemoryBytes,
@@ -48,7 +50,8 @@ public record ServerState(
             Set<WriteObstacle> obstacles,
             int wantedReplicas,
             long hiddenKeys,
-            Optional<RepeatedImport> repeatedImport) {
+            Optional<RepeatedImport> repeatedImport,
+            boolean lacksConfig) {
 
         public Probes {
             obstacles = Set.copyOf(obstacles);
@@ -166,6 +169,10 @@ public record ServerState(
     /** The current and the previous replication ID. */
     public Set<String> replicationIds() {
         return info.map(NodeInfo::histories).orElse(Set.of());
+    }
+
+    public Platform platform() {
+        return info.map(NodeInfo::platform).orElse(Platform.UNKNOWN);
     }
 
     /** The counters of full syncs. */

@@ -77,6 +77,11 @@ public sealed interface NodeReply {
         }
     }
 
+    /** Whether the server does not have the command: it is too old for it, or its operator or provider has taken it away. */
+    default boolean isUnknownCommand() {
+        return this instanceof Error error && error.message().startsWith("ERR unknown command");
+    }
+
     /** There was no answer: not connected, connection lost or time over. Whether the command was executed is unknown. */
     record Unreachable(String reason, TroubleKind kind) implements NodeReply {
         public static final Unreachable CLOSED =

@@ -14,6 +14,8 @@ public record Permission(String command, Purpose purpose) {
         /** Moving slots, adding and removing nodes, failing over. */
         OPERATE,
         /** Closing slots that were left open and moving keys one by one, on servers that otherwise use atomic slot migration. */
-        REPAIR
+        REPAIR,
+        /** No right can help: the server does not have the command, as on most managed services. */
+        NOT_OFFERED
     }
 }

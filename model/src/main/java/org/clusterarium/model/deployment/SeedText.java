@@ -4,22 +4,24 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 
 /**
  * Parses seed addresses typed by the user, separated by spaces, commas, semicolons or line breaks. Accepts {@code host:port}, {@code [::1]:7000} and {@code host}
- * (port 6379). Also accepts the URIs {@code redis://user:password@host:port} and {@code rediss://…} (IANA registration of the scheme). A database number in a URI is
+ * (port 6379). Also accepts the URIs {@code redis://user:password@host:port} and {@code rediss://…} (IANA registration of the scheme), and the same with {@code valkey}. A database number in a URI is
  * ignored: this application monitors servers, not databases.
  */
 public final class SeedText {
     public static final int DEFAULT_PORT = 6379;
 
     private static final int LARGEST_PORT = 65_535;
-    private static final String PLAIN = "redis://";
-    private static final String ENCRYPTED = "rediss://";
+    private static final Set<String> PLAIN = Set.of("redis", "valkey");
+    private static final Set<String> ENCRYPTED = Set.of("rediss", "valkeys");
 
     /** A URI with a separator before its last "@". Its parts would count as addresses, and an error would quote them. */
     private static final Pattern SPLIT_LOGIN = Pattern.compile("://[^\\s,;]*[\\s,;](?:(?!://)[^@])*+@");
@@ -69,10 +71,12 @@ public final class SeedText {
             seeds.add(address(word));
             return;
         }
-        boolean tls = word.startsWith(ENCRYPTED);
-        if (!tls && !word.startsWith(PLAIN)) {
-            throw new IllegalArgumentException("Addresses begin with " + PLAIN + " or " + ENCRYPTED + ", not with "
-                    + word.substring(0, scheme) + "://");
+        String name = word.substring(0, scheme).toLowerCase(Locale.ROOT);
+        boolean tls = ENCRYPTED.contains(name);
+        if (!tls && !PLAIN.contains(name)) {
+            throw new IllegalArgumentException(
+                    "Addresses begin with redis://, rediss://, valkey:// or valkeys://, not with "
+                            + word.substring(0, scheme) + "://");
         }
         encrypted |= tls;
         String rest = word.substring(scheme + "://".length());

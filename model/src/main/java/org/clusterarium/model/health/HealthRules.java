@@ -10,6 +10,7 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.Progress;
+import org.clusterarium.model.check.ProviderCheck;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
@@ -37,6 +38,7 @@ public final class HealthRules {
         if (evidence.wantsAdvice) {
             evidence.servers.ifPresent(known -> findings.addAll(BestPracticeCheck.check(known)));
         }
+        evidence.servers.ifPresent(known -> ProviderCheck.adapt(findings, known, evidence.sentinels));
         return findings;
     }
 

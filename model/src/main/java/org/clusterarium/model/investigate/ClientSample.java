@@ -1,5 +1,6 @@
 package org.clusterarium.model.investigate;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -23,12 +24,20 @@ public record ClientSample(long own, Map<String, CommandStatistics> commands, Li
 
     /** @param replies to {@link #QUESTIONS} */
     public static ClientSample parse(NodeAddress node, List<NodeReply> replies) {
-        long ownId = replies.getFirst() instanceof NodeReply.Int id ? id.value() : -1;
+        List<ClientConnection> clients = ClientConnection.parse(node, replies.get(2));
+        // Redis 4.0 has no CLIENT ID. There, our connection is the one whose last command is CLIENT
+        long ownId = replies.getFirst() instanceof NodeReply.Int id
+                ? id.value()
+                : clients.stream()
+                        .filter(client -> client.text("cmd").equals("client"))
+                        .min(Comparator.comparingLong(client -> client.number("idle")))
+                        .map(client -> client.number("id"))
+                        .orElse(-1L);
         return new ClientSample(
                 ownId,
                 CommandStatistics.parse(node, replies.get(1)).stream()
                         .collect(Collectors.toMap(CommandStatistics::command, Function.identity(), (one, same) -> one)),
-                ClientConnection.parse(node, replies.get(2)));
+                clients);
     }
 
     /**

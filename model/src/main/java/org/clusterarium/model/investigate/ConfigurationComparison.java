@@ -79,7 +79,9 @@ public record ConfigurationComparison(List<Option> options) {
             }
             return nodes.size() == 1
                     ? State.SAME
-                    : OWN.contains(name) || name.startsWith(ANNOUNCED) ? State.OWN : State.DIFFERS;
+                    : OWN.contains(name.replace(OLD_NAME, "replica")) || name.startsWith(ANNOUNCED)
+                            ? State.OWN
+                            : State.DIFFERS;
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -20,6 +21,16 @@ public final class CommandKeys {
     private static final int LAST = 4;
     private static final int STEP = 5;
 
+    /** Commands that carry values in the source's format, or read keys that they do not name. */
+    private static final Set<String> NEVER_REPLAYED =
+            Set.of("RESTORE", "RESTORE-ASKING", "SORT", "MOVE", "COPY", "EVAL", "EVALSHA");
+
+    /** Servers before 7.0 pass these on as they came. In the target, the key would live longer by the delay of the migration. */
+    private static final Set<String> RELATIVE_EXPIRY = Set.of("EXPIRE", "PEXPIRE", "SETEX", "PSETEX");
+
+    private static final Pattern DECIMAL = Pattern.compile("-?[0-9]+(\\.[0-9]+)?");
+
+    private final boolean hasKeepTtl;
     private final Map<String, Range> ranges = new HashMap<>();
     private final KeyPositions places;
     private final Set<String> ofTarget = new HashSet<>();
@@ -29,6 +40,8 @@ public final class CommandKeys {
 
     /** Creates the lookup from the COMMAND replies of source and target. */
     public CommandKeys(NodeReply source, NodeReply target) {
+        // ACL categories came with Redis 6.0, as KEEPTTL did
+        hasKeepTtl = source.items().stream().anyMatch(command -> command.items().size() > STEP + 1);
         places = KeyPositions.parse(source);
         for (NodeReply command : source.items()) {
             List<NodeReply> fields = command.items();
@@ -53,9 +66,22 @@ public final class CommandKeys {
         return fields.get(position) instanceof NodeReply.Int whole ? (int) whole.value() : 0;
     }
 
-    /** Whether the target can run the command. */
-    boolean isKnown(String name) {
-        return ofTarget.contains(name);
+    /** Whether the command has the same effect in the target as it had in the source. */
+    boolean canReplay(NodeCommand command, Replay.Expiring expiring) {
+        String name = command.name();
+        if (!ofTarget.contains(name) || NEVER_REPLAYED.contains(name) || RELATIVE_EXPIRY.contains(name)) {
+            return false;
+        } else if (!name.equals("SET")) {
+            return true;
+        } else if (command.size() == 3) {
+            // before 6.0, INCRBYFLOAT arrives as a SET, although the key has kept its expiry
+            return hasKeepTtl
+                    || expiring == Replay.Expiring.NOTHING
+                    || !DECIMAL.matcher(command.text(2)).matches();
+        }
+        return IntStream.range(3, command.size())
+                .mapToObj(command::text)
+                .noneMatch(option -> option.equalsIgnoreCase("EX") || option.equalsIgnoreCase("PX"));
     }
 
     /** The target has refused the command, for example because of an option that is too new. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.ReportedVersion;
 
 /**
@@ -38,6 +39,7 @@ public record Inventory(
         long expiringHashes,
         Optional<String> refusedReplication,
         Optional<String> refusedSwitch,
+        WriteStop writeStop,
         long backlogBytes,
         boolean isCountingReplicas,
         List<Clock> clocks,
@@ -65,6 +67,11 @@ public record Inventory(
      * @param evicts whether it deletes keys at the limit
      */
     public record Memory(String server, int slots, long dataBytes, long usedBytes, long mostBytes, boolean evicts) {}
+
+    /** Whether no master is too old for this. */
+    public boolean has(Ability ability) {
+        return versions.stream().noneMatch(ability::isMissingIn);
+    }
 
     public long allKeys() {
         return keys.values().stream().mapToLong(Long::longValue).sum();

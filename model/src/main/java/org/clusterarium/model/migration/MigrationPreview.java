@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.parse.Ability;
+import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.HashSlot;
 
 /**
@@ -40,15 +42,14 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
             notices.add(Notice.of(Kind.TARGET_NOT_EMPTY, to.name(), to.allKeys()));
         }
         for (Inventory side : List.of(from, to)) {
-            if (side.versions().stream().anyMatch(version -> !version.isAtLeast(7, 0))) {
-                notices.add(Notice.of(Kind.TOO_OLD, side.name(), side.products()));
-            }
+
             if (!isResumed && side.users().hasBackups()) {
                 notices.add(Notice.of(Kind.LEFT_READ_ONLY, side.name()));
             }
         }
         from.unnamedMaster().ifPresent(master -> notices.add(Notice.of(Kind.SOURCE_IS_REPLICA, from.name(), master)));
         clockAhead(to, from).or(() -> clockAhead(from, to)).ifPresent(notices::add);
+        age(from, to, notices);
         protection(from, to, notices);
         memory(from, to, notices);
         content(from, to, notices);
@@ -71,6 +72,26 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
             }
         }
         return Optional.empty();
+    }
+
+    private static void age(Inventory from, Inventory to, List<Notice> notices) {
+        if (from.versions().stream()
+                .anyMatch(version -> version.product() == ReportedVersion.Product.REDIS && !version.isAtLeast(4, 0))) {
+            notices.add(Notice.of(Kind.TOO_OLD, from.name(), from.products()));
+        } else if (!to.has(Ability.ABSOLUTE_RESTORE)) {
+            notices.add(Notice.of(Kind.TOO_OLD, to.name(), to.products()));
+        }
+        if (!from.writeStop().usesRights()) {
+            notices.add(Notice.of(Kind.NO_WAY_BACK, from.name(), from.products()));
+        }
+        if (!from.has(Ability.SCRIPT_EFFECTS)
+                && from.writeStop().isDueToScripts()
+                && from.refusedReplication().isEmpty()) {
+            notices.add(Notice.of(Kind.SCRIPT_KEYS, from.name()));
+        }
+        if (!from.libraries().isEmpty() && !to.has(Ability.FUNCTIONS)) {
+            notices.add(Notice.of(Kind.FUNCTIONS_MISSING, to.name(), to.products()));
+        }
     }
 
     private static void protection(Inventory from, Inventory to, List<Notice> notices) {
@@ -122,6 +143,15 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         if (to.layout().isCluster() && !from.layout().isCluster()) {
             notices.add(Notice.of(Kind.BECOMES_CLUSTER));
         }
+        if (from.writeStop().usesRights()) {
+            wayBack(from, to, notices);
+        }
+    }
+
+    private static void wayBack(Inventory from, Inventory to, List<Notice> notices) {
+        if (to.has(Ability.FUNCTIONS) && !from.has(Ability.FUNCTIONS)) {
+            notices.add(Notice.of(Kind.WAY_BACK_FUNCTIONS, from.name()));
+        }
         if (to.hasFieldExpiry() && !from.hasFieldExpiry()) {
             notices.add(Notice.of(Kind.WAY_BACK_FIELD_EXPIRY, from.name()));
         }
@@ -138,6 +168,9 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
             notices.add(Notice.of(Kind.FORMAT_TOO_NEW, from.name(), to.name()));
         } else if (from.formats().hasArrays() && !to.formats().hasArrays()) {
             notices.add(Notice.of(Kind.ARRAYS_MISSING, to.name()));
+        }
+        if (!from.writeStop().usesRights()) {
+            return;
         }
         if (from.formats().mayRefuseValuesOf(to.formats())) {
             notices.add(Notice.of(Kind.WAY_BACK_FORMAT, to.name(), from.name()));
@@ -195,6 +228,8 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
     /** Why the program cannot stop the writes of the applications in a switch; empty if it can. */
     public Optional<Notice> switchRisk() {
         return refusedPause()
+                .or(() -> Optional.of(Notice.of(Kind.SCRIPTS_NOT_STOPPED, from.name(), from.products()))
+                        .filter(any -> from.writeStop() == WriteStop.MIN_REPLICAS_DESPITE_SCRIPTS))
                 .or(() -> Optional.of(from.users().writingBySelector())
                         .filter(users -> !users.isEmpty())
                         .map(users -> Notice.of(Kind.SELECTORS, from.name(), missing(users, Set.of()))));

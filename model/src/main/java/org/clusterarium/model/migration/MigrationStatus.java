@@ -69,4 +69,9 @@ public record MigrationStatus(
             EXPIRY
         }
     }
+
+    /** Whether the migration has ended for good with its switch, because the old side offers no way back. */
+    public boolean isFinished() {
+        return notes.stream().anyMatch(note -> note.kind() == Notice.Kind.FINISHED);
+    }
 }

@@ -40,6 +40,11 @@ public record Notice(Kind kind, List<Object> facts) {
         ARRAYS_MISSING(Level.NOTE),
         WAY_BACK_ARRAYS(Level.NOTE),
         WAY_BACK_FORMAT(Level.NOTE),
+        WAY_BACK_FUNCTIONS(Level.NOTE),
+        NO_WAY_BACK(Level.NOTE),
+        UNDO_BY_HAND(Level.NOTE),
+        SOURCE_STOPPED(Level.NOTE),
+        FINISHED(Level.NOTE),
         FULL_COPY(Level.NOTE),
         TARGET_LOST_WRITES(Level.NOTE),
         SPOOL_DAMAGED(Level.NOTE),
@@ -77,6 +82,8 @@ public record Notice(Kind kind, List<Object> facts) {
         SOURCE_EMPTY(Level.RISK),
         WRITES_NOT_STOPPED(Level.RISK),
         SELECTORS(Level.RISK),
+        SCRIPTS_NOT_STOPPED(Level.RISK),
+        SCRIPT_KEYS(Level.RISK),
 
         SAME_DEPLOYMENT(Level.REFUSAL),
         TARGET_IS_REPLICA(Level.REFUSAL),
@@ -86,6 +93,7 @@ public record Notice(Kind kind, List<Object> facts) {
         NO_EFFECT(Level.REFUSAL),
         OBSERVE(Level.REFUSAL),
         TOO_OLD(Level.REFUSAL),
+        FUNCTIONS_MISSING(Level.REFUSAL),
         NOT_PERMITTED(Level.REFUSAL),
         LOGIN_REFUSED(Level.REFUSAL),
         OUT_OF_MEMORY(Level.REFUSAL),
@@ -113,7 +121,7 @@ public record Notice(Kind kind, List<Object> facts) {
         public Kind acceptedAs() {
             return switch (this) {
                 case EVICTED -> LOW_MEMORY;
-                case SELECTORS -> WRITES_NOT_STOPPED;
+                case SELECTORS, SCRIPTS_NOT_STOPPED -> WRITES_NOT_STOPPED;
                 default -> this;
             };
         }

@@ -29,9 +29,6 @@ public final class Replay {
     /** Stands for a source that sends no commands. */
     public static final int NO_STREAM = 0;
 
-    /** Commands that carry values in the source's format, or read keys that they do not name. */
-    private static final Set<String> NEVER_REPLAYED = Set.of("RESTORE", "RESTORE-ASKING", "SORT", "MOVE", "COPY");
-
     private final List<SlotState> slots = new ArrayList<>();
     private final CommandKeys commands;
     private final boolean isSourceCluster;
@@ -53,7 +50,17 @@ public final class Replay {
         public static Expiring after(NodeCommand command) {
             return switch (command.name()) {
                 case "HPEXPIREAT", "HSETEX" -> FIELDS;
-                case "PEXPIREAT", "MSETEX", "RESTORE", "RESTORE-ASKING" -> KEYS;
+                case "PEXPIREAT",
+                        "EXPIREAT",
+                        "MSETEX",
+                        "RESTORE",
+                        "RESTORE-ASKING",
+                        "EXPIRE",
+                        "PEXPIRE",
+                        "SETEX",
+                        "PSETEX",
+                        "EVAL",
+                        "EVALSHA" -> KEYS;
                 case "SET" -> command.size() > 3 ? KEYS : NOTHING;
                 default -> NOTHING;
             };
@@ -211,7 +218,7 @@ public final class Replay {
         int number = slotOf(write.keys().getFirst());
         SlotState slot = changing(number);
         String name = write.command().name();
-        boolean isReplayed = isWhole && commands.isKnown(name) && !NEVER_REPLAYED.contains(name);
+        boolean isReplayed = isWhole && commands.canReplay(write.command(), expiring);
         // the old owner of a moving slot deletes keys that still exist
         isReplayed &= !(slot.hasMoved() && name.equals("UNLINK"));
         int included = 0;

@@ -1,19 +1,25 @@
 package org.clusterarium.model.migration;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 
 /** The commands that write on one server. Subcommands are tracked separately, because in Valkey 9 one subcommand of CLUSTER writes. */
 public final class WriteCommands {
     private static final int FLAGS = 2;
+    private static final int CATEGORIES = 6;
     private static final int SUBCOMMANDS = 9;
     private static final Set<String> READING_CATEGORIES = Set.of("@read", "@connection", "@pubsub", "@transaction");
 
     private final Set<String> names = new HashSet<>();
+    /** For each write command in lower case, the names by which an ACL rule can mean it. */
+    private final Map<String, Set<String>> ruleNames = new HashMap<>();
 
     /** @param table the answer to COMMAND */
     public WriteCommands(NodeReply table) {
@@ -23,7 +29,15 @@ public final class WriteCommands {
     private void read(NodeReply command) {
         List<NodeReply> fields = command.items();
         if (fields.size() > FLAGS && fields.get(FLAGS).items().contains(NodeReply.Text.of("write"))) {
-            names.add(fields.getFirst().name().orElse("").toUpperCase(Locale.ROOT));
+            String name = fields.getFirst().name().orElse("");
+            names.add(name.toUpperCase(Locale.ROOT));
+            Set<String> meant = new HashSet<>(List.of(name, "@all"));
+            fields.stream()
+                    .skip(CATEGORIES)
+                    .limit(1)
+                    .flatMap(list -> list.items().stream())
+                    .forEach(category -> category.name().ifPresent(meant::add));
+            ruleNames.put(name, meant);
         }
         if (fields.size() > SUBCOMMANDS) {
             fields.get(SUBCOMMANDS).items().forEach(this::read);
@@ -61,5 +75,19 @@ public final class WriteCommands {
             }
         }
         return mayWrite;
+    }
+
+    /**
+     * Whether ACL rules permit one write command. The last rule that means it decides. For servers without ACL DRYRUN.
+     *
+     * @param command in lower case
+     */
+    public boolean isPermitted(String command, String rules) {
+        Set<String> meant = ruleNames.getOrDefault(command, Set.of(command, "@all"));
+        return Stream.of(rules.split(" ", -1))
+                .filter(rule -> !rule.isEmpty() && meant.contains(rule.substring(1)))
+                .reduce((earlier, later) -> later)
+                .filter(rule -> rule.startsWith("+"))
+                .isPresent();
     }
 }

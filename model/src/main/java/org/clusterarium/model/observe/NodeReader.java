@@ -125,7 +125,11 @@ public final class NodeReader {
             ClusterTopology view = lines.parse(text.utf8());
             return CompletableFuture.completedFuture(Optional.of(member(address, view, cluster, figures, before)));
         }
-        if (nodes instanceof NodeReply.Error failure && failure.message().contains(CLUSTER_DISABLED)) {
+        // some managed services block CLUSTER, and so do some operators. A Sentinel lacks it too, but has no such field
+        boolean isBlocked =
+                nodes.isUnknownCommand() && figures.number("cluster_enabled").orElse(1) == 0;
+        if (isBlocked
+                || nodes instanceof NodeReply.Error failure && failure.message().contains(CLUSTER_DISABLED)) {
             return CompletableFuture.completedFuture(Optional.of(server(address, figures, before)));
         }
         if (!isDenied(nodes)) {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -49,7 +50,8 @@ public record NodeInfo(
         int goodReplicas,
         Set<String> histories,
         SyncStatistics copies,
-        long clients) {
+        long clients,
+        Platform platform) {
     /** INFO lacks this setting. A reader that knows it adds it as a field. */
     public static final String WANTED_REPLICAS = "min-replicas-to-write";
 
@@ -96,7 +98,8 @@ public record NodeInfo(
                         .filter(id -> !id.equals(NO_HISTORY))
                         .collect(Collectors.toSet()),
                 SyncStatistics.of(info),
-                info.number("connected_clients").orElse(0));
+                info.number("connected_clients").orElse(0),
+                Platform.of(info));
     }
 
     /**

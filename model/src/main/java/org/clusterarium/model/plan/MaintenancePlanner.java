@@ -3,11 +3,13 @@ package org.clusterarium.model.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -39,6 +41,7 @@ public final class MaintenancePlanner {
     public static Plan plan(ClusterPicture picture, List<String> hosts, boolean failBack, String version) {
         MaintenancePlanner planner = begin(picture, version);
         planner.order(hosts).forEach(planner::addHost);
+        planner.restartOtherSentinels(hosts);
         return planner.end(failBack);
     }
 
@@ -73,7 +76,8 @@ public final class MaintenancePlanner {
             planner.promote(master.id(), successor.id());
             planner.handOver(master);
         });
-        planner.order(hosts).forEach(host -> planner.restartSentinels(host, false));
+        planner.order(hosts).forEach(host -> planner.restartSentinels(address -> picture.isOn(address, host), false));
+        planner.restartOtherSentinels(hosts);
         return planner.end(failBack);
     }
 
@@ -144,14 +148,21 @@ public final class MaintenancePlanner {
             }
         }
         handOver(host, there.stream().map(ClusterNode::id).toList());
-        restartSentinels(host, true);
+        restartSentinels(address -> picture.isOn(address, host), true);
+    }
+
+    /** Work on all hosts includes those that have only a Sentinel. */
+    private void restartOtherSentinels(List<String> hosts) {
+        if (hosts.isEmpty()) {
+            restartSentinels(address -> allHosts().stream().noneMatch(host -> picture.isOn(address, host)), false);
+        }
     }
 
     /** @param withHost whether the Sentinels were stopped together with the host */
-    private void restartSentinels(String host, boolean withHost) {
+    private void restartSentinels(Predicate<NodeAddress> isMeant, boolean withHost) {
         SentinelReports reports = picture.watching().reports();
         for (SentinelReport sentinel : reports.all()) {
-            boolean isThere = sentinel.answers() && picture.isOn(sentinel.address(), host);
+            boolean isThere = sentinel.answers() && isMeant.test(sentinel.address());
             if (isThere && (withHost || isToUpgrade(sentinel.version()))) {
                 reports.masterNames().stream()
                         .findFirst()

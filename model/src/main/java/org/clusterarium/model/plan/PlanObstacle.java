@@ -182,7 +182,7 @@ public enum PlanObstacle {
     NO_RIGHTS(
             "Nothing was changed, because this user lacks permissions for the plan. This command grants them:\n{0}\nRun it on {1}. If the servers have an ACL file, run ACL SAVE afterwards"),
     NO_COMMAND(
-            "Nothing was changed, because {0} does not have the command {1}. It may be renamed or disabled there (rename-command)"),
+            "Nothing was changed, because {0} does not have the command {1}. Its version has it, so its operator or its provider has taken it away"),
     NO_COMMON_PORT(
             "Nothing was changed, because {0} cannot send keys to {1}. With tls-cluster {3} it needs the {2} of that server, which is 0 there"),
     TOO_FEW_DATABASES(
@@ -211,8 +211,7 @@ public enum PlanObstacle {
     TARGET_FILLS(
             "{0} has room for {1} MB but would get about {2} MB of keys. It would then refuse writes. Raise its maxmemory"),
     SETTING_FILLS("These nodes use too much memory for this {0}, and would delete keys or refuse writes: {1}"),
-    WRITES_NOT_PAUSED(
-            "{0} cannot pause its writers for the failover, which needs Redis 6.2. Acknowledged writes can be lost"),
+    WRITES_NOT_PAUSED("{0} did not pause its writers for the failover. Acknowledged writes can be lost"),
     SETTING_STOPS_CLIENTS("With this {0}, clients could no longer write to these nodes: {1}"),
     AOF_UNWRITTEN(
             "node {0} could not write its append-only file, so its configuration file was not changed. Make room on its disk, or leave appendonly off"),

@@ -198,11 +198,6 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record WritesStop(NodeId master, int wanted, boolean passes) implements Risk {}
 
-    /** A master before Redis 6.2 has no CLIENT PAUSE WRITE. It confirms writes during a failover by Sentinels, and the new master lacks them. */
-    @WireName("WritesNotPaused")
-    @Rated(Level.HIGH)
-    record WritesNotPaused(NodeId master) implements Risk {}
-
     /** The effect of a new configuration value on these nodes. */
     @WireName("Setting")
     record Setting(SettingEffect effect, String option, List<NodeId> nodes) implements Risk {

@@ -225,7 +225,6 @@ final class RiskAssessor {
             case SentinelStep.FailOver failover -> {
                 assessFollowers(failover.master(), failover.replica());
                 assessSuccessor(failover.master(), failover.replica());
-                assessPause(failover);
             }
             case SentinelStep.Reset reset -> assess(reset);
             case PlanStep.Configure set
@@ -249,13 +248,6 @@ final class RiskAssessor {
         if (RdbVersions.excludes(source, target, RdbVersions::acceptsKeysOf)) {
             risks.add(new Risk.KeysStay(moved.move().source(), moved.move().target()));
         }
-    }
-
-    /** Reports a master that is too old to pause writes. If its version is unknown, the step itself reports a refused pause. */
-    private void assessPause(SentinelStep.FailOver failover) {
-        ReportedVersion.named(picture.factsOf(failover.master()).version())
-                .filter(version -> failover.mode() == FailoverMode.ORDERLY && !version.isAtLeast(6, 2))
-                .ifPresent(old -> risks.add(new Risk.WritesNotPaused(failover.master())));
     }
 
     private void assessKeys(PlanStep.Replicate replicate) {

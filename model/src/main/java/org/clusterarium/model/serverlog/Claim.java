@@ -23,6 +23,8 @@ public record Claim(Kind kind, String server, String other, long number) {
         ROLLED_BACK,
         /** The server has replaced {@code other}, which is empty if the logs do not name it. */
         FAILOVER,
+        /** The master became a replica of {@code other}, and no log has the promotion of that one. */
+        STEPPED_DOWN,
         /** The node refused commands for {@code number} microseconds. */
         CLUSTER_WAS_DOWN,
         /** As {@link #MASTER_LOST}, but it returned. */
@@ -31,6 +33,8 @@ public record Claim(Kind kind, String server, String other, long number) {
         /** The server began {@code number} full syncs. */
         SYNCS_REPEAT,
         CANNOT_SYNC,
+        /** The master lost a replica that it was sending data to. */
+        REPLICA_DROPPED,
         /** A replica, or a Sentinel, tried to fail over and did not succeed. */
         NO_TAKEOVER,
         /** As {@link #MASTER_LOST}, of a server that is not known to be a master. */
@@ -75,6 +79,7 @@ public record Claim(Kind kind, String server, String other, long number) {
         TOO_FEW_VOTES,
         LOGIN_REFUSED,
         BUFFER_FULL,
+        COPY_TIMED_OUT,
         /** The replica cannot read the format {@code number}. */
         FORMAT_UNKNOWN,
         DISK_FULL,

@@ -39,7 +39,11 @@ final class DataLoss {
         }
         Map<String, Entry> copies = copies(absence, ready);
         if (hasSnapshot && !hasNoKeys) {
-            boolean hasSaved = absence.exit != null && absence.exit.is(RemarkKind.ENDED);
+            Entry exit = absence.exit;
+            boolean hasSaved = exit != null
+                    && exit.is(RemarkKind.ENDED)
+                    && entries.of(absence.server, exit.micros() - COPY_MICROS, exit.micros())
+                            .anyMatch(entry -> entry.is(RemarkKind.FINAL_SAVE));
             return hasSaved || copies.isEmpty()
                     ? Optional.empty()
                     : Optional.of(draft(Kind.ROLLED_BACK, absence, copies));

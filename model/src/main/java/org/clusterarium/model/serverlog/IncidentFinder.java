@@ -47,6 +47,7 @@ final class IncidentFinder {
         drafts.addAll(obstacles.others(promotions));
         drafts.addAll(ServerTroubles.find(entries));
         addElections();
+        addStepsDown();
         return grouped();
     }
 
@@ -99,6 +100,7 @@ final class IncidentFinder {
                         .noneMatch(earlier -> earlier.former == one.server
                                 && earlier.micros() >= one.startMicros()
                                 && earlier.micros() < start.micros() - Entries.SECOND))
+                .sorted(Comparator.comparing(one -> !one.isOfMaster))
                 .toList();
         if (ClusterOutages.isWithoutFailedNode(entries, start)
                 && away.stream().noneMatch(one -> one.server == start.by())) {
@@ -135,6 +137,22 @@ final class IncidentFinder {
                 if (!isDecided
                         && told.add(vote.remark().subject() + vote.remark().number())) {
                     drafts.add(election(candidate, vote));
+                }
+            }
+        }
+    }
+
+    /** The log of a former master alone does not tell a takeover from a move of its last slot. */
+    private void addStepsDown() {
+        for (Entry follows : entries.all()) {
+            if (follows.is(RemarkKind.FOLLOWS) && follows.remark().role() == 'M') {
+                Identity master = entries.identities.withId(follows.remark().subject());
+                if (promotions.stream()
+                        .noneMatch(
+                                one -> one.successor == master && one.micros() <= follows.micros() + MAX_GAP_MICROS)) {
+                    Draft draft = new Draft(Claim.of(Kind.STEPPED_DOWN, follows.by(), master.name()), follows.micros());
+                    draft.evidence.add(follows);
+                    drafts.add(draft);
                 }
             }
         }

@@ -29,10 +29,13 @@ public final class LogFile {
     /** A server that shows its logo names its port only there. */
     private static final Pattern LOGO_PORT = Pattern.compile("[|'] +Port: (\\d{1,5})$");
 
+    /** "tail" names each file before its lines. */
+    private static final Pattern SECTION = Pattern.compile("==> (?:.*[/\\\\])?([^/\\\\]+) <==");
+
     private static final int MAX_NODES = 10_000;
 
     private final String name;
-    private final String unrotated;
+    private String unrotated;
     private final ZoneId zone;
     private final LogLineReader reader;
     private final Map<Source, Process> processes = new LinkedHashMap<>();
@@ -98,6 +101,11 @@ public final class LogFile {
             nodes.add(line);
         } else if (line.contains("signal-handler") || line.contains(" Port: ")) {
             keepPending(line);
+        } else if (line.contains("==> ")) {
+            SECTION.matcher(line).results().findFirst().ifPresent(section -> {
+                unrotated = ROTATED.matcher(section.group(1)).replaceFirst("");
+                parents.clear();
+            });
         }
     }
 
@@ -119,7 +127,8 @@ public final class LogFile {
     }
 
     private void add(LogLine line, Optional<Remark> remark) {
-        if (line.role() == 'C' && remark.isEmpty()) {
+        // Valkey warns of the system's settings before its first line, with the id of a process that only starts it
+        if (remark.isEmpty() && (line.role() == 'C' || line.message().startsWith("WARNING"))) {
             return;
         }
         Process process = parents.get(line.place());

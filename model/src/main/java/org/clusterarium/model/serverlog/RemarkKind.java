@@ -33,6 +33,7 @@ enum RemarkKind {
     SIGNALLED("Received ", "(?<subject>SIGTERM|SIGINT),? scheduling shutdown.*"),
     /** It begins to shut down, after a signal or the command SHUTDOWN. */
     SHUTTING_DOWN("User requested shutdown", ".*"),
+    FINAL_SAVE("Saving the final RDB snapshot", ".*"),
     /** The last line of an orderly end. */
     ENDED("Redis|Valkey|Sentinel|Redict|KeyDB", " is now ready to exit, bye bye\\.\\.\\."),
     CRASHED(
@@ -98,7 +99,8 @@ enum RemarkKind {
     /** Its master does not answer. */
     MASTER_SILENT(
             "MASTER timeout|PRIMARY timeout|Timeout connecting to the |Error condition on socket for SYNC: No route to host"
-                    + "|Error condition on socket for SYNC: Connection timed out|Error condition on socket for SYNC: Host is unreachable",
+                    + "|Error condition on socket for SYNC: Connection timed out|Error condition on socket for SYNC: Host is unreachable"
+                    + "|Error condition on socket for SYNC: Operation now in progress",
             ".*"),
     LOGIN_REFUSED(
             "Unable to AUTH to |MASTER aborted replication with an error: NOAUTH|Unexpected reply to PSYNC from master: -NOAUTH"
@@ -122,6 +124,10 @@ enum RemarkKind {
             ".*(?:replication IDs are '|New replication ID is )ID1.*"),
     SYNCED_FULLY("MASTER <-> |PRIMARY <-> ", "(?:REPLICA|SLAVE) sync: Finished with success"),
     SYNCED_PARTIALLY("Successful partial resynchronization with ", ".*"),
+    /** The replica has waited too long for its copy. */
+    COPY_TIMED_OUT("Timeout receiving bulk data from ", ".*"),
+    /** The master gives up a copy, because it has lost the replica. */
+    COPY_ABORTED("Diskless rdb transfer, last replica dropped", ".*"),
     /** It cannot read the format {@code number} of a copy. */
     FORMAT_UNKNOWN("Can't handle RDB format version ", "(?<number>\\d{1,9})"),
     /** A replica at {@code subject} asks for synchronization. */

@@ -29,6 +29,7 @@ final class ServerTroubles {
     private void read(List<Entry> own) {
         addEach(own, RemarkKind.DISK_FULL, Kind.CANNOT_WRITE, Kind.DISK_FULL);
         addEach(own, RemarkKind.LOGIN_REFUSED, Kind.CANNOT_SYNC, Kind.LOGIN_REFUSED);
+        addEach(own, RemarkKind.COPY_TIMED_OUT, Kind.CANNOT_SYNC, Kind.COPY_TIMED_OUT);
         addEach(own, RemarkKind.UNRESOLVED, Kind.NAME_UNUSABLE, Kind.UNRESOLVED);
         addEach(own, RemarkKind.FORMAT_UNKNOWN, Kind.CANNOT_SYNC, Kind.FORMAT_UNKNOWN);
         series(
@@ -39,7 +40,8 @@ final class ServerTroubles {
         // a restart or another master is reason enough for one more full sync
         series(own, entry -> entry.is(RemarkKind.FULL_SYNC), ServerTroubles::explainsSync)
                 .forEach(this::addSyncs);
-        series(own, entry -> entry.is(RemarkKind.BUFFER_FULL), entry -> false).forEach(this::addDroppedReplicas);
+        series(own, entry -> entry.is(RemarkKind.BUFFER_FULL, RemarkKind.COPY_ABORTED), entry -> false)
+                .forEach(this::addDroppedReplicas);
     }
 
     private static boolean explainsSync(Entry entry) {
@@ -109,12 +111,18 @@ final class ServerTroubles {
         List<Entry> copies = entries.of(first.by(), first.micros() - MAX_GAP_MICROS, last + 10 * Entries.SECOND)
                 .filter(entry -> entry.is(RemarkKind.COPY_BEGINS))
                 .toList();
-        if (!isToldByReplica && copies.size() >= 2) {
-            Draft draft = Draft.of(
-                    Claim.of(Kind.SYNCS_REPEAT, first.by(), copies.size()),
-                    Claim.of(Kind.BUFFER_FULL, first.by()),
-                    first);
-            draft.evidence.addAll(List.of(copies.getFirst(), copies.getLast()));
+        if (!isToldByReplica) {
+            boolean repeats = copies.size() >= 2;
+            Draft draft = new Draft(
+                    repeats
+                            ? Claim.of(Kind.SYNCS_REPEAT, first.by(), copies.size())
+                            : Claim.of(Kind.REPLICA_DROPPED, first.by()),
+                    first.micros());
+            series.stream()
+                    .filter(entry -> entry.is(RemarkKind.BUFFER_FULL))
+                    .findFirst()
+                    .ifPresent(full -> draft.because(Claim.of(Kind.BUFFER_FULL, first.by()), full));
+            draft.evidence.addAll(repeats ? List.of(first, copies.getFirst(), copies.getLast()) : List.of(first));
             found.add(draft);
         }
     }

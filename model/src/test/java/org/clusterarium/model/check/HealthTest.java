@@ -45,7 +45,7 @@ class HealthTest {
             NothingWatched QuorumTooHigh ReplicaWithoutData SentinelCommandsRenamed SentinelRefusesOthers
             SentinelRightsMissing WatchedReplicaDown
             AofRewriteFailed BufferBelowBacklog BusPortClosed MasterUnwatched ReplicaDropsWrites ReplicaEpochOld ReplicaLoginRefused
-            AofMissing NetworkCut BacklogFillsMemory NodeTimeoutShort
+            AofMissing NetworkCut BacklogFillsMemory NodeTimeoutShort NoElection
             """,
             HealthState.MAINTENANCE,
             """
@@ -54,7 +54,7 @@ class HealthTest {
             HealthState.HEALTHY,
             """
             EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved OutsiderCopies ReplicaBesideMaster
-            ReplicasShareHost SlotsUneven
+            ReplicasShareHost SlotsUneven ProviderFailsOver
             """);
 
     @Test

@@ -29,6 +29,6 @@ public final class ServerStates {
                         isLinkUp,
                         "",
                         false))
-                .with(new ServerState.Probes(maxBytes, false, Set.of(), 0, 0, Optional.empty()));
+                .with(new ServerState.Probes(maxBytes, false, Set.of(), 0, 0, Optional.empty(), false));
     }
 }

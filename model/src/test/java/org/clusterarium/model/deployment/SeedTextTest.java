@@ -75,4 +75,11 @@ class SeedTextTest {
                 .doesNotContain("hunter2");
         assertThatThrownBy(() -> SeedText.parse("http://u:hunter2@h")).message().doesNotContain("hunter2");
     }
+
+    @Test
+    void theSchemesOfValkeyWorkAsThoseOfRedis() {
+        assertThat(SeedText.parse("valkey://ann@db.example:6380"))
+                .isEqualTo(SeedText.parse("redis://ann@db.example:6380"));
+        assertThat(SeedText.parse("VALKEYS://db.example").encrypted()).isTrue();
+    }
 }

@@ -30,6 +30,7 @@ class MigrationPreviewTest {
                 0,
                 Optional.empty(),
                 Optional.empty(),
+                WriteStop.PAUSE,
                 0,
                 false,
                 List.of(new Inventory.Clock(name, minAheadMillis, maxAheadMillis)),

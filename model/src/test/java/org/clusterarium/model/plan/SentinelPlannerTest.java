@@ -11,9 +11,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.SentinelFinding;
-import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.observe.SentinelViews;
-import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture.Watching;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
@@ -26,8 +24,6 @@ import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.Sentinels;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class SentinelPlannerTest {
     private static final String NAME = Sentinels.NAME;
@@ -53,18 +49,13 @@ class SentinelPlannerTest {
                         new SentinelStep.FailOver(NAME, server(3), server(1), FailoverMode.ORDERLY, 50, true, ALL));
     }
 
-    @ParameterizedTest
-    @CsvSource({"4.0.14, true", "6.0.16, true", "6.2.0, false", "8.8.0, false"})
-    void aMasterThatCannotPauseItsWritersIsARisk(String version, boolean isRisk) {
-        ClusterPicture plain = picture(new Sentinels(3));
-        ServerState facts = ServerState.of(NodeInfo.parse("redis_version:" + version + "\r\nrole:master\r\n"), false);
-        ClusterPicture known = new ClusterPicture(
-                plain.topology(), plain.hosts(), Map.of(server(1), facts), plain.figures(), plain.watching());
+    @Test
+    void anUpgradeIncludesASentinelThatHasAHostOfItsOwn() {
+        Plan plan = MaintenancePlanner.nodeByNode(picture(new Sentinels(4)), List.of(), false);
 
-        Plan plan = SentinelPlanner.failOver(known, NAME, Optional.empty());
-
-        assertThat(PlanPreview.of(plan, known, MoveRates.DEFAULT).risks().contains(new Risk.WritesNotPaused(server(1))))
-                .isEqualTo(isRisk);
+        assertThat(plan.steps())
+                .filteredOn(SentinelStep.Restart.class::isInstance)
+                .hasSize(4);
     }
 
     /** The Sentinels would start another failover under the other name. */

@@ -29,12 +29,14 @@ class LogIncidentsTest {
     private static final String CLEAR =
             "30 M * Clear FAIL state for node " + A + ": master without slots is reachable again.\n";
 
+    private static final String SHUTDOWN = "5 M # Redis is now ready to exit, bye bye...\n";
+    private static final String RESTART_FROM_SNAPSHOT =
+            "9 M * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n9 M * DB loaded from disk: 0.1 seconds\n"
+                    + "9 M * Ready to accept connections\n10 M * Synchronization with replica 10.0.0.2:7000 succeeded";
+
     static Stream<Arguments> cases() {
         return Stream.of(
-                of(
-                        "MASTER_WAS_DOWN HUNG",
-                        START + "30 M * Configuration change detected. Reconfiguring myself as a replica of " + B,
-                        FAIL + CLEAR),
+                of("MASTER_WAS_DOWN HUNG", START + "30 M * Cluster state changed: ok", FAIL + CLEAR),
                 of(
                         "MASTER_WAS_DOWN CUT_OFF",
                         START + "20 M # Cluster state changed: fail\n33 M * Cluster state changed: ok",
@@ -45,6 +47,20 @@ class LogIncidentsTest {
                 of("MASTER_LOST CRASHED", START + "9 M # Redis 7.0.15 crashed by signal: 11, si_code: 1"),
                 of("MASTER_LOST VANISHED", START, FAIL),
                 of("SERVER_LOST UNKNOWN", FAIL),
+                of(
+                        "STEPPED_DOWN UNKNOWN",
+                        START + "30 M * Configuration change detected. Reconfiguring myself as a replica of " + B),
+                of(
+                        "CANNOT_SYNC COPY_TIMED_OUT",
+                        "1 S # Timeout receiving bulk data from MASTER... If the problem persists try to set the 'repl-timeout' parameter"),
+                of(
+                        "REPLICA_DROPPED BUFFER_FULL",
+                        "1 M # Client id=5 flags=S db=0 scheduled to be closed ASAP for overcoming of output buffer limits."),
+                of("ROLLED_BACK SHUT_DOWN", START + SHUTDOWN + RESTART_FROM_SNAPSHOT),
+                of(
+                        "MASTER_WAS_DOWN SHUT_DOWN",
+                        START + "5 M * Saving the final RDB snapshot before exiting.\n" + SHUTDOWN
+                                + RESTART_FROM_SNAPSHOT),
                 of(
                         "FAILOVER REQUESTED",
                         "1 S # Manual failover user request accepted.\n2 S # Failover election won: I'm the new master."),
@@ -96,6 +112,28 @@ class LogIncidentsTest {
         assertThat(Stream.concat(Stream.of(worst.result()), worst.causes().stream())
                         .map(claim -> claim.kind().name()))
                 .containsExactly(expected.split(" "));
+    }
+
+    @Test
+    void theWarningOfTheProcessThatStartsValkeyIsNoEarlierRun() {
+        LogFile file = new LogFile("valkey.log", ZoneOffset.UTC, Instant.parse("2026-12-28T00:00:00Z"));
+        file.add("9126:M 27 Dec 2026 12:02:47.029 # WARNING Memory overcommit must be enabled!");
+        file.add("9127:M 27 Dec 2026 12:02:47.032 * oO0OoO0OoO0Oo Valkey is starting oO0OoO0OoO0Oo");
+        assertThat(file.processes())
+                .extracting(process -> process.source.process())
+                .containsExactly(9127);
+    }
+
+    @Test
+    void theOutputOfTailNamesItsFiles() {
+        LogFile file = new LogFile("compose.log", ZoneOffset.UTC, Instant.parse("2026-12-28T00:00:00Z"));
+        for (int node = 1; node <= 2; node++) {
+            file.add("cluster_1  | ==> /var/log/redis" + node + ".log <==");
+            file.add("cluster_1  | 26" + node + ":M 06 Sep 2020 11:18:28.548 # Cluster state changed: fail");
+        }
+        assertThat(file.processes())
+                .extracting(process -> process.source.file())
+                .containsExactly("redis1.log", "redis2.log");
     }
 
     @Test

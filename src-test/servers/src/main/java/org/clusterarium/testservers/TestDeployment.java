@@ -61,7 +61,7 @@ public final class TestDeployment implements AutoCloseable {
             int port = FreePorts.next(1 + replicas);
             group.add(program, port, List.of(), options);
             for (int i = 1; i <= replicas; i++) {
-                group.add(program, port + i, List.of("--replicaof", RedisProcess.LOOPBACK, "" + port), options);
+                group.add(program, port + i, List.of("--slaveof", RedisProcess.LOOPBACK, "" + port), options);
             }
             for (RedisProcess replica : group.servers.subList(1, 1 + replicas)) {
                 awaitReply(replica, "master_link_status:up", "INFO", "replication");

@@ -17,6 +17,7 @@ import javafx.collections.ObservableSet;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationRecord;
+import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.Migrations;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.UnusableSideException;
@@ -72,7 +73,17 @@ public final class MigrationViewModel {
 
     /** Called once per frame, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
-        running.get().ifPresent(migration -> migration.pulse(elapsedWallMicros));
+        running.get().ifPresent(migration -> {
+            migration.pulse(elapsedWallMicros);
+            var status = migration.status().get();
+            if (status.phase() == MigrationStatus.Phase.STOPPED
+                    && status.isFinished()
+                    && awaited.isIdle()
+                    && awaited.problem().get().isEmpty()) {
+                disconnect();
+                step.set(new Finished(status.notes()));
+            }
+        });
     }
 
     /** Preselects the source, unless the user is beyond that step. */

@@ -81,6 +81,7 @@ public final class FindingSubjects {
         return switch (finding) {
             case ReplicationFinding.CopyRepeats f -> List.of(f.replica(), f.master());
             case ReplicationFinding.NoAutomaticFailover f -> List.of(f.master());
+            case ReplicationFinding.ProviderFailsOver _, ReplicationFinding.NoElection _ -> List.of();
             case ReplicationFinding.ReplicaNeedsReplicas f -> List.of(f.replica());
             case ReplicationFinding.ReplicaLacksUsers f -> List.of(f.replica(), f.master());
             case ReplicationFinding.ReplicaLoginRefused f -> List.of(f.node());

@@ -286,6 +286,9 @@ public final class FindingWords {
                         f.bufferBytes() > 0 ? 2 : f.overflows() > 0 ? 1 : 0,
                         quantities.bytes(f.bufferBytes()));
             case ReplicationFinding.NoAutomaticFailover f -> of(node(f.master()));
+            case ReplicationFinding.ProviderFailsOver f ->
+                of(nodes(f.unasked()), f.unasked().size());
+            case ReplicationFinding.NoElection f -> of(f.product());
             case ReplicationFinding.ReplicaNeedsReplicas f -> of(node(f.replica()), f.wanted(), f.left());
             case ReplicationFinding.ReplicaLacksUsers f -> of(node(f.replica()), node(f.master()), f.users());
             case ReplicationFinding.ReplicaLoginRefused f -> of(node(f.node()), nodes(f.refusedBy()));

@@ -33,7 +33,7 @@ public final class HotKeyWords {
     public Summary summary(HotKeys found) {
         return found.hottest()
                 .map(key -> new Summary(answer(found.way(), key), detail(found, key)))
-                .orElseGet(() -> new Summary(texts.get("hot.none"), ""));
+                .orElseGet(() -> new Summary(texts.get(found.keys().isEmpty() ? "hot.none" : "hot.even"), ""));
     }
 
     private String answer(HotKeys.Method method, HotKey key) {

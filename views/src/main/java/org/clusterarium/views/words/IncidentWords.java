@@ -21,7 +21,7 @@ import org.clusterarium.model.topology.NodeId;
 /** The report of an incident in one language. Servers are named by their addresses, because they may be gone when it is read. */
 public final class IncidentWords {
     private static final long MICROS_PER_MILLI = 1_000;
-    private static final long EXACT_MICROS = 15_000_000;
+    private static final long EXACT_MICROS = 3_000_000;
     private static final int MAX_LISTED = 3;
     /** The maximum number of sentences in a summary. */
     private static final int MAX_SUMMARY_SENTENCES = 3;

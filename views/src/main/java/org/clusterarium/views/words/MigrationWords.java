@@ -8,6 +8,7 @@ import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.MigrationPreview;
 import org.clusterarium.model.migration.MigrationStatus;
 import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.WriteStop;
 import org.clusterarium.model.text.PlainText;
 
 /** What the window and the command line say about a migration. */
@@ -73,10 +74,22 @@ public final class MigrationWords {
      */
     public List<String> switchPlan(MigrationPreview preview, String redirect) {
         List<String> steps = new ArrayList<>();
-        steps.add(preview.refusedPause().isPresent() ? "switch.stopped" : "switch.pause");
-        steps.add(preview.from().refusedSwitch().isPresent() ? "switch.staysOpen" : "switch.close");
+        WriteStop stop = preview.from().writeStop();
+        steps.add(
+                preview.refusedPause().isPresent()
+                        ? "switch.stopped"
+                        : stop == WriteStop.PAUSE ? "switch.pause" : "switch.refuse");
+        steps.add(
+                preview.from().refusedSwitch().isPresent()
+                        ? "switch.staysOpen"
+                        : switch (stop) {
+                            case PAUSE, ACL -> "switch.close";
+                            case MIN_REPLICAS, MIN_REPLICAS_DESPITE_SCRIPTS -> "switch.minReplicas";
+                            case DETACH -> "switch.detach";
+                            case UNASSIGN -> "switch.unassign";
+                        });
         steps.add(redirect.isBlank() ? "switch.noCommand" : "switch.command");
-        steps.add("switch.back");
+        steps.add(stop.usesRights() ? "switch.back" : "switch.end");
         List<String> lines = new ArrayList<>(List.of(texts.get("switch")));
         steps.forEach(step -> lines.add("  " + lines.size() + ". "
                 + texts.get(step, preview.from().name(), preview.to().name())));

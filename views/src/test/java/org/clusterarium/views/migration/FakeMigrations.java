@@ -22,6 +22,7 @@ import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Migrations;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.ValueFormats;
+import org.clusterarium.model.migration.WriteStop;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** All ports of a migration. It notes what it is asked, and the test gives the answers. */
@@ -65,6 +66,7 @@ final class FakeMigrations implements Migrations, Migrations.Sides, Migration {
                 0,
                 Optional.empty(),
                 refusedSwitch,
+                WriteStop.PAUSE,
                 0,
                 false,
                 List.of(),

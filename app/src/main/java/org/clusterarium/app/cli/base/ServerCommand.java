@@ -259,7 +259,11 @@ public abstract class ServerCommand extends BaseCommand {
 
     /** @throws ParameterException unless the text is one address */
     protected final NodeAddress address(String text) {
-        List<NodeAddress> addresses = checked(() -> SeedText.parse(text).seeds());
+        SeedText.Parsed parsed = checked(() -> SeedText.parse(text));
+        if (parsed.password().isPresent()) {
+            throw usageError(NO_PASSWORDS);
+        }
+        List<NodeAddress> addresses = parsed.seeds();
         if (addresses.size() != 1) {
             throw usageError("One address is needed, as HOST:PORT: " + text);
         }

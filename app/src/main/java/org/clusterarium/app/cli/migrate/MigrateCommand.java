@@ -47,13 +47,22 @@ public // the options for risks are looked up by name
 final class MigrateCommand extends ServerCommand {
     /** The option that accepts each risk. */
     static final Map<Kind, String> OPTIONS = Map.of(
-            Kind.TARGET_NOT_EMPTY, "--replace-target",
-            Kind.LOW_MEMORY, "--allow-low-memory",
-            Kind.DATABASES, "--skip-databases",
-            Kind.MODULES, "--skip-modules",
-            Kind.FIELD_EXPIRY, "--drop-field-expiry",
-            Kind.SOURCE_EMPTY, "--allow-source-loss",
-            Kind.WRITES_NOT_STOPPED, "--writes-stopped");
+            Kind.TARGET_NOT_EMPTY,
+            "--replace-target",
+            Kind.LOW_MEMORY,
+            "--allow-low-memory",
+            Kind.DATABASES,
+            "--skip-databases",
+            Kind.MODULES,
+            "--skip-modules",
+            Kind.FIELD_EXPIRY,
+            "--drop-field-expiry",
+            Kind.SOURCE_EMPTY,
+            "--allow-source-loss",
+            Kind.SCRIPT_KEYS,
+            "--scripts-name-keys",
+            Kind.WRITES_NOT_STOPPED,
+            "--writes-stopped");
 
     @Parameters(
             index = "0",
@@ -145,6 +154,11 @@ final class MigrateCommand extends ServerCommand {
             names = "--allow-source-loss",
             description = "Risk: follow a master of SOURCE that has lost most of its keys.")
     private boolean allowsLoss;
+
+    @Option(
+            names = "--scripts-name-keys",
+            description = "Risk: SOURCE sends scripts as text, and yours change only the keys that their calls name.")
+    private boolean scriptsNameKeys;
 
     @Option(
             names = "--writes-stopped",

@@ -163,8 +163,10 @@ final class MigrateJob {
             MigrationStatus last = migration.status();
             printStatus(last, false);
             Optional<Notice> failure = last.phase() == Phase.FAILED ? last.trouble() : failure(switched);
-            String nextSteps = "Applications must use " + last.from() + ". With --resume, " + last.to()
-                    + " follows it again. --finish ends the migration.";
+            String nextSteps = "Applications must use " + last.from()
+                    + (last.isFinished()
+                            ? "."
+                            : ". With --resume, " + last.to() + " follows it again. --finish ends the migration.");
             if (failure.isPresent()) {
                 return console.failed(sentence(failure.get()) + System.lineSeparator() + nextSteps);
             }

@@ -83,7 +83,7 @@ public abstract class OperationCommand extends ServerCommand {
     @Option(
             names = "--lose-writes",
             description =
-                    "With --yes, go on although a failover can lose acknowledged writes, as with Sentinels before Redis 6.2.")
+                    "With --yes, go on although a failover can lose acknowledged writes, as when the replica lacks most keys.")
     private boolean loseWrites;
 
     @Option(

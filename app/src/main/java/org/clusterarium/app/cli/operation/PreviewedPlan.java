@@ -117,7 +117,6 @@ public record PreviewedPlan(
         return switch (risk) {
             case Risk.WritesStop stop ->
                 refused("--stop-writes", PlanObstacle.WRITES_STOP, stop.master(), stop.wanted());
-            case Risk.WritesNotPaused(var master) -> refused("--lose-writes", PlanObstacle.WRITES_NOT_PAUSED, master);
             case Risk.KeysMissing lack ->
                 refused("--lose-writes", PlanObstacle.HEIR_LACKS_KEYS, lack.replica(), lack.keys(), lack.mastersKeys());
             case Risk.Memory(var successor, var used, var maxBytes, var guess) ->

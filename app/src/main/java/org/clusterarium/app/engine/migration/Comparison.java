@@ -270,8 +270,9 @@ final class Comparison implements AutoCloseable {
         }
     }
 
-    private static Map<Key, KeyValue> read(Links links, Side side, Collection<Key> keys) {
-        Map<Key, KeyValue> values = KeyValue.read(links, side.lastLayout(), keys, false);
+    private Map<Key, KeyValue> read(Links links, Side side, Collection<Key> keys) {
+        Map<Key, KeyValue> values = KeyValue.read(
+                links, side.lastLayout(), side.equals(run.from) ? run.values.from() : run.values.to(), keys, false);
         if (values.size() < keys.size()) {
             // slots have moved
             side.completeLayout();
@@ -297,9 +298,7 @@ final class Comparison implements AutoCloseable {
         } else if (!SameValue.in(original.payload().get(), copy.payload().get(), run.values.comparesFieldExpiry())) {
             return Optional.of(Difference.Kind.VALUE);
         }
-        return original.expireAtMillis() == copy.expireAtMillis()
-                ? Optional.empty()
-                : Optional.of(Difference.Kind.EXPIRY);
+        return run.values.isSameExpiry(original, copy) ? Optional.empty() : Optional.of(Difference.Kind.EXPIRY);
     }
 
     /** Checks the unequal keys again after the target has caught up, repairs them, and verifies the repairs. */

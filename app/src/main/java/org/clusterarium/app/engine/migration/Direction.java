@@ -109,6 +109,16 @@ final class Direction implements AutoCloseable {
         }
     }
 
+    /** See {@link Follower#finish}. */
+    boolean finish(OldServerFence stopped) {
+        try {
+            return follower != null && follower.finish(stopped) && comparison.isDone();
+        } catch (Target.UnknownCommandException | MigrationException failed) {
+            resetFollower();
+            return false;
+        }
+    }
+
     /** Discards the follower and requests a new comparison. The next round reads the position from the target again. */
     void resetFollower() {
         isReady = false;

@@ -26,6 +26,7 @@ import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Replay;
 import org.clusterarium.model.migration.Replay.Expiring;
 import org.clusterarium.model.migration.WriteCommands;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.topology.SlotSet;
 import org.jspecify.annotations.Nullable;
 
@@ -232,6 +233,10 @@ final class Follower implements AutoCloseable {
     /** Handles one command of a stream. Returns false if the stream had to be discarded. */
     private boolean accept(Cursor cursor, NodeCommand command) {
         expiring = expiring.or(target.expiring()).or(Expiring.after(command));
+        if (command.name().startsWith("EVAL")) {
+            // the keys that the script names are read again; it may have changed others
+            run.values.require(Kind.SCRIPT_KEYS, run.from.name());
+        }
         Position position = cursor.position();
         List<Key> keys = commands.of(position.database(), command);
         if (!keys.isEmpty()) {
@@ -286,9 +291,9 @@ final class Follower implements AutoCloseable {
                 .orElse(List.of());
         int copied = 0;
         for (List<Key> portion : portions) {
-            copied +=
-                    copy(fromSource(() -> KeyValue.read(source, run.from.lastLayout(), portion, !streams.isScanning()))
-                            .orElse(Map.of()));
+            copied += copy(fromSource(() -> KeyValue.read(
+                            source, run.from.lastLayout(), run.values.from(), portion, !streams.isScanning()))
+                    .orElse(Map.of()));
             apply();
         }
         return copied > 0 && before > copied;
@@ -297,9 +302,7 @@ final class Follower implements AutoCloseable {
     private int copy(Map<Key, KeyValue> read) {
         int before = replay.staleKeys();
         read.forEach((key, value) -> {
-            List<NodeCommand> writes = value.payload()
-                    .map(payload -> run.values.writing(key, payload, value.expireAtMillis()))
-                    .orElse(List.of(NodeCommand.of("UNLINK", key)));
+            List<NodeCommand> writes = writing(key, value);
             Optional<Spool> spool = streams.at(value.master())
                     .filter(cursors::containsKey)
                     .filter(any -> value.offset().isPresent());
@@ -316,6 +319,47 @@ final class Follower implements AutoCloseable {
         });
         run.comparison.copied(read.keySet());
         return before - replay.staleKeys();
+    }
+
+    private List<NodeCommand> writing(Key key, KeyValue value) {
+        return value.payload()
+                .map(payload -> run.values.writing(key, payload, value.expireAtMillis()))
+                .orElse(List.of(NodeCommand.of("UNLINK", key)));
+    }
+
+    /**
+     * Brings the last writes of a source that has stopped for good, and is no master any more.
+     *
+     * @return false if the streams have not arrived up to their end yet, or lack a command that names no keys
+     */
+    boolean finish(OldServerFence stopped) {
+        for (Cursor cursor : List.copyOf(cursors.values())) {
+            reading(cursor.spool, () -> replay(cursor));
+        }
+        commit();
+        if (!stopped.end().isReached()
+                || stopped.unsent().stream()
+                        .anyMatch(write -> write.command().name().matches("FLUSH.*|SWAPDB"))) {
+            return false;
+        }
+        stopped.unsent().stream()
+                .flatMap(write -> commands.of(write.database(), write.command()).stream())
+                .filter(key -> key.database() < run.values.to().databases())
+                .forEach(replay::markStale);
+        while (replay.staleKeys() > 0) {
+            for (Key key : replay.nextStale(STALE_KEYS)) {
+                KeyValue value = stopped.read(key);
+                Optional<Spool> spool = stopped.spoolOf(value);
+                replay.copied(
+                        key,
+                        writing(key, value),
+                        spool.map(Spool::number).orElse(Replay.NO_STREAM),
+                        spool.map(stream -> stream.positionOf(value.offset().orElseThrow()))
+                                .orElse(0L));
+            }
+            apply();
+        }
+        return true;
     }
 
     /** Queries the source. Returns empty after a transient failure, which is no reason to discard this follower. */
@@ -352,7 +396,10 @@ final class Follower implements AutoCloseable {
         });
         if (areLibrariesDue && streams.isFollowing()) {
             fromSource(() -> Libraries.of(source, run.from.lastLayout())).ifPresent(libraries -> {
-                run.libraries.copy(libraries, target);
+                // the preview has said that they do not take the way back to such a server
+                if (run.values.to().has(Ability.FUNCTIONS) || !run.values.isWayBack()) {
+                    run.libraries.copy(libraries, target);
+                }
                 areLibrariesDue = false;
             });
         }

@@ -15,10 +15,13 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.migration.Transaction;
 import org.clusterarium.model.migration.ValueFormats;
 import org.clusterarium.model.migration.WriteCommands;
+import org.clusterarium.model.migration.WriteStop;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeAddress;
@@ -59,6 +62,8 @@ final class InventoryReader {
             info.keysByDatabase().forEach((database, count) -> keys.merge(database, count, Long::sum));
             expiringHashes += expiringHashes(info);
         }
+        WriteStop writeStop =
+                WriteStop.of(versions, hasRunScripts(links, layout), layout.isCluster(), side.hasSentinels());
         ValueFormats formats = FormatInspection.of(
                 links, layout.addresses(), layout.addresses().stream().allMatch(master -> knows(master, "ARSET")));
         return new Inventory(
@@ -80,13 +85,24 @@ final class InventoryReader {
                 // in a snapshot, a value in an unknown format hides all keys after it; DUMP can pass such values on
                 // without parsing them
                 formats.isNewer() ? Optional.of("its RDB format is newer than this program") : refusedReplication(),
-                refusedSwitch(),
+                refusedSwitch(writeStop, versions),
+                writeStop,
                 links.parameter(first, "repl-backlog-size").orElse(0),
-                links.parameter(first, "min-replicas-to-write").orElse(0) > 0,
+                links.parameter(first, "min-slaves-to-write").orElse(0) > 0,
                 layout.addresses().stream()
                         .flatMap(master -> clock(master).stream())
                         .toList(),
                 side.unnamedMaster());
+    }
+
+    /** Whether a master has run a script since it started. CONFIG RESETSTAT clears the counters, but not the cache. A master that reports neither may have. */
+    static boolean hasRunScripts(Links links, Layout layout) {
+        return layout.addresses().stream()
+                .map(master -> InfoReply.of(links.tryAsk(master, NodeCommand.of("INFO", "all"))))
+                .anyMatch(info -> info.text("cmdstat_info").isEmpty()
+                        || info.number("number_of_cached_scripts").orElse(0) > 0
+                        || Stream.of("cmdstat_eval", "cmdstat_evalsha")
+                                .anyMatch(field -> info.text(field).isPresent()));
     }
 
     static long expiringHashes(InfoReply info) {
@@ -98,14 +114,11 @@ final class InventoryReader {
 
     private Optional<Inventory.Clock> clock(NodeAddress server) {
         long asked = System.currentTimeMillis();
-        List<Long> time = links.tryAsk(server, NodeCommand.of("TIME")).items().stream()
-                .flatMap(part -> part.text().filter(text -> text.matches("[0-9]{1,12}")).stream())
-                .map(Long::valueOf)
-                .toList();
-        if (time.size() != 2) {
+        OptionalLong time = KeyValue.millis(links.tryAsk(server, NodeCommand.of("TIME")));
+        if (time.isEmpty()) {
             return Optional.empty();
         }
-        long millis = time.getFirst() * 1_000 + time.getLast() / 1_000;
+        long millis = time.getAsLong();
         return Optional.of(
                 new Inventory.Clock(server.hostAndPort(), millis - System.currentTimeMillis(), millis - asked));
     }
@@ -185,7 +198,7 @@ final class InventoryReader {
 
     /** Whether the server knows the command. It is sent without arguments, so the server rejects it instead of running it. */
     private boolean knows(NodeAddress server, String name) {
-        return !links.tryAsk(server, NodeCommand.of(name)).complaint().contains("unknown command");
+        return !links.tryAsk(server, NodeCommand.of(name)).isUnknownCommand();
     }
 
     private Optional<String> refusedReplication() {
@@ -205,17 +218,21 @@ final class InventoryReader {
     }
 
     /** Returns the first command of a switch that the server refuses. The commands are only queued in a transaction, which checks the permissions, and never run. */
-    private Optional<String> refusedSwitch() {
+    private Optional<String> refusedSwitch(WriteStop stop, List<ReportedVersion> versions) {
+        Stream<String> rights = Stream.of(
+                "CLIENT KILL ID 1", "ACL USERS", "ACL GETUSER default", "ACL DELUSER default", "ACL SETUSER default");
+        Stream<String> needed = switch (stop) {
+            case PAUSE -> Stream.concat(Stream.of("CLIENT PAUSE 0 WRITE", "CLIENT UNPAUSE"), rights);
+            case ACL -> rights;
+            case MIN_REPLICAS, MIN_REPLICAS_DESPITE_SCRIPTS ->
+                Stream.of("CLIENT KILL ID 1", "CONFIG SET min-slaves-to-write 0");
+            case DETACH -> Stream.of("CLIENT KILL ID 1", "CONFIG SET min-slaves-to-write 0", "SLAVEOF NO ONE");
+            case UNASSIGN -> Stream.of("CONFIG SET cluster-require-full-coverage no", "CLUSTER ADDSLOTS 0");
+        };
+        boolean hasDryRun = versions.stream().noneMatch(Ability.ACL_DRYRUN::isMissingIn);
         links.ask(first, Transaction.MULTI);
-        Optional<String> refused = Stream.of(
-                        "CLIENT PAUSE 0 WRITE",
-                        "CLIENT UNPAUSE",
-                        "CLIENT KILL ID 1",
-                        "ACL USERS",
-                        "ACL GETUSER default",
-                        "ACL DRYRUN default PING",
-                        "ACL DELUSER default",
-                        "ACL SETUSER default")
+        Optional<String> refused = Stream.concat(
+                        needed, Stream.of("ACL DRYRUN default PING").filter(any -> hasDryRun))
                 .map(line -> line.split(" "))
                 .filter(words ->
                         !links.tryAsk(first, NodeCommand.of((Object[]) words)).isOk())

@@ -9,10 +9,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Transaction;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -24,6 +27,9 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMillis, OptionalLong offset) {
     static final NodeCommand ROLE = NodeCommand.of("ROLE");
+
+    /** Servers before 7.0 tell only the time that is left. The point in time that follows from it varies with the time between two commands. */
+    static final long EXPIRY_TOLERANCE_MILLIS = 1_000;
 
     private static final int PORTION_KEYS = 50;
     private static final long PORTION_BYTES = 4 << 20;
@@ -43,13 +49,15 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
      *
      * @param isExact whether value, expiry and offset must be read atomically
      */
-    static Map<Key, KeyValue> read(Links links, Layout layout, Collection<Key> keys, boolean isExact) {
+    static Map<Key, KeyValue> read(Links links, Layout layout, Inventory side, Collection<Key> keys, boolean isExact) {
+        boolean hasExpiryTime = side.has(Ability.EXPIRY_TIME);
         Map<Key, KeyValue> values = new HashMap<>();
         links.each(
                 layout,
                 keys,
-                key -> questions(key, isExact),
-                (master, key, replies) -> of(master, key, replies, isExact).ifPresent(value -> values.put(key, value)));
+                key -> questions(key, hasExpiryTime, isExact),
+                (master, key, replies) ->
+                        of(master, key, replies, hasExpiryTime, isExact).ifPresent(value -> values.put(key, value)));
         return values;
     }
 
@@ -70,17 +78,38 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
         return portions;
     }
 
-    private static List<NodeCommand> questions(Key key, boolean isExact) {
-        NodeCommand dump = NodeCommand.of("DUMP", key);
-        NodeCommand expiry = NodeCommand.of("PEXPIRETIME", key);
-        return isExact ? List.of(Transaction.MULTI, dump, expiry, ROLE, Transaction.EXEC) : List.of(dump, expiry);
+    /** The commands whose replies {@link #of} reads. */
+    static List<NodeCommand> questions(Key key, boolean hasExpiryTime, boolean isExact) {
+        List<NodeCommand> questions = new ArrayList<>(List.of(NodeCommand.of("DUMP", key)));
+        questions.addAll(
+                hasExpiryTime
+                        ? List.of(NodeCommand.of("PEXPIRETIME", key))
+                        : List.of(NodeCommand.of("PTTL", key), NodeCommand.of("TIME")));
+        if (isExact) {
+            questions.addFirst(Transaction.MULTI);
+            questions.addAll(List.of(ROLE, Transaction.EXEC));
+        }
+        return questions;
     }
 
-    private static Optional<KeyValue> of(NodeAddress master, Key key, List<NodeReply> replies, boolean isExact) {
+    /** The Unix time in an answer to TIME; empty for any other answer. */
+    static OptionalLong millis(NodeReply time) {
+        List<Long> parts = time.items().stream()
+                .flatMap(part -> part.text().filter(text -> text.matches("[0-9]{1,12}")).stream())
+                .map(Long::valueOf)
+                .toList();
+        return parts.size() == 2
+                ? OptionalLong.of(parts.getFirst() * 1_000 + parts.getLast() / 1_000)
+                : OptionalLong.empty();
+    }
+
+    /** Empty if the key cannot be read now. */
+    static Optional<KeyValue> of(
+            NodeAddress master, Key key, List<NodeReply> replies, boolean hasExpiryTime, boolean isExact) {
         for (int i = 0; i < replies.size(); i++) {
             if (replies.get(i) instanceof NodeReply.Error error) {
                 MigrationException refusal = MigrationException.answered(
-                        master, questions(key, isExact).get(i).name(), error);
+                        master, questions(key, hasExpiryTime, isExact).get(i).name(), error);
                 if (!refusal.isTransient()) {
                     throw refusal;
                 }
@@ -91,11 +120,20 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
         if (parts.size() < 2 || !(parts.get(1) instanceof NodeReply.Int expiry)) {
             return Optional.empty();
         }
-        // -2: the key was deleted between DUMP and PEXPIRETIME
+        // -2: the key was deleted after DUMP
         Optional<byte[]> payload = parts.getFirst() instanceof NodeReply.Text text && expiry.value() != -2
                 ? Optional.of(text.bytes())
                 : Optional.empty();
+        long expireAtMillis = hasExpiryTime || expiry.value() < 0
+                ? expiry.value()
+                : expiry.value()
+                        + millis(parts.get(2))
+                                .orElseThrow(() -> new MigrationException(
+                                        Notice.Kind.REFUSED,
+                                        master.hostAndPort(),
+                                        "TIME",
+                                        parts.get(2).complaint()));
         return Optional.of(new KeyValue(
-                master, payload, expiry.value(), isExact ? offset(parts.getLast()) : OptionalLong.empty()));
+                master, payload, expireAtMillis, isExact ? offset(parts.getLast()) : OptionalLong.empty()));
     }
 }

@@ -6,8 +6,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +20,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.DirectSocket;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeCommand.CommandBuffer;
@@ -172,7 +175,10 @@ final class Links implements AutoCloseable {
 
     private static long calls(List<NodeReply> commandStats, NodeCommand command) {
         InfoReply info = InfoReply.of(commandStats.getFirst());
-        return info.part("cmdstat_" + command.aclName(), "calls").orElse(0);
+        // servers before 7.0 count all subcommands together
+        return Stream.of(command.aclName(), command.name().toLowerCase(Locale.ROOT))
+                .mapToLong(name -> info.part("cmdstat_" + name, "calls").orElse(0))
+                .sum();
     }
 
     /** Pairs each server with these commands. */
@@ -278,7 +284,14 @@ final class Links implements AutoCloseable {
                 NodeCommand strings = NodeCommand.of("SCAN", cursor, "COUNT", KEYS_PER_SCAN, "TYPE", "string");
                 NodeReply page = required(server, scan, tryAsk(server, database, scan));
                 cursor = page.items().getFirst().text().orElse("0");
-                portion.accept(keys(database, page), () -> keys(database, tryAsk(server, database, strings)));
+                // servers before 6.0 refuse TYPE, so any key may be a string there
+                portion.accept(
+                        keys(database, page),
+                        () -> keys(
+                                database,
+                                Optional.of(tryAsk(server, database, strings))
+                                        .filter(NodeReply::isOk)
+                                        .orElse(page)));
             } while (!cursor.equals("0"));
         }
     }

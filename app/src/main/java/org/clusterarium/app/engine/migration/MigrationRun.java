@@ -23,6 +23,7 @@ import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -198,18 +199,19 @@ public final class MigrationRun implements Migration {
                 .ifPresent(refusal -> {
                     throw new MigrationException(refusal);
                 });
-        Switch change =
-                new Switch(current, from, to, folder, now.from().refusedSwitch().isEmpty());
-        change.run(
-                wanted.redirect,
-                now.to().refusedReplication().isEmpty(),
-                now.from().users().writingBySelector());
+        Switch change = new Switch(current, from, to, folder, now.from());
+        boolean hasWayBack = now.from().writeStop().usesRights();
+        change.run(wanted.redirect, hasWayBack && now.to().refusedReplication().isEmpty());
         noteChecks(current, now);
         WriteAccess left = from;
         from = to;
         to = left;
         accepted.removeAll(MigrationService.ACCEPTED_ONCE);
         preview = MigrationPreview.of(now.to(), now.from(), true);
+        if (!hasWayBack) {
+            finish(current, change, now);
+            return;
+        }
         // start the streams before applications write, because the backlog may hold only a moment of their writes
         Streams streams = streams();
         Direction next = newDirection(streams);
@@ -227,6 +229,23 @@ public final class MigrationRun implements Migration {
         tidyUp(next);
     }
 
+    /** Ends the migration with its switch, because the old side cannot follow. */
+    private void finish(Direction current, Switch change, MigrationPreview before) {
+        try {
+            redirect();
+        } finally {
+            pauseMillis = OptionalLong.of(change.millis());
+            current.close();
+            direction = null;
+            from.side().replicaWarnings().forEach(progress::note);
+            retryTransient(() -> deletePositions(
+                    from, PositionKeys.count(before.from().layout(), before.to().layout())));
+            folder.delete().ifPresent(progress::note);
+            progress.note(Notice.of(Kind.FINISHED, to.side().name()));
+            progress.stop();
+        }
+    }
+
     private void noteChecks(Direction current, MigrationPreview now) {
         progress.note(current.proof());
         for (Inventory side : List.of(now.from(), now.to())) {
@@ -235,7 +254,9 @@ public final class MigrationRun implements Migration {
             }
         }
         progress.note(Notice.of(
-                now.switchRisk().isEmpty() ? Kind.SOURCE_CHECKED : Kind.STILL_WRITABLE,
+                now.switchRisk().isPresent()
+                        ? Kind.STILL_WRITABLE
+                        : now.from().writeStop().usesRights() ? Kind.SOURCE_CHECKED : Kind.SOURCE_STOPPED,
                 now.from().name()));
         from.stillClosed().ifPresent(progress::note);
     }
@@ -281,7 +302,11 @@ public final class MigrationRun implements Migration {
         } catch (IOException | InterruptedException e) {
             throw new MigrationException(Kind.REDIRECT_FAILED, from.side().name(), String.valueOf(e.getMessage()));
         } finally {
-            to.dismissClients().forEach(progress::note);
+            if (!to.closed().isEmpty()
+                    || !preview.to().writeStop().usesRights()
+                            && preview.to().refusedSwitch().isEmpty()) {
+                to.dismissClients(preview.to().has(Ability.PAUSE_WRITES)).forEach(progress::note);
+            }
             folder.save(folder.record().redirecting(Optional.empty()));
         }
     }

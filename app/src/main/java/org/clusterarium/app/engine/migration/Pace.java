@@ -38,9 +38,12 @@ final class Pace {
     }
 
     /** Waits until the condition holds, or the timeout has passed. */
-    static void await(long timeoutMillis, BooleanSupplier condition) {
-        for (long deadline = millis() + timeoutMillis; !condition.getAsBoolean() && millis() < deadline; ) {
-            sleep(1);
+    static boolean await(long timeoutMillis, BooleanSupplier condition) {
+        for (long deadline = millis() + timeoutMillis; !condition.getAsBoolean(); sleep(1)) {
+            if (millis() >= deadline) {
+                return false;
+            }
         }
+        return true;
     }
 }

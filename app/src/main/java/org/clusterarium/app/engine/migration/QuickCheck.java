@@ -60,11 +60,15 @@ final class QuickCheck implements AutoCloseable {
         return next(() -> {
             Map<Key, NodeReply> equal = equalStrings(strings);
             if (hasExpiries) {
-                Function<Key, NodeCommand> expiry = key -> NodeCommand.of("PEXPIRETIME", key);
+                // PTTL proves only that neither key expires
+                boolean isExact = run.values.hasExactExpiries();
+                Function<Key, NodeCommand> expiry = key -> NodeCommand.of(isExact ? "PEXPIRETIME" : "PTTL", key);
                 Map<Key, NodeReply> one = source.askEachKey(run.from.lastLayout(), equal.keySet(), expiry);
                 Map<Key, NodeReply> other = target.askEachKey(run.to.lastLayout(), equal.keySet(), expiry);
                 equal.keySet()
-                        .removeIf(key -> !(one.get(key) instanceof NodeReply.Int at && at.equals(other.get(key))));
+                        .removeIf(key -> !(one.get(key) instanceof NodeReply.Int at
+                                && at.equals(other.get(key))
+                                && (isExact || at.value() == -1)));
             }
             return keys.stream().filter(key -> !equal.containsKey(key)).toList();
         });

@@ -15,6 +15,7 @@ import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Replay;
 import org.clusterarium.model.migration.Transaction;
 import org.clusterarium.model.migration.Transaction.Write;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
@@ -36,6 +37,7 @@ final class SnapshotCopy implements AutoCloseable {
     private final RdbFile file;
     private final SlotSet wanted;
     private final SlotSet moving;
+    private final boolean hasAbsoluteSet;
     private long position;
 
     /** @param from the target has the keys before this position */
@@ -46,6 +48,7 @@ final class SnapshotCopy implements AutoCloseable {
         this.target = target;
         this.values = values;
         this.position = from;
+        this.hasAbsoluteSet = values.to().has(Ability.ABSOLUTE_SET);
         this.wanted = replay.before(spool.number(), spool.head().snapshotBytes(), streams.claimedBy(spool));
         this.moving = SlotSet.ALL.minus(spool.head().claimed()).minus(streams.claimedAfter(spool));
         this.source = new ShardFile(spool.snapshot());
@@ -125,7 +128,7 @@ final class SnapshotCopy implements AutoCloseable {
     private List<Write> writes(byte[] name) throws IOException {
         int database = file.database();
         byte[] text = file.text(MAX_SET_BYTES);
-        if (text != null && text.length <= MAX_SET_BYTES) {
+        if (text != null && text.length <= MAX_SET_BYTES && (!file.expires() || hasAbsoluteSet)) {
             NodeCommand set = file.expires()
                     ? NodeCommand.of(SET, name, text, "PXAT", Math.max(1, file.expireAtMillis()))
                     : NodeCommand.sharing(List.of(SET, name, text));

@@ -4,21 +4,26 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.clusterarium.app.engine.connect.DirectSocket;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.StreamHead;
+import org.clusterarium.model.migration.WriteStop;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cutover of a migration: makes the target the deployment that applications use. Until the record is saved, any failure leaves the source as it was.
@@ -29,6 +34,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * <li>The target is checked for changes since the comparison.
  * <li>The replication offsets of the target are saved. The old deployment will follow from there, without a full copy.
  * </ol>
+ * Servers before 6.2 cannot pause writes. They refuse them from the first step on: see {@link WriteStop}.
  */
 final class Switch {
     /** Timeout for the last writes to reach the target. It leaves time for the other steps within one second. */
@@ -41,26 +47,28 @@ final class Switch {
     private final WriteAccess source;
     private final WriteAccess target;
     private final MigrationFolder folder;
+    private final Inventory left;
     private final boolean stopsWrites;
+    private @Nullable OldServerFence fence;
     private long beganMillis;
 
-    /** @param stopsWrites false if the user has stopped the applications instead */
-    Switch(Direction direction, WriteAccess source, WriteAccess target, MigrationFolder folder, boolean stopsWrites) {
+    /** @param left the source as it is now. If it refuses a command of the switch, the user has stopped the applications instead */
+    Switch(Direction direction, WriteAccess source, WriteAccess target, MigrationFolder folder, Inventory left) {
         this.direction = direction;
         this.source = source;
         this.target = target;
         this.folder = folder;
-        this.stopsWrites = stopsWrites;
+        this.left = left;
+        this.stopsWrites = left.refusedSwitch().isEmpty();
     }
 
     /**
      * Switches, and returns when the record names the target as the deployment in use.
      *
      * @param canFollow whether the target accepts replicas
-     * @param writingUsers users of the source that keep the right to write, as the user has accepted
      * @throws MigrationException if it has not switched
      */
-    void run(String redirect, boolean canFollow, Set<String> writingUsers) {
+    void run(String redirect, boolean canFollow) {
         source.links().close();
         target.links().close();
         Layout from = source.side().completeLayout();
@@ -72,23 +80,12 @@ final class Switch {
         drain(PAUSE_MILLIS, () -> true);
         List<Notice> doubts = List.of();
         try {
-            if (stopsWrites) {
-                source.saveRights(from);
+            if (stopsWrites && !left.writeStop().usesRights()) {
+                closeOldServers(from);
+            } else {
+                doubts = closeByRights(from);
+                drainLastWrites(from);
             }
-            direction.progress.hurry(true);
-            beganMillis = Pace.millis();
-            if (stopsWrites) {
-                doubts = source.links()
-                        .changeCounted(from.addresses(), NodeCommand.of("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE"));
-                drain(DRAIN_MILLIS, direction::isClean);
-                source.close(from);
-                source.requireClosed(from, writingUsers);
-            }
-            if (!source.side().completeLayout().processes().equals(from.processes())) {
-                throw new MigrationException(Kind.NO_MASTER, source.side().name());
-            }
-            // if this process was slow, the pause has ended before the source became read-only
-            drain(DRAIN_MILLIS, direction::isClean);
             awaitReplicas();
             direction.target.watchMemory();
             direction.requireSameTarget();
@@ -100,6 +97,70 @@ final class Switch {
             throw e;
         } finally {
             direction.progress.hurry(false);
+        }
+    }
+
+    private List<Notice> closeByRights(Layout from) {
+        List<Notice> doubts = List.of();
+        if (stopsWrites) {
+            source.saveRights(from);
+        }
+        begin();
+        if (pauses()) {
+            doubts = source.links()
+                    .changeCounted(from.addresses(), NodeCommand.of("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE"));
+            drain(DRAIN_MILLIS, direction::isClean);
+        }
+        if (stopsWrites) {
+            source.close(from);
+            // the user has accepted that those with selectors keep the right to write
+            source.requireClosed(from, left.users().writingBySelector(), left.has(Ability.ACL_DRYRUN));
+        }
+        return doubts;
+    }
+
+    private boolean pauses() {
+        return stopsWrites && left.writeStop() == WriteStop.PAUSE;
+    }
+
+    private void begin() {
+        direction.progress.hurry(true);
+        beganMillis = Pace.millis();
+    }
+
+    private void drainLastWrites(Layout from) {
+        if (!source.side().completeLayout().processes().equals(from.processes())) {
+            throw new MigrationException(Kind.NO_MASTER, source.side().name());
+        }
+        // if this process was slow, the pause has ended before the source became read-only
+        drain(DRAIN_MILLIS, direction::isClean);
+    }
+
+    private void closeOldServers(Layout from) {
+        Map<NodeAddress, Spool> spools = new HashMap<>();
+        from.addresses().forEach(master -> direction.streams.at(master).ifPresent(spool -> spools.put(master, spool)));
+        OldServerFence closing = new OldServerFence(source.side(), source.links(), from, left.writeStop(), spools);
+        Notice undo = closing.undoByHand(left.name());
+        if (!direction.progress.notes().contains(undo)) {
+            direction.progress.note(undo);
+        }
+        begin();
+        fence = closing;
+        closing.close();
+        direction.source.close();
+        if (closing.endsMasters()) {
+            boolean isFollowed = direction.streams.isScanning()
+                    || spools.size() == from.masters().size();
+            if (!isFollowed || !Pace.await(DRAIN_MILLIS, () -> direction.finish(closing))) {
+                throw new MigrationException(
+                        Kind.SWITCH_POSTPONED, target.side().name());
+            }
+        } else {
+            drainLastWrites(from);
+            if (closing.hasMissedScripts()) {
+                throw new MigrationException(
+                        Kind.SWITCH_POSTPONED, target.side().name());
+            }
         }
     }
 
@@ -187,9 +248,12 @@ final class Switch {
 
     private void rollBack() {
         try {
+            if (fence != null) {
+                fence.open();
+            }
             source.open();
         } finally {
-            if (stopsWrites) {
+            if (pauses()) {
                 source.unpause();
             }
         }

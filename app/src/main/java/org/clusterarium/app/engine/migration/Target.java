@@ -318,19 +318,18 @@ final class Target implements AutoCloseable {
      * @throws MigrationException if a master has evicted keys since {@link #connect}, unless the user has accepted that
      */
     void watchMemory() {
-        links.exchange(Links.each(layout.addresses(), NodeCommand.of("INFO", "stats", "keyspace", "errorstats")))
-                .forEach((master, replies) -> {
-                    InfoReply info = InfoReply.of(replies.getFirst());
-                    expiring = expiring.or(expiring(info));
-                    long denied = info.part("errorstat_NOPERM", "count").orElse(0);
-                    if (denied > Objects.requireNonNullElse(deniedCommands.put(master, denied), denied)) {
-                        deniedMillis = OptionalLong.of(Pace.millis());
-                    }
-                    long now = info.number("evicted_keys").orElse(0);
-                    if (now > evictedKeys.computeIfAbsent(master, first -> now)) {
-                        risks.require(Kind.EVICTED, master.hostAndPort());
-                    }
-                });
+        links.exchange(Links.each(layout.addresses(), NodeCommand.of("INFO"))).forEach((master, replies) -> {
+            InfoReply info = InfoReply.of(replies.getFirst());
+            expiring = expiring.or(expiring(info));
+            long denied = info.part("errorstat_NOPERM", "count").orElse(0);
+            if (denied > Objects.requireNonNullElse(deniedCommands.put(master, denied), denied)) {
+                deniedMillis = OptionalLong.of(Pace.millis());
+            }
+            long now = info.number("evicted_keys").orElse(0);
+            if (now > evictedKeys.computeIfAbsent(master, first -> now)) {
+                risks.require(Kind.EVICTED, master.hostAndPort());
+            }
+        });
     }
 
     private static Expiring expiring(InfoReply info) {

@@ -10,6 +10,7 @@ import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.parse.Ability;
 
 /**
  * Converts values of the source into commands that the target accepts, and decides what it cannot store.
@@ -29,6 +30,17 @@ record Values(Inventory from, Inventory to, Set<Kind> accepted, boolean isWayBac
     /** Whether the target may have the only copy of values of modules. */
     boolean keepsModules() {
         return isWayBack && accepted.contains(Kind.MODULES);
+    }
+
+    /** Whether both sides tell the point in time at which a key expires. */
+    boolean hasExactExpiries() {
+        return from.has(Ability.EXPIRY_TIME) && to.has(Ability.EXPIRY_TIME);
+    }
+
+    boolean isSameExpiry(KeyValue one, KeyValue other) {
+        return one.expireAtMillis() < 0 || other.expireAtMillis() < 0 || hasExactExpiries()
+                ? one.expireAtMillis() == other.expireAtMillis()
+                : Math.abs(one.expireAtMillis() - other.expireAtMillis()) <= KeyValue.EXPIRY_TOLERANCE_MILLIS;
     }
 
     boolean comparesFieldExpiry() {

@@ -18,6 +18,7 @@ import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationRecord.Rights;
 import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.WriteCommands;
 import org.clusterarium.model.topology.NodeAddress;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +44,8 @@ final class WriteAccess implements AutoCloseable {
     private long triedMillis = Pace.millis();
     /** Rules for the commands of modules that write, but are not in the category @write. */
     private String uncategorised = "";
+
+    private WriteCommands writes = new WriteCommands(new NodeReply.Nil());
 
     /** @param name of the side in the record */
     WriteAccess(Side side, String name, MigrationFolder folder) {
@@ -81,13 +84,16 @@ final class WriteAccess implements AutoCloseable {
                                 "-@admin",
                                 "+client|list",
                                 "+client|kill",
+                                "+client|setname",
                                 "+config|get"),
                         NodeCommand.of("AUTH", USER, password));
     }
 
     /** Saves the rights of all users, so that they can be given back even after a crash. */
     void saveRights(Layout layout) {
-        uncategorised = links.ask(layout.addresses().getFirst(), NodeCommand.of("COMMAND")).items().stream()
+        NodeReply table = links.ask(layout.addresses().getFirst(), NodeCommand.of("COMMAND"));
+        writes = new WriteCommands(table);
+        uncategorised = table.items().stream()
                 .map(NodeReply::items)
                 .filter(fields -> fields.size() > CATEGORIES
                         && has(fields.get(FLAGS), "write")
@@ -144,7 +150,11 @@ final class WriteAccess implements AutoCloseable {
     }
 
     /** @throws MigrationException if a server would let a user run SET or FLUSHALL, apart from the excepted users */
-    void requireClosed(Layout layout, Set<String> excepted) {
+    void requireClosed(Layout layout, Set<String> excepted, boolean hasDryRun) {
+        if (!hasDryRun) {
+            layout.servers().forEach(this::requireClosedByRules);
+            return;
+        }
         Map<NodeAddress, List<NodeCommand>> trials = new HashMap<>();
         layout.servers()
                 .forEach(server -> trials.put(
@@ -161,6 +171,15 @@ final class WriteAccess implements AutoCloseable {
                 throw new MigrationException(Notice.Kind.NO_EFFECT, server.hostAndPort(), "ACL SETUSER");
             }
         });
+    }
+
+    private void requireClosedByRules(NodeAddress server) {
+        if (AclUser.all(links, server).stream()
+                .filter(user -> !MigrationUsers.contains(user.name()))
+                .anyMatch(user -> Stream.of("set", "flushall")
+                        .anyMatch(command -> writes.isPermitted(command, user.commands())))) {
+            throw new MigrationException(Notice.Kind.NO_EFFECT, server.hostAndPort(), "ACL SETUSER");
+        }
     }
 
     /** Makes a read-only deployment read-only again on all servers. A server that has restarted, or was down during the switch, would accept writes. */
@@ -256,15 +275,17 @@ final class WriteAccess implements AutoCloseable {
     /**
      * Disconnects the clients of a read-only deployment, so that they reconnect to the other one. A client blocked on a list would consume replayed elements.
      *
+     * @param canPause whether the servers know CLIENT UNPAUSE
      * @return notices for commands that a server confirmed but did not count as run
      */
-    List<Notice> dismissClients() {
-        return closed().isEmpty()
-                ? List.of()
-                : quietly(
-                        NodeCommand.of("CLIENT", "KILL", "TYPE", "normal"),
-                        NodeCommand.of("CLIENT", "KILL", "TYPE", "pubsub"),
-                        NodeCommand.of("CLIENT", "UNPAUSE"));
+    List<Notice> dismissClients(boolean canPause) {
+        List<NodeCommand> commands = new ArrayList<>(List.of(
+                NodeCommand.of("CLIENT", "KILL", "TYPE", "normal"),
+                NodeCommand.of("CLIENT", "KILL", "TYPE", "pubsub")));
+        if (canPause) {
+            commands.add(NodeCommand.of("CLIENT", "UNPAUSE"));
+        }
+        return quietly(commands.toArray(NodeCommand[]::new));
     }
 
     private List<Notice> quietly(NodeCommand... commands) {

@@ -59,8 +59,11 @@ final class MigrationServers implements AutoCloseable {
     }
 
     static MigrationServers cluster(TestServer version, int masters, boolean withReplicas, String... options) {
-        TestDeployment cluster =
-                TestDeployment.cluster(version, masters, withReplicas ? masters : 0, options(CLUSTER_OPTIONS, options));
+        TestDeployment cluster = TestDeployment.cluster(
+                version,
+                masters,
+                withReplicas ? masters : 0,
+                options(version == TestServer.REDIS_6 ? List.of() : CLUSTER_OPTIONS, options));
         MigrationServers side = new MigrationServers(cluster, true, masters);
         side.awaitWhole();
         return side;
@@ -302,6 +305,15 @@ final class MigrationServers implements AutoCloseable {
 
     /** All keys with their values and expiries, read by ordinary commands. */
     SortedMap<String, String> content() {
+        return content(true);
+    }
+
+    boolean tellsExpiryTimes() {
+        return ask("PEXPIRETIME", "any").isOk();
+    }
+
+    /** @param hasExpiryTimes false to tell only whether a key expires */
+    SortedMap<String, String> content(boolean hasExpiryTimes) {
         SortedMap<String, String> content = new TreeMap<>();
         for (NodeAddress master : masters()) {
             for (int database : InfoReply.parse(
@@ -313,7 +325,10 @@ final class MigrationServers implements AutoCloseable {
                     if (!PositionKeys.contains(key)) {
                         content.put(
                                 database + " " + KeyName.exact(key),
-                                value(master, key) + " until " + words(at(master, "PEXPIRETIME", key)));
+                                value(master, key) + " until "
+                                        + (hasExpiryTimes
+                                                ? words(at(master, "PEXPIRETIME", key))
+                                                : words(at(master, "PTTL", key)).startsWith("-") ? "ever" : "later"));
                     }
                 }
                 at(master, "SELECT", 0);

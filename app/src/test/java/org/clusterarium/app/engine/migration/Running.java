@@ -68,10 +68,13 @@ final class Running implements AutoCloseable {
 
     /** Until both sides have the same keys, without any help of a comparison. */
     void awaitEqual(MigrationServers source, MigrationServers target) {
+        boolean isExact = source.tellsExpiryTimes() && target.tellsExpiryTimes();
         try {
-            await("equal", () -> status().delayBytes() == 0 && source.content().equals(target.content()));
+            await(
+                    "equal",
+                    () -> status().delayBytes() == 0 && source.content(isExact).equals(target.content(isExact)));
         } catch (AssertionError e) {
-            assertThat(target.content()).as(e.getMessage()).isEqualTo(source.content());
+            assertThat(target.content(isExact)).as(e.getMessage()).isEqualTo(source.content(isExact));
         }
     }
 
@@ -83,7 +86,7 @@ final class Running implements AutoCloseable {
 
     void switchOver() {
         CompletableFuture<Void> done = migration.switchOver("", false).toCompletableFuture();
-        await("switched", done::isDone);
+        Await.until(() -> "switched: " + status(), done::isDone);
         done.join();
     }
 

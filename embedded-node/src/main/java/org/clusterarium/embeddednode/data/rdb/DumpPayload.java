@@ -5,6 +5,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import org.clusterarium.embeddednode.config.ServerVersion;
+import org.clusterarium.embeddednode.data.keyspace.StreamValue;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.embeddednode.data.keyspace.ValueFactory;
 
@@ -22,6 +23,14 @@ public final class DumpPayload {
         out.writeByte(ValueWriter.type(value));
         new ValueWriter(out).write(value);
         return withFooter(out, ValueWriter.version(value));
+    }
+
+    /** The payload of a stream for Redis 5.0 to 6.2. */
+    static byte[] ofOldStream(StreamValue stream) {
+        RdbOutput out = new RdbOutput();
+        out.writeByte(RdbFormat.TYPE_STREAM_1);
+        new ValueWriter(out).writeStream(stream, false);
+        return withFooter(out, RdbFormat.VERSION_WRITTEN);
     }
 
     /** The payload of a value's bytes from an RDB file, marked with the oldest RDB version that has its type. */

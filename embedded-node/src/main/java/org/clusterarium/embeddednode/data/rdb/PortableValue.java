@@ -9,6 +9,7 @@ import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.embeddednode.data.keyspace.Databases;
 import org.clusterarium.embeddednode.data.keyspace.HashValue;
 import org.clusterarium.embeddednode.data.keyspace.KeyspaceVisitor;
+import org.clusterarium.embeddednode.data.keyspace.StreamValue;
 import org.clusterarium.embeddednode.data.keyspace.Value;
 import org.clusterarium.model.keyspace.KeyType;
 
@@ -43,6 +44,12 @@ public record PortableValue(byte[] payload, List<FieldExpiry> expiries) {
             throw new RdbFormatException("An array has no older form", 0);
         }
         Value value = read(dumped);
+        if (value instanceof StreamValue stream && !reads.test(RdbFormat.VERSION_WITH_STREAMS)) {
+            if (!reads.test(RdbFormat.VERSION_WRITTEN)) {
+                throw new RdbFormatException("A stream needs Redis 5.0 or newer", 0);
+            }
+            return new PortableValue(DumpPayload.ofOldStream(stream), List.of());
+        }
         List<FieldExpiry> expiries = new ArrayList<>();
         if (value instanceof HashValue hash) {
             hash.forEachField((field, text) -> {
@@ -52,7 +59,7 @@ public record PortableValue(byte[] payload, List<FieldExpiry> expiries) {
             });
             expiries.forEach(expiry -> hash.persist(expiry.field()));
         }
-        return new PortableValue(DumpPayload.of(value, false), expiries);
+        return new PortableValue(DumpPayload.withOldestVersion(DumpPayload.of(value, false)), expiries);
     }
 
     /** Whether the value has a module type, which only a server with the same module can restore. */

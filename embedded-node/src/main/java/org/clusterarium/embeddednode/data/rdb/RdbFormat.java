@@ -8,6 +8,9 @@ import org.clusterarium.model.keyspace.KeyType;
 /** Numbers of the RDB format ({@code rdb.h}). */
 final class RdbFormat {
     static final int MAGIC_LENGTH = 9;
+    /** The RDB version of Redis 4.0. It has all types of values that are older than streams. */
+    static final int VERSION_OF_REDIS_4 = 8;
+
     /** The RDB version that every server from 5.0 on reads. */
     static final int VERSION_WRITTEN = 9;
     /** First version that has {@link #TYPE_STREAM_2}. */
@@ -111,7 +114,8 @@ final class RdbFormat {
             case TYPE_HASH_FIELD_TTL, TYPE_HASH_LISTPACK_FIELD_TTL -> VERSION_OF_REDIS_FIELDS;
             case TYPE_STREAM_4 -> VERSION_OF_REDIS_8_6;
             case TYPE_STREAM_5, TYPE_ARRAY -> VERSION_OF_REDIS_8_8;
-            default -> VERSION_WRITTEN;
+            case TYPE_STREAM_1 -> VERSION_WRITTEN;
+            default -> VERSION_OF_REDIS_4;
         };
     }
 

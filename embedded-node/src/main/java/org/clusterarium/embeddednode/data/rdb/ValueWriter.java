@@ -68,7 +68,7 @@ final class ValueWriter {
                 out.writeLittleEndian(Double.doubleToLongBits(member.score()), 8);
             });
         } else if (value instanceof StreamValue stream) {
-            writeStream(stream);
+            writeStream(stream, true);
         } else if (value instanceof ArrayValue array) {
             out.writeRaw(array.body(), 0, array.body().length);
         } else {
@@ -99,11 +99,11 @@ final class ValueWriter {
 
     /** The version of the format to announce for such a value. */
     static int version(Value value) {
-        return RdbFormat.versionWith(type(value));
+        return Math.max(RdbFormat.VERSION_WRITTEN, RdbFormat.versionWith(type(value)));
     }
 
-    /** Writes a stream in the format of Redis 7.0. */
-    private void writeStream(StreamValue stream) {
+    /** @param hasCounters true for the format of Redis 7.0, false for that of 5.0 */
+    void writeStream(StreamValue stream, boolean hasCounters) {
         out.writeLength(stream.nodes().size());
         for (StreamNode node : stream.nodes()) {
             out.writeLength(ID_BYTES);
@@ -112,17 +112,21 @@ final class ValueWriter {
         }
         out.writeLength(stream.length());
         writeId(stream.lastId());
-        writeId(stream.firstId());
-        writeId(stream.maxDeletedId());
-        out.writeLength(stream.entriesAdded());
+        if (hasCounters) {
+            writeId(stream.firstId());
+            writeId(stream.maxDeletedId());
+            out.writeLength(stream.entriesAdded());
+        }
         out.writeLength(stream.groups().size());
-        stream.groups().forEach(this::writeGroup);
+        stream.groups().forEach(group -> writeGroup(group, hasCounters));
     }
 
-    private void writeGroup(StreamGroup group) {
+    private void writeGroup(StreamGroup group, boolean hasCounters) {
         out.writeString(group.name());
         writeId(group.lastDelivered());
-        out.writeLength(group.entriesRead());
+        if (hasCounters) {
+            out.writeLength(group.entriesRead());
+        }
         Collection<StreamPending> all = group.pending().values();
         out.writeLength(all.size());
         for (StreamPending pending : all) {

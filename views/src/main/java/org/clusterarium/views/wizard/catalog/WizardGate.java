@@ -3,6 +3,7 @@ package org.clusterarium.views.wizard.catalog;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.operation.Operations;
@@ -75,15 +76,19 @@ public final class WizardGate {
     private Optional<String> missing(WizardKind kind) {
         Optional<RemoteConnection> remote = moment.deployment().get().flatMap(Deployment::remote);
         List<String> needed = kind.commands(moment.snapshot().get().topology().shape());
-        List<String> lacking = remote.stream()
+        List<Permission> lacking = remote.stream()
                 .flatMap(connection -> connection.missing().stream())
-                .filter(permission -> permission.purpose() != Permission.Purpose.REPAIR)
-                .map(Permission::command)
-                .filter(needed::contains)
+                .filter(permission ->
+                        permission.purpose() != Permission.Purpose.REPAIR && needed.contains(permission.command()))
                 .toList();
-        return lacking.isEmpty()
-                ? Optional.empty()
-                : Optional.of(texts.get("obstacle.permission", String.join(", ", lacking)));
+        String commands = lacking.stream().map(Permission::command).collect(Collectors.joining(", "));
+        return lacking.stream()
+                .findFirst()
+                .map(first -> texts.get(
+                        first.purpose() == Permission.Purpose.NOT_OFFERED
+                                ? "obstacle.notOffered"
+                                : "obstacle.permission",
+                        commands));
     }
 
     private Optional<String> nothingToDo(WizardKind kind) {

@@ -97,7 +97,9 @@ public final class ConnectionStateViewModel {
                 .routes()
                 .asText()
                 .forEach((announced, reachable) -> facts.add(texts.get("state.route", announced, reachable)));
-        List<Permission> missing = connection.missing();
+        List<Permission> missing = connection.missing().stream()
+                .filter(permission -> permission.purpose() != Permission.Purpose.NOT_OFFERED)
+                .toList();
         List<String> lacks = new ArrayList<>();
         for (Permission.Purpose purpose : Permission.Purpose.values()) {
             String commands = missing.stream()

@@ -67,6 +67,30 @@ final class PermissionCheck {
 
     /** Returns the missing permissions, or empty if they are unknown: older servers lack ACL DRYRUN, and others may deny it. */
     CompletionStage<Optional<List<Permission>>> missing() {
+        return notOffered()
+                .thenCompose(blocked ->
+                        blocked.isEmpty() ? denied() : CompletableFuture.completedFuture(Optional.of(blocked)));
+    }
+
+    /** COMMAND INFO answers nil for a command that the server does not have. Redis 4.0 knows REPLICAOF only as SLAVEOF. */
+    private CompletionStage<List<Permission>> notOffered() {
+        return gateway.send(node, NodeCommand.of("COMMAND", "INFO", "migrate", "replicaof", "slaveof"))
+                .thenApply(reply -> {
+                    List<Boolean> lacks = reply.items().stream()
+                            .map(command -> command.items().isEmpty())
+                            .toList();
+                    List<Permission> blocked = new ArrayList<>();
+                    if (lacks.size() == 3 && lacks.get(0)) {
+                        blocked.add(new Permission("migrate", Purpose.NOT_OFFERED));
+                    }
+                    if (lacks.size() == 3 && lacks.get(1) && lacks.get(2)) {
+                        blocked.add(new Permission("replicaof", Purpose.NOT_OFFERED));
+                    }
+                    return blocked;
+                });
+    }
+
+    private CompletionStage<Optional<List<Permission>>> denied() {
         return gateway.sendAll(node, List.of(NodeCommand.of("ACL", "WHOAMI"), MasterProbes.SLOT_MOVE_QUESTION))
                 .thenCompose(replies -> replies.get(0)
                         .text()

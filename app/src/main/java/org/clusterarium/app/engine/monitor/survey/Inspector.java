@@ -255,7 +255,10 @@ public final class Inspector {
                         ofClusterMaster
                                 .map(version -> MasterProbes.hiddenKeys(questions, node, self, version))
                                 .orElse(0L),
-                        ofClusterMaster.flatMap(version -> MasterProbes.repeatedImport(questions, node, version))));
+                        ofClusterMaster.flatMap(version -> MasterProbes.repeatedImport(questions, node, version)),
+                        configuration.isEmpty()
+                                && questions.ask(node, List.of(NodeCommand.of("CONFIG", "GET", "port"))).stream()
+                                        .anyMatch(NodeReply::isUnknownCommand)));
     }
 
     /** Whether a node has keys that are in none of its slots. */

@@ -138,7 +138,9 @@ public final class JoinCandidates {
         if (nodes instanceof NodeReply.Unreachable lost) {
             throw new RefusedException(PlanObstacle.SILENT, where, lost.reason());
         }
-        if (nodes instanceof NodeReply.Error failure && failure.message().contains(NodeReader.CLUSTER_DISABLED)) {
+        if (nodes.isUnknownCommand()
+                || nodes instanceof NodeReply.Error failure
+                        && failure.message().contains(NodeReader.CLUSTER_DISABLED)) {
             throw new RefusedException(PlanObstacle.NO_CLUSTER_NODE, where);
         }
         try {

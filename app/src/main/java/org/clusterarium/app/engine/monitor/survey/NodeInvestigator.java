@@ -203,7 +203,10 @@ public final class NodeInvestigator implements Investigator {
         Map<NodeAddress, List<NodeReply>> answers = new LinkedHashMap<>();
         all.forEach((node, replies) -> {
             for (int i = 0; i < replies.size(); i++) {
-                if (!replies.get(i).isOk()) {
+                // Redis 4.0 has no CLIENT ID, and a sample does without it
+                boolean isOptional = questions.get(i).equals(ClientSample.QUESTIONS.getFirst())
+                        && replies.get(i).complaint().startsWith("ERR Syntax error");
+                if (!replies.get(i).isOk() && !isOptional) {
                     refused(node, questions.get(i), replies.get(i));
                 }
             }

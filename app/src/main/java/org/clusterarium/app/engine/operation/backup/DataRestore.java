@@ -54,6 +54,7 @@ public final class DataRestore {
     /** The server process that has received the keys of each slot; null until then. */
     private final TargetCluster.@Nullable Owner[] holders = new TargetCluster.Owner[HashSlot.COUNT];
 
+    private boolean hasAbsoluteRestore;
     private volatile boolean isStopping;
     /** Whether the pipelines to all masters have failed, so that reading on is useless. */
     private volatile boolean allPipelinesFailed;
@@ -183,6 +184,7 @@ public final class DataRestore {
     /** Sends the keys of the wanted slots. Returns the failure of one of the masters, or empty if none failed. */
     private Optional<Reason> send(List<BackupFiles.Shard> shards, BitSet wanted, TargetCluster.Owner[] owners)
             throws IOException {
+        hasAbsoluteRestore = Arrays.stream(owners).allMatch(TargetCluster.Owner::hasAbsoluteRestore);
         Map<TargetCluster.Owner, MasterPipeline> pipelines = new HashMap<>();
         try {
             for (TargetCluster.Owner owner :
@@ -222,7 +224,12 @@ public final class DataRestore {
             List<Future<ShardUpload.Sent>> reads = new ArrayList<>();
             for (BackupFiles.Shard shard : shards) {
                 ShardUpload upload = new ShardUpload(
-                        shard, wanted, step.withoutModules(), bySlot, () -> isStopping || allPipelinesFailed);
+                        shard,
+                        wanted,
+                        step.withoutModules(),
+                        hasAbsoluteRestore,
+                        bySlot,
+                        () -> isStopping || allPipelinesFailed);
                 reads.add(workers.submit(upload::run));
             }
             for (Future<ShardUpload.Sent> read : reads) {

@@ -32,6 +32,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
     private final BackupFiles.Shard shard;
     private final BitSet wanted;
     private final boolean withoutModules;
+    private final boolean hasAbsoluteRestore;
     private final List<MasterPipeline> pipelines;
     private final BooleanSupplier isStopping;
     private final SlotGroups texts = new SlotGroups();
@@ -56,17 +57,20 @@ final class ShardUpload implements SlotGroups.CommandSink {
 
     /**
      * @param wanted slots whose keys are sent
+     * @param hasAbsoluteRestore false if a master takes only the time that a key has left
      * @param pipelines by slot
      */
     ShardUpload(
             BackupFiles.Shard shard,
             BitSet wanted,
             boolean withoutModules,
+            boolean hasAbsoluteRestore,
             List<MasterPipeline> pipelines,
             BooleanSupplier isStopping) {
         this.shard = shard;
         this.wanted = shard.slots().and(SlotSet.ofBits(wanted)).toBits();
         this.withoutModules = withoutModules;
+        this.hasAbsoluteRestore = hasAbsoluteRestore;
         this.pipelines = pipelines;
         this.isStopping = isStopping;
     }
@@ -135,17 +139,21 @@ final class ShardUpload implements SlotGroups.CommandSink {
         }
         try {
             CommandBuffer to = to(slot);
-            to.begin(file.expires() ? 6 : 5);
+            boolean isAbsolute = file.expires() && hasAbsoluteRestore;
+            long expiry = isAbsolute
+                    ? file.expireAtMillis()
+                    : Math.max(1, file.expireAtMillis() - System.currentTimeMillis());
+            to.begin(isAbsolute ? 6 : 5);
             to.word(RESTORE);
             to.word(file.key());
-            to.word(file.expires() ? bytes(Long.toString(file.expireAtMillis())) : NO_TTL);
+            to.word(file.expires() ? bytes(Long.toString(expiry)) : NO_TTL);
             CommandBuffer end = file.payload(to, full -> {
                 pipeline.put(new MasterPipeline.Batch(full, 0, 0, database));
                 return pipeline.buffer();
             });
             part(pipeline).commands = end;
             end.word(REPLACE);
-            if (file.expires()) {
+            if (isAbsolute) {
                 end.word(ABSOLUTE);
             }
             added(slot, 1);

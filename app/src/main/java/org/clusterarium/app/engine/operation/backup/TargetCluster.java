@@ -15,6 +15,7 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -40,7 +41,7 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
      *
      * @param runId {@code run_id} of the process
      */
-    record Owner(NodeId node, NodeAddress address, String runId) {}
+    record Owner(NodeId node, NodeAddress address, String runId, boolean hasAbsoluteRestore) {}
 
     /**
      * The current owner of each slot, indexed by slot.
@@ -64,7 +65,11 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
                     .flatMap(info -> InfoReply.parse(info).text("run_id"))
                     .orElse("");
             if (!runId.isEmpty()) {
-                Owner owner = new Owner(master.id(), master.address(), runId);
+                Owner owner = new Owner(
+                        master.id(),
+                        master.address(),
+                        runId,
+                        !Ability.ABSOLUTE_RESTORE.isMissingIn(InfoReply.of(infoReplies.get(i))));
                 master.slots().stream().forEach(slot -> owners[slot] = owner);
                 missing = missing.minus(master.slots());
             }

@@ -9,6 +9,8 @@ import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.Ability;
+import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -55,7 +57,14 @@ final class NodeRights {
             user = whoAmI.name().orElse(user);
             askAbout(0, List.copyOf(need.rights()));
             askInOtherDatabases();
+            if (send(0, List.of(AclRights.harmless("config|get").orElseThrow()))
+                    .getFirst()
+                    .isUnknownCommand()) {
+                // a managed service may block commands in front of its servers, which then know nothing of it
+                undetermined.addAll(need.rights());
+            }
             tryHarmlessCommands();
+            dropThoseOfLaterVersions();
         }
         return answer();
     }
@@ -150,17 +159,24 @@ final class NodeRights {
         for (int i = 0; i < tried.size(); i++) {
             if (isDenied(replies.get(i))) {
                 lacking.add(tried.get(i));
-            } else if (isUnknown(replies.get(i))) {
+            } else if (replies.get(i).isUnknownCommand()) {
                 unknown.add(tried.get(i));
             }
         }
     }
 
-    private static boolean isDenied(NodeReply reply) {
-        return reply instanceof NodeReply.Error refused && refused.code().equals("NOPERM");
+    /** The steps do without the commands that a server is too old for. */
+    private void dropThoseOfLaterVersions() {
+        if (!unknown.isEmpty()) {
+            InfoReply info = InfoReply.of(
+                    send(0, List.of(NodeCommand.of("INFO", "server"))).getFirst());
+            unknown.removeIf(right -> Ability.ofCommand(right)
+                    .filter(ability -> ability.isMissingIn(info))
+                    .isPresent());
+        }
     }
 
-    private static boolean isUnknown(NodeReply reply) {
-        return reply instanceof NodeReply.Error refused && refused.message().startsWith("ERR unknown command");
+    private static boolean isDenied(NodeReply reply) {
+        return reply instanceof NodeReply.Error refused && refused.code().equals("NOPERM");
     }
 }

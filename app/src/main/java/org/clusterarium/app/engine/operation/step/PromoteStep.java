@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.FailoverMode;
@@ -21,7 +22,7 @@ import org.clusterarium.model.topology.NodeId;
 
 /**
  * {@link PlanStep.Failover} outside a cluster. A live master runs FAILOVER (redis 6.2): it pauses writes, waits for the replica and then follows it.
- * If the master is dead, the replica is promoted at once. The servers do not repoint the other replicas, so this step does.
+ * An older master steps down by REPLICAOF, and its replica is promoted if it has every write. If the master is dead, the replica is promoted at once. The servers do not repoint the other replicas, so this step does.
  */
 final class PromoteStep implements Step {
     /** How long the master lets writes wait for its replica. */
@@ -136,6 +137,10 @@ final class PromoteStep implements Step {
             return;
         }
         requireAnswer(old, step.master());
+        if (Ability.FAILOVER.isMissingIn(InfoReply.of(old.reply())) && (old.isMaster() || old.follows(replica))) {
+            handOverWithoutFailover(io, old, candidate);
+            return;
+        }
         if (old.follows(replica) || old.follows(listed)) {
             // the old master steps down first, so for a moment there is no master
             return;
@@ -155,6 +160,20 @@ final class PromoteStep implements Step {
         if (!(reply instanceof NodeReply.Error error
                 && TRANSIENT_ERRORS.stream().anyMatch(error.message()::contains))) {
             requireAccepted(reply);
+        }
+    }
+
+    private void handOverWithoutFailover(StepIo io, Server old, Server candidate) {
+        if (!old.isMaster() || candidate.info().filter(NodeInfo::masterLinkUp).isPresent()) {
+            io.deferStop(true);
+            try {
+                if (StepDown.run(io, step.master(), replica, InfoReply.of(old.reply()))) {
+                    requireAccepted(
+                            io.ask(step.replica(), ServerRole.becomeMaster()).getFirst());
+                }
+            } finally {
+                io.deferStop(false);
+            }
         }
     }
 

@@ -9,6 +9,9 @@ import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.Ability;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.SentinelReplyParser;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -22,6 +25,7 @@ import org.clusterarium.model.topology.NodeId;
 /**
  * {@link SentinelStep.FailOver}. SENTINEL FAILOVER of a live master loses writes, because it accepts them until it learns of the new master.
  * So writes are paused until the replica has caught up, unless the Sentinel can do that itself (COORDINATED, Valkey 9).
+ * A master before 6.2 cannot pause writes, and steps down first.
  * This step also repoints the old master, which would take the Sentinels ten seconds.
  */
 final class SentinelFailoverStep implements Step {
@@ -41,6 +45,9 @@ final class SentinelFailoverStep implements Step {
             NodeCommand.of("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes"),
             NodeCommand.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"));
 
+    /** Sentinels find a replica that has just restarted with their next INFO, which they send every ten seconds. */
+    private static final long FINDING_SECONDS = 12;
+
     private final StepContext context;
     private final SentinelStep.FailOver step;
 
@@ -54,6 +61,8 @@ final class SentinelFailoverStep implements Step {
 
     /** How many changes the master had counted when the replica had them all. */
     private long pausedChanges = Long.MAX_VALUE;
+
+    private boolean hasSteppedDown;
 
     SentinelFailoverStep(StepContext context, SentinelStep.FailOver step) {
         this.context = context;
@@ -75,12 +84,19 @@ final class SentinelFailoverStep implements Step {
         FailoverPoll first = findMaster(io);
         // if the step fails, closing sends CLIENT UNPAUSE
         try (WritePause pause = new WritePause(io, master, PAUSE)) {
-            if (!first.isReplicaMaster()) {
-                startFailover(io, pause, first);
+            FailoverPoll poll = first;
+            while (!poll.isReplicaMaster() && !startFailover(io, pause, poll)) {
+                pause.close();
+                pausedChanges = Long.MAX_VALUE;
+                io.sleep(Duration.ofSeconds(1));
+                poll = requireUsable(poll(io, false));
             }
             FailoverPoll last = awaitPromotion(io, pause);
             if (last.masterInfo().isPresent()) {
                 pause.unpauseAfter(DISCONNECT);
+            }
+            if (hasSteppedDown) {
+                io.ask(master, ServerRole.CONFIG_REWRITE);
             }
         }
         // the leader still redirects the other replicas, and begins no other failover until it has done so
@@ -100,32 +116,76 @@ final class SentinelFailoverStep implements Step {
         return requireUsable(poll);
     }
 
-    /** Makes the Sentinels begin. A living master must first hand over all its writes: by COORDINATED, or else in a pause. */
-    private void startFailover(StepIo io, WritePause pause, FailoverPoll poll) {
+    /**
+     * Makes the Sentinels begin. A living master must first hand over all its writes: by COORDINATED, in a pause, or by stepping down.
+     *
+     * @return false if the caller shall try again
+     */
+    private boolean startFailover(StepIo io, WritePause pause, FailoverPoll poll) {
         if (step.mode() != FailoverMode.ORDERLY || poll.masterInfo().isEmpty()) {
-            sendFailover(io);
-            return;
+            requireAccepted(sendFailover(io));
+            return true;
         }
-        boolean isCoordinated = sendCoordinatedFailover(io);
-        if (!isCoordinated) {
-            FailoverPoll paused = pauseUntilInSync(io, pause);
-            if (!paused.isReplicaMaster()) {
-                sendFailover(io);
+        InfoReply ofMaster = InfoReply.of(poll.replies().get(1));
+        if (Ability.PAUSE_WRITES.isMissingIn(ofMaster)) {
+            return stepDownAndFailOver(io, poll, ofMaster);
+        }
+        return sendCoordinatedFailover(io)
+                || pauseUntilInSync(io, pause).isReplicaMaster()
+                || hasBegun(io, sendFailover(io));
+    }
+
+    private boolean stepDownAndFailOver(StepIo io, FailoverPoll poll, InfoReply ofMaster) {
+        if (io.elapsed().toSeconds() > FINDING_SECONDS + CATCH_UP_SECONDS) {
+            throw new RefusedException(PlanObstacle.NOT_CAUGHT_UP, step.replica());
+        } else if (!poll.isMasterDemoted()
+                && poll.replicaInfo().filter(NodeInfo::masterLinkUp).isEmpty()) {
+            return false;
+        }
+        io.deferStop(true);
+        try {
+            hasSteppedDown = StepDown.run(io, master, replica, ofMaster);
+            if (!hasSteppedDown) {
+                return false;
             }
+            NodeReply reply = sendFailover(io);
+            if (reply instanceof NodeReply.Error && !isAccepted(reply)) {
+                StepDown.undo(io, master);
+            }
+            return hasBegun(io, reply);
+        } finally {
+            io.deferStop(false);
         }
     }
 
-    /** Sends SENTINEL FAILOVER to one Sentinel after the other, until one accepts it. */
-    private void sendFailover(StepIo io) {
+    /** False if the Sentinels may only not have found the replica yet. Any other refusal ends the step. */
+    private boolean hasBegun(StepIo io, NodeReply reply) {
+        if (reply instanceof NodeReply.Error refused
+                && refused.code().equals("NOGOODSLAVE")
+                && io.elapsed().toSeconds() < FINDING_SECONDS) {
+            return false;
+        }
+        requireAccepted(reply);
+        return true;
+    }
+
+    private void requireAccepted(NodeReply reply) {
+        if (!isAccepted(reply)) {
+            throw new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.fromReply(reply));
+        }
+    }
+
+    /** Sends SENTINEL FAILOVER to one Sentinel after the other, until one accepts it. Returns the last reply. */
+    private NodeReply sendFailover(StepIo io) {
         NodeReply reply = NodeReply.Unreachable.CLOSED;
         for (NodeAddress sentinel : step.sentinels()) {
             leader = sentinel;
             reply = io.ask(sentinel, NodeCommand.of("SENTINEL", "FAILOVER", step.name()));
             if (isAccepted(reply)) {
-                return;
+                break;
             }
         }
-        throw new RefusedException(PlanObstacle.SENTINEL_REFUSES, leader.hostAndPort(), Reason.fromReply(reply));
+        return reply;
     }
 
     /** Tries SENTINEL FAILOVER COORDINATED. Returns false if the Sentinel does not support it, or if its user lacks the rights at the master. */
@@ -145,8 +205,7 @@ final class SentinelFailoverStep implements Step {
     }
 
     /**
-     * Pauses the writers until the replica has all writes, or the master stops answering. Servers before 6.2 cannot pause only writers. The preview has named that
-     * risk, and the result is then not verified.
+     * Pauses the writers until the replica has all writes, or the master stops answering. If the master refuses the pause, the result is not verified.
      *
      * @return the last poll; it may show that the replica has become the master meanwhile
      */

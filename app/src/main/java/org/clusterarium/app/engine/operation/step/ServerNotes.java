@@ -1,6 +1,8 @@
 package org.clusterarium.app.engine.operation.step;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,13 +42,18 @@ final class ServerNotes {
         return replies.get(0).text().map(text -> {
             InfoReply info = InfoReply.parse(text);
             NodeInfo nodeInfo = NodeInfo.of(info);
+            Map<String, String> settings = new LinkedHashMap<>(ServerQuery.settings(replies));
+            if (info.number("cluster_enabled").orElse(0) == 1) {
+                // a cluster node ignores it, and from 7.2 on reports 1 in place of the configured value
+                settings.remove("databases");
+            }
             return new Noted(
                     node,
                     returned,
                     info.text("run_id").orElse(""),
                     nodeInfo.version(),
                     nodeInfo.keys(),
-                    RestartCheck.text(ServerQuery.settings(replies)));
+                    RestartCheck.text(settings));
         });
     }
 

@@ -56,9 +56,11 @@ abstract class SlotTableStep implements Step {
             requireHarmless(io, view);
             List<NodeReply> replies = io.ask(node, commands);
             refusal = StepIo.refusal(replies).map(Reason::fromReply).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
-            // servers before 7.0 lack ADDSLOTSRANGE and DELSLOTSRANGE
-            knowsNoRanges |=
-                    replies.stream().anyMatch(reply -> reply.complaint().contains("SLOTSRANGE"));
+            // servers before 7.0 lack ADDSLOTSRANGE and DELSLOTSRANGE, and 4.0 does not name the subcommand that it
+            // refuses
+            knowsNoRanges |= replies.stream()
+                    .anyMatch(reply -> reply.complaint().contains("SLOTSRANGE")
+                            || reply.complaint().contains("Wrong CLUSTER subcommand"));
             if (attempts > 1) {
                 io.sleep(StepIo.POLL_INTERVAL);
             }

@@ -9,12 +9,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.BlockingGateway;
 import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.OldNames;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.NodeInfo;
@@ -129,6 +132,26 @@ public final class StepIo {
 
     /** Sends all commands at once, those of one server in this order. The replies have the order of the questions. */
     List<NodeReply> askAll(List<Question> questions) {
+        List<NodeReply> replies = askAsGiven(questions);
+        for (int i = 0; i < questions.size(); i++) {
+            Question question = questions.get(i);
+            if (OldNames.mayHelp(question.command(), replies.get(i))) {
+                // a CONFIG REWRITE that followed has saved the former state
+                boolean rewrites = questions.contains(new Question(question.node(), ServerRole.CONFIG_REWRITE));
+                Stream<NodeCommand> again = Stream.concat(
+                        Stream.of(OldNames.of(question.command())),
+                        Stream.of(ServerRole.CONFIG_REWRITE).filter(any -> rewrites));
+                replies.set(
+                        i,
+                        askAsGiven(again.map(command -> new Question(question.node(), command))
+                                        .toList())
+                                .getFirst());
+            }
+        }
+        return replies;
+    }
+
+    private List<NodeReply> askAsGiven(List<Question> questions) {
         List<NodeReply> replies = new ArrayList<>();
         for (int from = 0; from < questions.size(); from += PIPELINE) {
             List<Question> part = questions.subList(from, Math.min(questions.size(), from + PIPELINE));

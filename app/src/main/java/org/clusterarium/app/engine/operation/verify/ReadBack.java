@@ -9,6 +9,7 @@ import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.OldNames;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ConfigValue;
 import org.clusterarium.model.parse.InfoReply;
@@ -157,7 +158,11 @@ public final class ReadBack {
 
     /** Reads a setting back. Servers normalize some values, so a different text gives an unverified result, not a failure. */
     private Verification setting(NodeId node, String parameter, String value) {
-        NodeReply reply = reader.require(reader.routes().addressOf(node), NodeCommand.of("CONFIG", "GET", parameter));
+        NodeCommand question = NodeCommand.of("CONFIG", "GET", parameter);
+        NodeReply reply = reader.require(reader.routes().addressOf(node), question);
+        if (OldNames.mayHelp(question, reply)) {
+            reply = reader.require(reader.routes().addressOf(node), OldNames.of(question));
+        }
         return ServerQuery.settings(List.of(reply)).values().stream().anyMatch(now -> ConfigValue.areSame(now, value))
                 ? Verification.passed(PlanObstacle.CHECKED_SETTINGS)
                 : Verification.unverified(PlanObstacle.CHECK_OTHER_VALUE, node, parameter);

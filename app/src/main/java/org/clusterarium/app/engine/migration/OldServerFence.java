@@ -1,0 +1,255 @@
+package org.clusterarium.app.engine.migration;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.DirectSocket;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.Key;
+import org.clusterarium.model.migration.Layout;
+import org.clusterarium.model.migration.MigrationException;
+import org.clusterarium.model.migration.Notice;
+import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.Transaction.Write;
+import org.clusterarium.model.migration.WriteStop;
+import org.clusterarium.model.text.QuotedWords;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * Stops the writes to servers before Redis 6.0, which have neither users nor CLIENT PAUSE WRITE. {@link WriteStop} names the ways. None of them lets the migration
+ * itself write there afterwards. For one switch, and one thread.
+ */
+final class OldServerFence {
+    private static final String MIN_REPLICAS = "min-slaves-to-write";
+    private static final String MAX_LAG = "min-slaves-max-lag";
+    private static final String FULL_COVERAGE = "cluster-require-full-coverage";
+    private static final NodeCommand KILL = NodeCommand.of("CLIENT", "KILL", "TYPE", "normal");
+
+    private static final long ARRIVAL_MILLIS = 600;
+    private static final Pattern MONITORED = Pattern.compile("\\+[0-9.]+ \\[(\\d+) \\S+] (.*)");
+
+    private final Side side;
+    private final Map<NodeAddress, Spool> spools;
+    private final List<Write> unsent = new ArrayList<>();
+    private final Map<Spool, Long> ends = new HashMap<>();
+    private final Links links;
+    private final Layout layout;
+    private final WriteStop way;
+    private final Map<NodeAddress, List<NodeCommand>> undo = new LinkedHashMap<>();
+    private final List<String> undoInWords = new ArrayList<>();
+
+    /**
+     * Reads the settings that it will change.
+     *
+     * @param spools the stream of each master that has one
+     */
+    OldServerFence(Side side, Links links, Layout layout, WriteStop way, Map<NodeAddress, Spool> spools) {
+        this.side = side;
+        this.spools = spools;
+        this.links = links;
+        this.layout = layout;
+        this.way = way;
+        for (NodeAddress server : endsMasters() ? layout.addresses() : layout.servers()) {
+            List<NodeCommand> commands = new ArrayList<>(
+                    switch (way) {
+                        case DETACH ->
+                            List.of(
+                                    NodeCommand.of("SLAVEOF", "NO", "ONE"),
+                                    restoring(server, MIN_REPLICAS),
+                                    restoring(server, MAX_LAG));
+                        case UNASSIGN -> List.of(restoring(server, FULL_COVERAGE));
+                        default -> List.of(restoring(server, MIN_REPLICAS), restoring(server, MAX_LAG));
+                    });
+            List<String> lines =
+                    new ArrayList<>(commands.stream().map(OldServerFence::line).toList());
+            if (way == WriteStop.UNASSIGN) {
+                commands.add(slots("ADDSLOTS", server));
+                lines.add("CLUSTER ADDSLOTS with each of the slots " + slotsOf(server));
+            }
+            undo.put(server, commands);
+            undoInWords.add(server.hostAndPort() + ": " + String.join(", ", lines));
+        }
+    }
+
+    private static String line(NodeCommand command) {
+        return IntStream.range(0, command.size()).mapToObj(command::text).collect(Collectors.joining(" "));
+    }
+
+    private NodeCommand restoring(NodeAddress server, String name) {
+        List<NodeReply> pair =
+                links.ask(server, NodeCommand.of("CONFIG", "GET", name)).items();
+        return set(
+                name,
+                pair.stream()
+                        .skip(1)
+                        .flatMap(value -> value.text().stream())
+                        .findFirst()
+                        .orElseThrow(
+                                () -> new MigrationException(Kind.REFUSED, server.hostAndPort(), "CONFIG GET", name)));
+    }
+
+    private static NodeCommand set(String name, String value) {
+        return NodeCommand.of("CONFIG", "SET", name, value);
+    }
+
+    private SlotSet slotsOf(NodeAddress master) {
+        return layout.masterAt(master).orElseThrow().slots();
+    }
+
+    private NodeCommand slots(String subcommand, NodeAddress master) {
+        return NodeCommand.of(Stream.concat(
+                        Stream.of("CLUSTER", subcommand),
+                        slotsOf(master).stream().boxed())
+                .toArray());
+    }
+
+    /** Whether the servers are no masters of their keys afterwards. Then only {@link #read} reaches the keys. */
+    boolean endsMasters() {
+        return way == WriteStop.DETACH || way == WriteStop.UNASSIGN;
+    }
+
+    /** The commands that make the servers writable again, for a user who must send them by hand. */
+    Notice undoByHand(String name) {
+        return Notice.of(Kind.UNDO_BY_HAND, name, String.join("; ", undoInWords));
+    }
+
+    /**
+     * Stops the writes, and checks that each master refuses one.
+     *
+     * @throws MigrationException if one does not; call {@link #open} then
+     */
+    void close() {
+        Map<NodeAddress, List<NodeCommand>> commands = new LinkedHashMap<>();
+        // KILL ends the transactions that clients have queued: their EXEC would still write
+        undo.keySet()
+                .forEach(server -> commands.put(
+                        server,
+                        way == WriteStop.UNASSIGN
+                                ? List.of(set(FULL_COVERAGE, "no"), slots("DELSLOTS", server))
+                                : List.of(set(MAX_LAG, "10"), set(MIN_REPLICAS, "9999"), KILL)));
+        links.change(commands);
+        if (way == WriteStop.DETACH) {
+            detach(layout.addresses().getFirst());
+        } else if (way == WriteStop.UNASSIGN) {
+            layout.addresses().forEach(this::noteEnd);
+        }
+        for (Layout.Master master : layout.masters()) {
+            master.slots().stream().limit(1).forEach(slot -> {
+                // an application never has this key
+                if (links.tryAsk(master.address(), NodeCommand.of("DEL", PositionKeys.of(slot)))
+                        .isOk()) {
+                    throw new MigrationException(
+                            Kind.NO_EFFECT,
+                            master.address().hostAndPort(),
+                            commands.getOrDefault(master.address(), List.of(KILL))
+                                    .getLast()
+                                    .words());
+                }
+            });
+        }
+    }
+
+    /** Whether a first script has run since the way was chosen. The next try chooses a way that stops scripts. */
+    boolean hasMissedScripts() {
+        return way == WriteStop.MIN_REPLICAS && InventoryReader.hasRunScripts(links, layout);
+    }
+
+    /**
+     * SLAVEOF cuts the stream off, with the writes that are still in its buffer. A pause before it does not help: other clients can be the first after a pause
+     * (findings/pause-does-not-keep-the-order-of-clients.sh). MONITOR stays connected, and names the keys of those writes.
+     */
+    private void detach(NodeAddress master) {
+        NodeCommand mark = NodeCommand.of("ECHO", UUID.randomUUID().toString());
+        try (DirectSocket monitor = side.connect(master, "MONITOR")) {
+            Links.required(master, NodeCommand.of("MONITOR"), monitor.ask(NodeCommand.of("MONITOR")));
+            noteEnd(master);
+            Pace.await(ARRIVAL_MILLIS, end()::isOnDisk);
+            links.change(Map.of(master, List.of(NodeCommand.of("SLAVEOF", "127.0.0.1", 1), mark)));
+            for (String line = monitor.line(); !line.contains(mark.text(1)); line = monitor.line()) {
+                Matcher parts = MONITORED.matcher(line);
+                if (!parts.matches()) {
+                    throw new IOException("MONITOR has sent a line that this program cannot read");
+                }
+                unsent.add(new Write(
+                        Integer.parseInt(parts.group(1)),
+                        NodeCommand.sharing(QuotedWords.bytes(parts.group(2))),
+                        List.of()));
+            }
+        } catch (IOException e) {
+            throw Side.lost(master, e);
+        }
+    }
+
+    private void noteEnd(NodeAddress master) {
+        Optional.ofNullable(spools.get(master)).ifPresent(spool -> ends.put(spool, spool.positionOf(offset(master))));
+    }
+
+    private long offset(NodeAddress master) {
+        return links.info(master, "replication")
+                .number("master_repl_offset")
+                .orElseThrow(
+                        () -> new MigrationException(Kind.REFUSED, master.hostAndPort(), "INFO", "master_repl_offset"));
+    }
+
+    /** After {@link #close}: the streams have all writes up to here. Later ones are among {@link #unsent}. */
+    Streams.Goal end() {
+        return new Streams.Goal(layout, ends);
+    }
+
+    /** The commands that ran at the last moment, and that the stream may lack. They include reads, and the commands of scripts. */
+    List<Write> unsent() {
+        return unsent;
+    }
+
+    /** The stream of the master of a key. */
+    Optional<Spool> spoolOf(KeyValue value) {
+        return Optional.ofNullable(spools.get(value.master()));
+    }
+
+    /**
+     * Reads a key after {@link #close}. A master of a cluster takes the slot back for that moment. It runs the commands of one packet without a break.
+     *
+     * @throws MigrationException if the key cannot be read, or if the master has written meanwhile
+     */
+    KeyValue read(Key key) {
+        NodeAddress master = layout.masterOf(key.slot()).orElseThrow().address();
+        List<NodeCommand> questions = KeyValue.questions(key, false, false);
+        int frame = way == WriteStop.UNASSIGN ? 2 : 0;
+        if (frame > 0) {
+            questions.addAll(0, List.of(KeyValue.ROLE, NodeCommand.of("CLUSTER", "ADDSLOTS", key.slot())));
+            questions.addAll(List.of(NodeCommand.of("CLUSTER", "DELSLOTS", key.slot()), KeyValue.ROLE));
+        }
+        List<NodeReply> replies = Links.withoutSelect(
+                master, key.database(), links.send(master, Links.withSelect(key.database(), questions)));
+        boolean isUnchanged =
+                frame == 0 || KeyValue.offset(replies.getFirst()).equals(KeyValue.offset(replies.getLast()));
+        return KeyValue.of(master, key, replies.subList(frame, replies.size() - frame), false, false)
+                .filter(any -> isUnchanged)
+                .map(value ->
+                        new KeyValue(master, value.payload(), value.expireAtMillis(), OptionalLong.of(offset(master))))
+                .orElseThrow(() -> new MigrationException(Kind.NOT_NOW, master.hostAndPort(), "DUMP"));
+    }
+
+    /** Lets the applications write again. A command whose counterpart never ran fails, or changes nothing. */
+    void open() {
+        links.close();
+        undo.forEach((server, commands) -> {
+            commands.reversed().forEach(command -> side.log(server, command));
+            links.send(server, commands.reversed());
+        });
+    }
+}

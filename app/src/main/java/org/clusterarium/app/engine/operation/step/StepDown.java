@@ -1,0 +1,71 @@
+package org.clusterarium.app.engine.operation.step;
+
+import java.util.List;
+import java.util.OptionalLong;
+import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.OldNames;
+import org.clusterarium.model.parse.Ability;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/** Ends the writes to a master before Redis 6.2, which has neither FAILOVER nor CLIENT PAUSE WRITE, without losing one that it has acknowledged. */
+final class StepDown {
+    /** How long all clients of the master wait. Its replica must get the last writes in that time. */
+    private static final long LAST_WRITES_MILLIS = 300;
+
+    private static final NodeCommand KILL = NodeCommand.of("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
+
+    private StepDown() {}
+
+    /**
+     * Makes the master a replica of its replica, so that it refuses writes, also those of scripts. The replica catches up during a pause of all clients. Others can
+     * write between the end of the pause and REPLICAOF (findings/pause-does-not-keep-the-order-of-clients.sh). The second KILL drops their connections before
+     * they get the replies.
+     *
+     * @param info of the master, which may have stepped down in an earlier attempt
+     * @return true if the replica has every acknowledged write, and must now be promoted. Otherwise the master is a master again
+     */
+    static boolean run(StepIo io, NodeId master, NodeAddress replica, InfoReply info) {
+        OptionalLong acknowledged = offset(info);
+        if (NodeInfo.of(info).master()) {
+            NodeCommand follow = ServerRole.follow(replica).getFirst();
+            List<NodeReply> replies = io.ask(
+                    master,
+                    List.of(
+                            KILL,
+                            StepIo.INFO,
+                            NodeCommand.of("CLIENT", "PAUSE", LAST_WRITES_MILLIS),
+                            KILL,
+                            Ability.REPLICA_NAMES.isMissingIn(info) ? OldNames.of(follow) : follow));
+            // if a command was refused, only the offset after the last one proves anything
+            acknowledged = offset(
+                    InfoReply.of(StepIo.refusal(replies).isEmpty() ? replies.get(1) : io.ask(master, StepIo.INFO)));
+            if (!replies.getLast().isOk()) {
+                undo(io, master);
+                throw new RefusedException(PlanObstacle.TAKES_IT_NOT, master, Reason.fromReply(replies.getLast()));
+            }
+        }
+        boolean hasAll =
+                offset(InfoReply.of(io.ask(replica, StepIo.INFO))).orElse(-1) >= acknowledged.orElse(Long.MAX_VALUE);
+        if (!hasAll) {
+            undo(io, master);
+        }
+        return hasAll;
+    }
+
+    /** Lets the master take writes again. */
+    static void undo(StepIo io, NodeId master) {
+        io.ask(master, ServerRole.becomeMaster().getFirst());
+    }
+
+    private static OptionalLong offset(InfoReply info) {
+        return info.number("master_repl_offset");
+    }
+}

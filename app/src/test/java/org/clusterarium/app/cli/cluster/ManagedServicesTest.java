@@ -1,0 +1,106 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real servers that imitate managed services: they lack the commands that the documents of the services list as blocked. */
+@Tag("slow")
+class ManagedServicesTest {
+    private static final int AT_RISK = 4;
+
+    @TempDir
+    private Path folder;
+
+    private static String[] without(String commands, String... more) {
+        return Stream.concat(
+                        Stream.of(commands.split(" ")).flatMap(command -> Stream.of("--rename-command", command, "")),
+                        Stream.of(more))
+                .toArray(String[]::new);
+    }
+
+    /** As ElastiCache and Azure Cache outside a cluster. */
+    @Test
+    void oneAddressWithAReplicaThatOnlyItsMasterReachesIsHealthy() {
+        Commands commands = new Commands(folder);
+        try (RedisProcess master =
+                RedisProcess.start(TestServer.REDIS_7, without("CONFIG MIGRATE SAVE BGSAVE DEBUG"))) {
+            String address = master.address().hostAndPort();
+            // no server listens on port 1
+            try (RedisProcess replica = RedisProcess.start(
+                    TestServer.REDIS_7,
+                    "--replica-announce-port",
+                    "1",
+                    "--replicaof",
+                    master.address().host() + " " + master.address().port())) {
+                Await.until(
+                        "the replica is online",
+                        () -> master.ask("INFO", "replication").contains("state=online") && replica.isAlive());
+
+                assertThat(commands.execute("cluster", "check", address))
+                        .as(commands.said())
+                        .isZero();
+                assertThat(commands.out())
+                        .contains("The provider manages failover. Not checked: settings, hosts, and replicas")
+                        .doesNotContain("Add a replica", "[ERR]", "[WARNING]");
+            }
+            Await.until(
+                    "the replica is gone",
+                    () -> master.ask("INFO", "replication").contains("connected_slaves:0"));
+
+            assertThat(commands.execute("cluster", "check", address))
+                    .as(commands.said())
+                    .isEqualTo(AT_RISK);
+        }
+    }
+
+    /** As Memorystore. */
+    @Test
+    void aServerWithoutClusterAclAndCommandCanBeUsed() {
+        Commands commands = new Commands(folder);
+        try (RedisProcess server = RedisProcess.start(
+                TestServer.REDIS_7, without("CLUSTER CONFIG ACL COMMAND MONITOR OBJECT MIGRATE REPLICAOF SLAVEOF"))) {
+            server.send("SET", "cart:7", "lamp");
+            String address = server.address().hostAndPort();
+
+            assertThat(commands.execute("cluster", "check", "valkey://" + address, "--accept", "MasterWithoutReplica"))
+                    .as(commands.said())
+                    .isZero();
+            assertThat(commands.execute("cluster", "key", address, "cart:7", "--show"))
+                    .as(commands.said())
+                    .isZero();
+            assertThat(commands.out()).contains("lamp");
+        }
+    }
+
+    /** As a cluster of Azure Cache, whose shards share one address. */
+    @Test
+    void aClusterWithoutMigrateIsHealthyAndRefusesAReshardBeforeItBegins() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(
+                TestServer.REDIS_7, 3, 3, without("CONFIG MIGRATE REPLICAOF SLAVEOF SAVE BGSAVE DEBUG"))) {
+            String first = cluster.addresses().get(0).hostAndPort();
+            String second = cluster.addresses().get(1).hostAndPort();
+            Await.until(commands::said, () -> commands.execute("cluster", "check", first) == 0);
+            assertThat(commands.out()).contains("The provider manages failover").doesNotContain("Move a replica");
+
+            assertThat(commands.execute(
+                            "cluster", "reshard", first, "--from", first, "--to", second, "--slots", "10", "--yes"))
+                    .isEqualTo(1);
+
+            assertThat(commands.said()).contains("Nothing was changed", "does not have the command migrate");
+            assertThat(commands.execute("cluster", "check", first))
+                    .as(commands.said())
+                    .isZero();
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.ReportedVersion;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The table of {@code docs/servers.md} comes from real runs. A run writes the rows that it has found to {@code target/servers.md}. */
+class ServerAbilitiesTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    @Tag("slow")
+    void allOfThemWorkOnRedis60() {
+        assertThat(new AbilityTrial(TestServer.REDIS_6, folder).failures()).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void aFailoverByTheSentinelsOfRedis60LosesNoAcknowledgedWrite() throws InterruptedException {
+        Commands commands = new Commands(folder);
+        try (TestDeployment group =
+                TestDeployment.replicated(TestServer.REDIS_6, 1).withSentinels(TestServer.REDIS_6, 1)) {
+            AtomicLong acknowledged = new AtomicLong();
+            AtomicBoolean isDone = new AtomicBoolean();
+            Thread writer = Thread.ofPlatform().start(() -> AbilityTrial.write(group.server(0), acknowledged, isDone));
+            Await.until("the client writes", () -> acknowledged.get() > 0);
+
+            int status = commands.execute(
+                    "sentinel",
+                    "failover",
+                    group.sentinels().getFirst().address().hostAndPort(),
+                    "--yes");
+            isDone.set(true);
+            writer.join();
+
+            assertThat(status).as(commands.said()).isZero();
+            assertThat(group.server(1).ask("INFO", "replication")).contains("role:master");
+            assertThat(Long.parseLong(group.server(1).ask("GET", "count"))).isGreaterThanOrEqualTo(acknowledged.get());
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void theTableSaysWhatWasFound() throws IOException {
+        List<String> rows = new ArrayList<>(List.of(
+                "| server | " + String.join(" | ", AbilityTrial.ABILITIES) + " |",
+                "|---".repeat(AbilityTrial.ABILITIES.size() + 1) + "|"));
+        Map<String, String> all = new LinkedHashMap<>();
+        for (TestServer server : TestServer.values()) {
+            Map<String, String> failures =
+                    new AbilityTrial(server, Files.createDirectory(folder.resolve(server.name()))).failures();
+            failures.forEach((ability, output) -> all.put(server + " " + ability, output));
+            rows.add(AbilityTrial.ABILITIES.stream()
+                    .map(ability -> failures.containsKey(ability) ? "no" : "yes")
+                    .collect(Collectors.joining(" | ", "| " + name(server) + " | ", " |")));
+        }
+        Files.write(Path.of("target", "servers.md"), rows);
+        assertThat(Files.readAllLines(Path.of("..", "docs", "servers.md")))
+                .as(all.toString())
+                .containsSequence(rows);
+    }
+
+    private static String name(TestServer version) {
+        try (RedisProcess server = RedisProcess.start(version)) {
+            return ReportedVersion.of(InfoReply.of(server.send("INFO", "server")))
+                    .orElseThrow()
+                    .toString()
+                    .replaceFirst("\\.\\d+$", "");
+        }
+    }
+}
