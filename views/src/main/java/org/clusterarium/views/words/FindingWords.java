@@ -20,6 +20,7 @@ import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.text.Records;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
@@ -227,6 +228,22 @@ public final class FindingWords {
         };
     }
 
+    /** The arguments of most messages: the fields of the finding, in their order. */
+    private Object[] ofFields(Finding finding) {
+        return Records.parts(finding).stream()
+                .map(field -> switch (field) {
+                    case NodeId id -> node(id);
+                    case List<?> list
+                    when list.stream().allMatch(NodeId.class::isInstance) ->
+                        nodes(list.stream().map(NodeId.class::cast).toList());
+                    case SlotSet set -> slots(set);
+                    case NodeAddress address -> address.hostAndPort();
+                    case Boolean isSo -> isSo ? 1 : 0;
+                    default -> field;
+                })
+                .toArray();
+    }
+
     private String ids(List<NodeId> nodes) {
         return listed(nodes.stream().map(NodeId::shortForm).toList());
     }
@@ -238,11 +255,9 @@ public final class FindingWords {
             case SlotFinding.ImportRepeats f ->
                 of(node(f.node()), slots(f.slots()), f.attempts(), f.reason(), cliCommand(f.node()), f.task());
             case SlotFinding.KeysHidden f -> of(node(f.node()), quantities.count(f.keys()));
-            case SlotFinding.SlotsWithoutOwner f -> of(slots(f.slots()));
             case SlotFinding.SlotsOfFailedOwner f -> of(slots(f.slots()), node(f.owner()));
             case SlotFinding.SlotsOfLostOwner f -> of(slots(f.slots()), node(f.owner()));
             case SlotFinding.StrayKeys f -> of(node(f.node()), f.keys(), slots(f.slots()));
-            case SlotFinding.ClusterDown f -> of(nodes(f.nodes()));
             case SlotFinding.SlotsClaimedTwice f -> of(slots(f.slots()), nodes(f.owners()));
             case SlotFinding.SlotsDisputed f -> of(slots(f.slots()), nodes(f.owners()));
             case SlotFinding.OfOpenSlot f -> open(f.node(), f.slot());
@@ -250,6 +265,7 @@ public final class FindingWords {
             case SlotFinding.EpochCollision f -> of(nodes(f.masters()), Long.toString(f.epoch()));
             case SlotFinding.EpochsDiffer f ->
                 of(Long.toString(f.lowest()), Long.toString(f.highest()), nodes(f.behind()));
+            default -> ofFields(finding);
         };
     }
 
@@ -258,21 +274,12 @@ public final class FindingWords {
             case MembershipFinding.MasterSilent f ->
                 of(node(f.master()), f.seconds(), f.replicas().size(), nodes(f.replicas()), f.withinSeconds());
             case MembershipFinding.BusPortClosed f -> of(node(f.node()), Integer.toString(f.busPort()));
-            case MembershipFinding.NetworkCut f -> of(f.hosts());
-            case MembershipFinding.HostnamesMissing f -> of(nodes(f.nodes()));
-            case MembershipFinding.NoMajority f -> of(nodes(f.lost()), f.masters());
             case MembershipFinding.NodeFailed f ->
                 of(node(f.node()), reporters(f.seenBy()), f.seenBy().size());
-            case MembershipFinding.NodeSuspected f -> of(node(f.node()), nodes(f.seenBy()));
-            case MembershipFinding.NotAsked f -> of(node(f.node()));
             case MembershipFinding.NotKnownToAll f -> of(node(f.node()), nodes(f.unknownTo()));
-            case MembershipFinding.AddressLost f -> of(node(f.node()), nodes(f.lostBy()));
-            case MembershipFinding.Ghost f -> of(node(f.node()), nodes(f.knownBy()));
-            case MembershipFinding.InHandshake f -> of(f.address().hostAndPort(), nodes(f.seenBy()));
-            case MembershipFinding.NoRedirects f -> of(node(f.node()), nodes(f.from()));
-            case MembershipFinding.LinkDown f -> of(node(f.from()), nodes(f.to()));
             case MembershipFinding.AddressShared f -> of(ids(f.nodes()), f.address());
             case MembershipFinding.SlowNode f -> of(node(f.node()), quantities.duration(f.millis()));
+            default -> ofFields(finding);
         };
     }
 
@@ -285,21 +292,14 @@ public final class FindingWords {
                         quantities.count(f.copies()),
                         f.bufferBytes() > 0 ? 2 : f.overflows() > 0 ? 1 : 0,
                         quantities.bytes(f.bufferBytes()));
-            case ReplicationFinding.NoAutomaticFailover f -> of(node(f.master()));
             case ReplicationFinding.ProviderFailsOver f ->
                 of(nodes(f.unasked()), f.unasked().size());
-            case ReplicationFinding.NoElection f -> of(f.product());
-            case ReplicationFinding.ReplicaNeedsReplicas f -> of(node(f.replica()), f.wanted(), f.left());
-            case ReplicationFinding.ReplicaLacksUsers f -> of(node(f.replica()), node(f.master()), f.users());
-            case ReplicationFinding.ReplicaLoginRefused f -> of(node(f.node()), nodes(f.refusedBy()));
             case ReplicationFinding.ReplicaDropsWrites f ->
                 of(node(f.replica()), node(f.master()), quantities.bytes(f.limitBytes()));
             case ReplicationFinding.BufferBelowBacklog f ->
                 of(node(f.node()), f.option(), quantities.bytes(f.limitBytes()), quantities.bytes(f.backlogBytes()));
-            case ReplicationFinding.ReplicaEmptied f -> of(node(f.replica()), node(f.master()));
             case ReplicationFinding.BacklogFillsMemory f ->
                 of(node(f.node()), quantities.bytes(f.backlogBytes()), quantities.bytes(f.maxMemoryBytes()));
-            case ReplicationFinding.ReplicaMissing f -> of(f.address());
             case ReplicationFinding.ReplicaLacksKeys f ->
                 of(node(f.replica()), node(f.master()), quantities.count(f.keys()), quantities.count(f.mastersKeys()));
             case ReplicationFinding.ReplicaTooSmall f ->
@@ -308,104 +308,60 @@ public final class FindingWords {
                         quantities.bytes(f.maxMemoryBytes()),
                         node(f.master()),
                         quantities.bytes(f.usedBytes()));
-            case ReplicationFinding.ReplicaTooOld f ->
-                of(node(f.replica()), f.version(), node(f.master()), f.versionOfMaster());
-            case ReplicationFinding.SeveralMasters f -> of(nodes(f.masters()));
-            case ReplicationFinding.SplitMasters f -> of(nodes(f.masters()));
-            case ReplicationFinding.ReplicaLinkDown f -> of(node(f.replica()), node(f.master()));
-            case ReplicationFinding.ReplicaCopies f -> of(node(f.replica()), node(f.master()));
             case ReplicationFinding.ReplicaRefusesWrites f ->
                 of(node(f.replica()), node(f.master()), quantities.count(f.errors()));
             case ReplicationFinding.ReplicaLags f ->
                 of(node(f.replica()), quantities.bytes(f.bytes()), node(f.master()));
-            case ReplicationFinding.OutsiderCopies f ->
-                of(node(f.master()), f.outsider().hostAndPort());
+            default -> ofFields(finding);
         };
     }
 
     private Object[] ofPlacement(PlacementFinding finding) {
         return switch (finding) {
-            case PlacementFinding.FewMasters f -> of(f.masters());
-            case PlacementFinding.ReplicaOfNoMaster f -> of(node(f.replica()), node(f.master()));
-            case PlacementFinding.MasterWithoutReplica f -> of(node(f.master()));
-            case PlacementFinding.ReplicasOnHostOfMaster f -> of(node(f.master()), f.host());
             case PlacementFinding.ReplicaBesideMaster f -> of(node(f.replica()), f.host(), node(f.master()));
             case PlacementFinding.ReplicasShareHost f -> of(nodes(f.replicas()), f.host(), node(f.master()));
             case PlacementFinding.MajorityOnOneHost f -> of(f.masters(), f.allMasters(), f.host());
-            case PlacementFinding.OneHost f -> of(f.host());
             case PlacementFinding.SlotsUneven f ->
                 of(node(f.master()), quantities.count(f.owned()), quantities.count(f.share()));
+            default -> ofFields(finding);
         };
     }
 
     private Object[] ofService(ServiceFinding finding) {
         return switch (finding) {
-            case ServiceFinding.RefusesCommands f -> of(node(f.node()), f.error());
-            case ServiceFinding.FiguresHidden f -> of(nodes(f.nodes()));
-            case ServiceFinding.NoSpareReplica f -> of(node(f.master()), f.replicas());
-            case ServiceFinding.ReadOnly f -> of(nodes(f.masters()));
-            case ServiceFinding.WritesDenied f -> of(nodes(f.masters()));
-            case ServiceFinding.AofRewriteFailed f -> of(node(f.node()));
-            case ServiceFinding.AofMissing f -> of(node(f.node()));
-            case ServiceFinding.ClientsAlmostFull f -> of(node(f.node()));
-            case ServiceFinding.OperationUnfinished f -> of(f.operation(), f.isUnderWay() ? 1 : 0);
-            case ServiceFinding.DiskRefused f -> of(node(f.node()), f.refusesWrites() ? 1 : 0);
-            case ServiceFinding.TooFewReplicas f -> of(node(f.master()));
             case ServiceFinding.MemoryFull f -> of(node(f.master()), quantities.bytes(f.usedBytes()));
             case ServiceFinding.MemoryAlmostFull f ->
                 of(node(f.master()), quantities.bytes(f.usedBytes()), quantities.bytes(f.maxMemoryBytes()));
-            case ServiceFinding.ClientsPaused f -> of(node(f.master()));
-            case ServiceFinding.NoMaster f -> of(nodes(f.servers()));
+            default -> ofFields(finding);
         };
     }
 
     private Object[] ofConfiguration(ConfigurationFinding finding) {
         return switch (finding) {
-            case ConfigurationFinding.NodeTimeoutShort f -> of(nodes(f.nodes()), f.millis());
             case ConfigurationFinding.ConfigurationDiffers f -> of(f.parameter(), settings(f));
-            case ConfigurationFinding.NothingSaved f -> of(nodes(f.nodes()));
-            case ConfigurationFinding.NoMemoryLimit f -> of(nodes(f.nodes()));
+            default -> ofFields(finding);
         };
     }
 
     private Object[] ofSentinels(SentinelFinding finding) {
         return switch (finding) {
-            case SentinelFinding.QuorumLost f -> of(f.master(), f.usable(), f.quorum());
-            case SentinelFinding.MajorityLost f -> of(f.master(), f.usable(), f.majority(), f.voters());
             case SentinelFinding.NoFitReplica f -> of(f.master(), f.replicas().size(), nodes(f.replicas()));
-            case SentinelFinding.Disagree f -> of(f.master(), nodes(f.servers()));
             case SentinelFinding.IdTwice f -> of(f.addresses());
-            case SentinelFinding.FollowsOutsider f -> of(f.master(), node(f.replica()), node(f.followed()));
             case SentinelFinding.Refuses f -> of(node(f.server()), nodes(f.sentinels()));
             case SentinelFinding.HidesInfo f -> of(node(f.server()), nodes(f.sentinels()));
             case SentinelFinding.OutOfReach f -> of(node(f.server()));
-            case SentinelFinding.Dead f -> of(node(f.sentinel()), f.master(), f.voters(), f.majority());
-            case SentinelFinding.Silent f -> of(node(f.sentinel()));
-            case SentinelFinding.CutOff f -> of(node(f.sentinel()), nodes(f.from()));
-            case SentinelFinding.Unknown f -> of(node(f.sentinel()), nodes(f.unknownTo()));
             case SentinelFinding.MasterDown f -> of(f.master(), node(f.server()), nextStep(f));
             case SentinelFinding.MasterIsReplica f ->
                 of(f.master(), node(f.server()), node(f.actual()), f.actual().equals(f.server()) ? 0 : 1);
-            case SentinelFinding.ReplicaDown f -> of(f.master(), node(f.replica()));
             case SentinelFinding.WithoutData f -> of(f.master(), node(f.replica()), cliCommand(f.replica()));
-            case SentinelFinding.RightsMissing f -> of(f.master(), node(f.server()), f.user(), f.rights());
-            case SentinelFinding.CommandsRenamed f -> of(f.master(), nodes(f.servers()), f.commands());
             case SentinelFinding.NothingWatched f ->
                 of(nodes(f.sentinels()), f.sentinels().size());
             case SentinelFinding.NameUsedTwice f -> of(f.master(), values(f.sentinelsByServer()));
-            case SentinelFinding.RefusesOthers f -> of(node(f.sentinel()), nodes(f.others()));
-            case SentinelFinding.QuorumTooHigh f -> of(f.master(), f.quorum(), f.sentinels());
-            case SentinelFinding.Idle f -> of(node(f.sentinel()), f.master());
-            case SentinelFinding.InTilt f -> of(node(f.sentinel()));
-            case SentinelFinding.FileUnwritable f -> of(node(f.sentinel()), f.error());
             case SentinelFinding.SettingsDiffer f -> of(f.master(), f.option(), values(f.sentinelsByValue()));
-            case SentinelFinding.Few f -> of(f.master(), f.sentinels(), f.hosts());
-            case SentinelFinding.Even f -> of(f.master(), f.sentinels());
             case SentinelFinding.DownAfterShort f ->
                 of(f.master(), Long.toString(f.pauseMillis()), Long.toString(f.downAfterMillis()));
-            case SentinelFinding.WatchedTwice f -> of(f.master(), f.other(), node(f.server()));
-            case SentinelFinding.MasterUnwatched f -> of(node(f.server()));
             case SentinelFinding.RestartsEmpty f -> of(node(f.server()));
+            default -> ofFields(finding);
         };
     }
 

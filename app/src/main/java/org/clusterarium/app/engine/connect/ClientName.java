@@ -15,6 +15,9 @@ final class ClientName {
     static final List<NodeCommand> COMMANDS = List.of(
             NodeCommand.of("HELLO", "2", "SETNAME", NAME), NodeCommand.of("CLIENT", "SETINFO", "LIB-NAME", NAME));
 
+    /** Names a connection to a server before 6.0, which has no HELLO. It has no ACL either. */
+    static final NodeCommand WITHOUT_HELLO = NodeCommand.of("CLIENT", "SETNAME", NAME);
+
     private static final Set<TroubleKind> REJECTIONS = Set.of(TroubleKind.TOO_MANY_CLIENTS, TroubleKind.PROTECTED_MODE);
 
     private ClientName() {}

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -190,7 +191,7 @@ final class LettuceTransport implements Transport {
                     return connection;
                 })
                 .thenCompose(connection -> logIn(node, connection)
-                        .thenCompose(done -> require(connection, ClientName.COMMANDS, ClientName::requireServed))
+                        .thenCompose(done -> name(connection))
                         .whenComplete((done, refused) -> {
                             if (refused != null) {
                                 connection.closeAsync();
@@ -214,6 +215,17 @@ final class LettuceTransport implements Transport {
                 .thenCompose(secret -> secret.map(
                                 known -> require(connection, List.of(known.command()), NodeSecret::requireAccepted))
                         .orElse(done));
+    }
+
+    private CompletionStage<Void> name(StatefulRedisConnection<byte[], byte[]> connection) {
+        AtomicBoolean lacksHello = new AtomicBoolean();
+        return require(connection, ClientName.COMMANDS, reply -> {
+                    ClientName.requireServed(reply);
+                    lacksHello.set(reply.isUnknownCommand());
+                })
+                .thenCompose(done -> lacksHello.get()
+                        ? require(connection, List.of(ClientName.WITHOUT_HELLO), ClientName::requireServed)
+                        : CompletableFuture.completedStage(null));
     }
 
     private interface ReplyCheck {

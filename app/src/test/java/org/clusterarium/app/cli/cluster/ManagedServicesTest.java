@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.support.Commands;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
@@ -101,6 +106,17 @@ class ManagedServicesTest {
             assertThat(commands.execute("cluster", "check", first))
                     .as(commands.said())
                     .isZero();
+        }
+    }
+
+    @Test
+    void aServerWithoutHelloStillLearnsTheNameOfTheProgram() {
+        try (RedisProcess server = RedisProcess.start(TestServer.REDIS_6, without("HELLO"));
+                ServerGateway gateway =
+                        new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.REMOTE)) {
+            gateway.forPolling().ask(server.address(), NodeCommand.of("PING"));
+
+            assertThat(server.ask("CLIENT", "LIST")).contains(" name=clusterarium ");
         }
     }
 }
