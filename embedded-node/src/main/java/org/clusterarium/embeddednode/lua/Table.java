@@ -9,8 +9,8 @@ import org.luaj.vm2.LuaValue;
 import org.luaj.vm2.Varargs;
 
 /**
- * A table of Lua. Keys from 1 on are in an array; all others are in a hash table that keeps their order of insertion. LuaJ's own table can keep a
- * deleted key after a garbage collection. No table is weak.
+ * A table of Lua. It replaces the table of LuaJ, which can keep a deleted key after a garbage collection. Keys from 1 on are in an array; all others are
+ * in a hash table that keeps their order of insertion. No table is weak.
  */
 final class Table extends Numbered {
     static final int EMPTY_BYTES = 96;
@@ -31,6 +31,7 @@ final class Table extends Numbered {
     /** Key, value, key, value. A deleted key stays with the value nil, so that a traversal can go on from it. */
     private LuaValue[] entries = Values.NOTHING;
 
+    /** The cells of {@link #entries} that are in use, two for each key. */
     private int used;
 
     /** Open addressing: the index in {@link #entries} of a key's value, or 0. */
@@ -53,12 +54,12 @@ final class Table extends Numbered {
 
     @Override
     public LuaValue rawget(int key) {
-        return key > 0 && key <= size ? items[key - 1] : used == 0 ? NIL : hashed(valueOf(key));
+        return key > 0 && key <= size ? items[key - 1] : used == 0 ? NIL : getFromHash(valueOf(key));
     }
 
     @Override
     public LuaValue rawget(LuaValue key) {
-        return key instanceof LuaInteger index ? rawget(index.v) : hashed(key);
+        return key instanceof LuaInteger index ? rawget(index.v) : getFromHash(key);
     }
 
     @Override
@@ -69,7 +70,7 @@ final class Table extends Numbered {
             append(value);
             extendArrayFromHash();
         } else {
-            hash(valueOf(key), value);
+            putInHash(valueOf(key), value);
         }
     }
 
@@ -78,7 +79,7 @@ final class Table extends Numbered {
         if (key instanceof LuaInteger index) {
             rawset(index.v, value);
         } else {
-            hash(key, value);
+            putInHash(key, value);
         }
     }
 
@@ -102,7 +103,7 @@ final class Table extends Numbered {
     /** Moves the keys that continue the array out of the hash table. */
     private void extendArrayFromHash() {
         for (LuaValue next = rawget(size + 1); !next.isnil(); next = rawget(size + 1)) {
-            hash(valueOf(size + 1), NIL);
+            putInHash(valueOf(size + 1), NIL);
             append(next);
         }
     }
@@ -116,14 +117,14 @@ final class Table extends Numbered {
             return false;
         }
         for (int i = 0; i < size; i++) {
-            hash(valueOf(i + 1), items[i]);
+            putInHash(valueOf(i + 1), items[i]);
         }
         items = Values.NOTHING;
         size = 0;
         return true;
     }
 
-    private LuaValue hashed(LuaValue key) {
+    private LuaValue getFromHash(LuaValue key) {
         int at = used == 0 ? 0 : slots[slot(key)];
         return at == 0 ? NIL : entries[at];
     }
@@ -138,7 +139,7 @@ final class Table extends Numbered {
         return slot;
     }
 
-    private void hash(LuaValue key, LuaValue value) {
+    private void putInHash(LuaValue key, LuaValue value) {
         int at = used == 0 ? 0 : slots[slot(key)];
         if (at != 0) {
             entries[at] = value;
@@ -163,7 +164,7 @@ final class Table extends Numbered {
         slots = new int[entries.length];
         used = 0;
         for (int at = 0; at < old.length; at += 2) {
-            hash(old[at], old[at + 1]);
+            putInHash(old[at], old[at + 1]);
         }
     }
 

@@ -53,7 +53,7 @@ public sealed interface ServiceFinding extends Finding {
         }
     }
 
-    /** An operation of this program on the deployment was begun and has not ended. */
+    /** An operation of this program on the deployment was begun and has not ended. It is under way if it runs now, and otherwise was interrupted. */
     @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("OperationUnfinished")
     record OperationUnfinished(String operation, boolean isUnderWay) implements ServiceFinding {}
@@ -100,6 +100,7 @@ public sealed interface ServiceFinding extends Finding {
      * The server answers every client with an error: it loads its data, a script holds it up, or it has too many clients.
      *
      * @param error as the server puts it
+     * @param isServing whether it is a master that clients depend on
      */
     @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
     @WireName("RefusesCommands")

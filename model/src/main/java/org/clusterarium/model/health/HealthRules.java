@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.clusterarium.model.check.BestPracticeCheck;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.HealthCheck;
@@ -31,7 +33,10 @@ public final class HealthRules {
     public static List<Finding> findings(HealthEvidence evidence) {
         List<Finding> findings = new ArrayList<>(
                 WriteCheck.withRefusals(ofServers(evidence), evidence.topology(), evidence.troubles, evidence.routes));
-        evidence.polled.ifPresent(polled -> refine(findings, polled));
+        evidence.polled.ifPresent(polled -> refine(
+                findings,
+                polled,
+                evidence.servers.map(ClusterObservation::views).orElse(List.of())));
         findings.addAll(ofFiles(evidence));
         findings.addAll(evidence.strayKeys);
         evidence.slowNodes.forEach((node, slowness) -> findings.add(slowNode(node, slowness)));
@@ -76,14 +81,14 @@ public final class HealthRules {
                 .anyMatch(reachable -> reachable.hostAndPort().equals(address));
     }
 
-    private static void refine(List<Finding> findings, HealthEvidence.Polled polled) {
-        findings.replaceAll(finding -> refined(finding, polled));
+    private static void refine(List<Finding> findings, HealthEvidence.Polled polled, List<NodeView> views) {
+        findings.replaceAll(finding -> refined(finding, polled, views));
         findings.removeIf(finding -> finding instanceof SlotFinding.SlotsWithoutOwner holes
                 && holes.slots().isEmpty());
         addCut(findings, polled.now(), polled.timeline());
     }
 
-    private static Finding refined(Finding finding, HealthEvidence.Polled polled) {
+    private static Finding refined(Finding finding, HealthEvidence.Polled polled, List<NodeView> views) {
         return switch (finding) {
             // a single topology does not show which nodes reported a failure
             case MembershipFinding.NodeFailed down
@@ -94,7 +99,8 @@ public final class HealthRules {
                 new ReplicationFinding.SplitMasters(
                         several.masters().stream().filter(polled.now()::answers).toList());
             case SlotFinding.SlotsWithoutOwner holes ->
-                new SlotFinding.SlotsWithoutOwner(SlotHoles.confirmed(holes.slots(), polled.now(), polled.timeline()));
+                new SlotFinding.SlotsWithoutOwner(
+                        SlotHoles.confirmed(holes.slots(), views, polled.now(), polled.timeline()));
             // the last survey is seconds old, and the display computes the duration of the silence itself
             case MembershipFinding.MasterSilent silent ->
                 new MembershipFinding.MasterSilent(silent.master(), silent.replicas(), 0, silent.withinSeconds());

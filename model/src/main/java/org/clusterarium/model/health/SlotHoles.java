@@ -1,10 +1,10 @@
 package org.clusterarium.model.health;
 
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.Timeline;
 
@@ -18,17 +18,23 @@ final class SlotHoles {
 
     private SlotHoles() {}
 
-    /** Those of these slots that a single view shows without an owner, or that no node has claimed in two separate rounds of answers. */
-    static SlotSet confirmed(SlotSet unclaimed, DeploymentSnapshot now, Timeline timeline) {
+    /**
+     * Those of these slots that a single view shows without an owner, or that no node has claimed in two separate rounds of answers.
+     *
+     * @param surveyed the views on which the finding rests; they may come from a survey, and be newer than the snapshot
+     */
+    static SlotSet confirmed(SlotSet unclaimed, List<NodeView> surveyed, DeploymentSnapshot now, Timeline timeline) {
         if (now.views().isEmpty()) {
             return unclaimed;
         }
         SlotSet certain = SlotSet.EMPTY;
-        for (Map.Entry<NodeId, ClusterTopology> view : now.views().entrySet()) {
+        List<NodeView> views = new ArrayList<>(surveyed);
+        now.views().forEach((observer, view) -> views.add(new NodeView(observer, view)));
+        for (NodeView view : views) {
             // a node that has just joined knows no slots yet
-            if (!now.topology().slotsOf(view.getKey()).isEmpty()
+            if (!now.topology().slotsOf(view.observer()).isEmpty()
                     || now.topology().assignedSlots().isEmpty()) {
-                certain = certain.plus(unclaimed.minus(view.getValue().assignedSlots()));
+                certain = certain.plus(unclaimed.minus(view.topology().assignedSlots()));
             }
         }
         long oldestAnswer = now.nodes().values().stream()

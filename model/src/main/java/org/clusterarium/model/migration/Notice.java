@@ -45,6 +45,8 @@ public record Notice(Kind kind, List<Object> facts) {
         UNDO_BY_HAND(Level.NOTE),
         SOURCE_STOPPED(Level.NOTE),
         FINISHED(Level.NOTE),
+        REOPENED(Level.NOTE),
+        LATE_SCRIPT(Level.NOTE),
         FULL_COPY(Level.NOTE),
         TARGET_LOST_WRITES(Level.NOTE),
         SPOOL_DAMAGED(Level.NOTE),
@@ -88,6 +90,8 @@ public record Notice(Kind kind, List<Object> facts) {
         SAME_DEPLOYMENT(Level.REFUSAL),
         TARGET_IS_REPLICA(Level.REFUSAL),
         LEFT_READ_ONLY(Level.REFUSAL),
+        LEFT_STOPPED(Level.REFUSAL),
+        ONLY_FINISH_LEFT(Level.REFUSAL),
         CLOCKS_DIFFER(Level.REFUSAL),
         NOT_REPAIRED(Level.REFUSAL),
         NO_EFFECT(Level.REFUSAL),
@@ -134,6 +138,7 @@ public record Notice(Kind kind, List<Object> facts) {
                             NOT_DELETED,
                             STILL_DIFFERENT,
                             STILL_WRITABLE,
+                            LATE_SCRIPT,
                             REPLICA_BEHIND,
                             REPLICA_REFUSED)
                     .contains(this);

@@ -3,11 +3,11 @@ package org.clusterarium.model.watch;
 import java.util.OptionalLong;
 
 /**
- * How a copy of a deployment differs from the deployment.
+ * A what-if change, to be simulated on a copy of a deployment.
  *
  * @param timeoutMillis the node timeout, or {@code down-after-milliseconds} of Sentinels; empty if it is the same
- * @param moreReplicas of every master, 0 if there are as many
- * @param isSpread whether a replica that shares its host with its master, or with another replica of it, is on another host
+ * @param moreReplicas additional replicas for each master
+ * @param isSpread whether to move each replica that shares a host with its master, or with a sibling, to another host
  */
 public record Variant(OptionalLong timeoutMillis, int moreReplicas, boolean isSpread) {
     public static final Variant SAME = new Variant(OptionalLong.empty(), 0, false);

@@ -64,6 +64,7 @@ class SlotHolesTest {
     private SlotSet confirmed(DeploymentSnapshot first, DeploymentSnapshot now) {
         return SlotHoles.confirmed(
                 moved,
+                List.of(),
                 now,
                 new Recording("polls", 0, now.timeMicros(), List.of(first, now), List.of(), List.of()).timeline());
     }

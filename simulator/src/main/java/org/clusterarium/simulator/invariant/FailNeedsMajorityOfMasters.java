@@ -23,8 +23,8 @@ import org.clusterarium.simulator.engine.VirtualClock;
  * ({@code markNodeAsFailingIfNeeded}). This class recounts them from the gossip that the node received. Also, a node announces only failures that it found itself;
  * the announcement may leave later, when a link comes up.
  *
- * <p>Known exceptions: none as long as the number of masters with slots stays what it was; runs that reshard to or from empty masters must not use it. (By its rules
- * redis-server 7.0 would break it for a moment after a restart, when it counts one master only; our core counts them at once.)
+ * <p>It needs a constant number of masters with slots, so runs that reshard to or from empty masters must not use it. By its rules, redis-server 7.0 would
+ * break it for a moment after a restart, when it counts only one master. The Java node counts them at once.
  */
 @WireName("FailNeedsMajorityOfMasters")
 public final class FailNeedsMajorityOfMasters implements Invariant {
@@ -36,7 +36,7 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
     private final int majority;
     private final long validMillis;
     private final NodeNumbers numbers = new NodeNumbers();
-    /** By receiver. */
+    /** The failure reports that each node has received. */
     private final ByNode<ReceivedReports> receivedReports = new ByNode<>();
     /** The failures that each node has found itself since its last start. */
     private final ByNode<Set<NodeId>> found = new ByNode<>();

@@ -15,12 +15,12 @@ import org.clusterarium.model.watch.NewLab;
  * @param hosts 1 … 100
  * @param masters 3 … 100, or with Sentinels 1 … 100
  * @param replicas per master, 0 … 5
- * @param basePort first client port of every host, 1 … 55435; 0 takes ports that are free
+ * @param basePort first client port of every host, 1 … 55435, or with Sentinels 1 … 45435; 0 takes ports that are free
  * @param nodeTimeoutMillis {@code cluster-node-timeout}, or with Sentinels {@code down-after-milliseconds}, 100 … 600,000
  * @param answerAs the server whose behaviour the nodes have, as {@link ServerVersion#label} names it
  * @param sentinels that watch the masters, 1 … 50; 0 for a cluster
  * @param isFormed whether the nodes of a cluster are joined; otherwise each is empty and alone
- * @param password {@code requirepass} and {@code masterauth} of the nodes of a cluster; the lab's own clients log in with it. It is no secret
+ * @param password {@code requirepass} and {@code masterauth} of the nodes of a cluster; only if the nodes are not joined yet. It serves lessons, and is not protected
  */
 public record LabOptions(
         int hosts,
@@ -145,7 +145,7 @@ public record LabOptions(
         return Objects.requireNonNull(ServerVersion.of(answerAs));
     }
 
-    /** All servers with keys together. */
+    /** The number of masters and replicas, without Sentinels. */
     public int nodes() {
         return masters * (replicas + 1);
     }

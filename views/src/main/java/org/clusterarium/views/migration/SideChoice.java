@@ -12,13 +12,14 @@ import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.migration.Migrations;
 import org.clusterarium.views.control.Changes;
 
-/** What the user has chosen as source, or as target. */
+/** What the user has chosen as the source of a migration, or as its target. */
 final class SideChoice {
     final ObjectProperty<Optional<ConnectionSettings>> connection = new SimpleObjectProperty<>(Optional.empty());
     /** The masters to choose from; empty until a preview has found Sentinels that watch several. */
     final ObjectProperty<List<String>> masters = new SimpleObjectProperty<>(List.of());
 
     final StringProperty master = new SimpleStringProperty("");
+    /** The name that the user types to confirm a connection that is labelled PROD. */
     final StringProperty typedName = new SimpleStringProperty("");
 
     SideChoice() {

@@ -29,6 +29,7 @@ import org.clusterarium.model.watch.Deployment;
  * @param nowMicros that time, on the deployment's clock
  * @param events the events of the preceding {@link #LOOK_BACK_MICROS}, in order
  * @param faults the network, disk and clock faults that are active at that time
+ * @param shards the number of each shard, which gives it its colour
  * @param firstMasters the masters that served when the deployment was first seen. They stay in the upper row, even after a failover
  * @param isLab whether the user can kill and add hosts
  * @param findings the results of the latest check; they show which masters refuse writes
@@ -126,11 +127,12 @@ public record Moment(
                 .toList();
     }
 
-    /** Whether the network carries no messages between the hosts of these two addresses, in one direction at least. */
+    /** Whether a network partition lies between the hosts of these two addresses. */
     boolean isCut(NodeAddress one, NodeAddress other) {
         return isCutOff(one) != isCutOff(other);
     }
 
+    /** Whether the host of this address is on the isolated side of a partition. */
     boolean isCutOff(NodeAddress address) {
         Set<String> cut = faults.cutOff();
         return !cut.isEmpty()

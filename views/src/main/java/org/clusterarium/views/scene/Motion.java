@@ -24,7 +24,9 @@ import org.clusterarium.views.scene.Figure.Style;
 import org.clusterarium.views.scene.Layout.Spot;
 import org.clusterarium.views.theme.Token;
 
-/** The per-frame animation of a {@link LiveScene}: messages, timers, moving keys and dragged slots. Like the scene, it depends only on its inputs. */
+/** * The per-frame animation of a {@link LiveScene}: messages, timers, moving keys and dragged slots. Like the scene, it depends only on its inputs. A
+ * <i>pill</i> is a label on a rounded background. A {@link Spot} is the place of a node in the picture.
+ */
 public final class Motion {
     private static final double DOT = 4.5;
     /** The largest radius of a dot, including the fading ring of a lost message. */
@@ -126,7 +128,7 @@ public final class Motion {
     }
 
     /** Lets keys run down the ribbons of the slots that move. */
-    public void addKeys() {
+    public void addMigratingKeys() {
         for (SlotMove move :
                 scene.moment().moving().stream().limit(MAX_FLOWING_MOVES).toList()) {
             Token colour = scene.actor(move.source()).map(Actor::colour).orElse(Token.TEXT);

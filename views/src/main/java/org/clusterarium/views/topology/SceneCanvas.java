@@ -12,7 +12,9 @@ import org.clusterarium.views.scene.Motion;
 import org.clusterarium.views.scene.Sprite;
 import org.jspecify.annotations.Nullable;
 
-/** Paints scenes on a canvas stack. A canvas is always painted as a whole, so a layer is repainted only when its figures change; all else is a sprite. */
+/** * Paints scenes on two canvases: one for the figures that stand still, and one for the overlay. JavaFX paints a canvas as a whole, so each is repainted only
+ * when its figures change. Labels and moving things are sprites: small images that are placed one by one.
+ */
 final class SceneCanvas {
     /** The margin around a label for its outline, in pixels. */
     private static final double RIM = 3;
@@ -25,7 +27,7 @@ final class SceneCanvas {
     private List<Figure> figures = List.of();
     private List<Figure> overlay = List.of();
     private @Nullable LiveScene shown;
-    private int colours = -1;
+    private int paletteRevision = -1;
 
     /** @param canvas with two layers */
     SceneCanvas(CanvasStack canvas) {
@@ -37,17 +39,17 @@ final class SceneCanvas {
     }
 
     void show(LiveScene scene, Motion motion) {
-        boolean isStale = colours != canvas.palette().revision().get();
-        colours = canvas.palette().revision().get();
-        if (isStale || scene != shown) {
-            if (isStale || !figures.equals(scene.figures())) {
+        boolean hasNewPalette = paletteRevision != canvas.palette().revision().get();
+        paletteRevision = canvas.palette().revision().get();
+        if (hasNewPalette || scene != shown) {
+            if (hasNewPalette || !figures.equals(scene.figures())) {
                 painter.paint(canvas.clearLayer(0), scene.figures());
             }
             figures = scene.figures();
             shown = scene;
             showLabels(scene.labels());
         }
-        if (isStale || !overlay.equals(motion.overlay())) {
+        if (hasNewPalette || !overlay.equals(motion.overlay())) {
             overlay = motion.overlay();
             GraphicsContext above = canvas.clearLayer(1);
             // even an empty canvas is blended into every place where a sprite has moved
@@ -86,7 +88,7 @@ final class SceneCanvas {
                 box.middleY() * zoom,
                 box.width() / 2 * zoom,
                 box.height() / 2 * zoom,
-                List.of(appearance, colours),
+                List.of(appearance, paletteRevision),
                 paint);
     }
 }

@@ -88,7 +88,10 @@ public final class MigrationWords {
                             case DETACH -> "switch.detach";
                             case UNASSIGN -> "switch.unassign";
                         });
-        steps.add(redirect.isBlank() ? "switch.noCommand" : "switch.command");
+        steps.add(
+                !redirect.isBlank()
+                        ? "switch.command"
+                        : preview.from().refusedSwitch().isPresent() ? "switch.noCommand.open" : "switch.noCommand");
         steps.add(stop.usesRights() ? "switch.back" : "switch.end");
         List<String> lines = new ArrayList<>(List.of(texts.get("switch")));
         steps.forEach(step -> lines.add("  " + lines.size() + ". "

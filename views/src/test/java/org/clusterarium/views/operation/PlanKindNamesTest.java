@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Locale;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.PlanWords;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -14,7 +15,7 @@ class PlanKindNamesTest {
     @EnumSource(PlanKind.class)
     void everyKindOfPlanHasAName(PlanKind kind) {
         for (Locale language : new Locale[] {Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE}) {
-            assertThat(Messages.of(OperationStrip.class, "Operation", language)
+            assertThat(Messages.of(PlanWords.class, "Plan", language)
                             .has("kind." + kind.name().toLowerCase(Locale.ROOT)))
                     .isTrue();
         }

@@ -104,8 +104,10 @@ final class MigrateJob {
         notes.forEach(note -> printLines(List.of("[NOTE] " + words.of(note))));
         boolean isVerified = isVerified(notes)
                 && !(command.reopen && notes.stream().anyMatch(note -> note.kind() == Kind.STILL_READ_ONLY));
-        String checks = " Checked: its keys, its login and its files are gone."
-                + (command.reopen ? " The users have their previous rights." : "");
+        String checks = notes.stream().anyMatch(note -> note.kind() == Kind.REOPENED)
+                ? ""
+                : " Checked: its keys, its login and its files are gone."
+                        + (command.reopen ? " The users have their previous rights." : "");
         console.printResult(
                 () -> new FinishedDocument(
                         true, isVerified, notes.stream().map(this::note).toList()),
@@ -230,6 +232,10 @@ final class MigrateJob {
                 + switch (notice.kind()) {
                     case ALREADY_BEGUN -> " --resume continues it, and --finish ends it.";
                     case NOT_BEGUN -> " Start it without --resume and --finish.";
+                    case ONLY_FINISH_LEFT -> " --finish ends the migration.";
+                    case LEFT_STOPPED ->
+                        " \"clusterarium migrate " + notice.facts().getFirst()
+                                + " --finish --reopen\" makes it writable again.";
                     case LEFT_READ_ONLY ->
                         " \"clusterarium migrate " + notice.facts().getFirst()
                                 + " --finish --reopen\" gives them back.";

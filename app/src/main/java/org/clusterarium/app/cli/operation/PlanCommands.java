@@ -83,7 +83,7 @@ public final class PlanCommands {
         @Mixin
         private final SourceLogin login = new SourceLogin();
 
-        /** The file may also come last, because the other commands take the node first. Path.of refuses HOST:PORT on Windows. */
+        /** The file may also come last, because the other commands take the node first. It avoids Path.of, which throws for HOST:PORT on Windows. */
         private String file() {
             return words.stream()
                     .filter(word -> new File(word).isFile())
@@ -100,7 +100,8 @@ public final class PlanCommands {
 
         @Override
         protected PreviewedPlan plan(Surveyed cluster) throws IOException {
-            return PreviewedPlan.ofSaved(stillEmpty(cluster, PlanStore.load(Path.of(file()))), cluster.survey());
+            return PreviewedPlan.ofSaved(
+                    requireServersUnchanged(cluster, PlanStore.load(Path.of(file()))), cluster.survey());
         }
 
         @Override
@@ -110,7 +111,7 @@ public final class PlanCommands {
         }
 
         /** Returns the plan. For a create plan, first checks that each server is still empty and has the planned node id, as there is no cluster to compare with. */
-        private static Plan stillEmpty(Surveyed cluster, Plan plan) {
+        private static Plan requireServersUnchanged(Surveyed cluster, Plan plan) {
             if (plan.kind() == PlanKind.CREATE) {
                 for (PlannedNode node : plan.nodes()) {
                     NodeId id = cluster.candidates()

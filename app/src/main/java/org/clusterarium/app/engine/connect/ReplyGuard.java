@@ -21,7 +21,7 @@ import org.clusterarium.model.deployment.RespReader.ReplyBound;
 import org.clusterarium.model.deployment.Trouble.TroubleException;
 
 /**
- * Closes a Lettuce connection whose server sends more than a reply may have, or no RESP2. Lettuce has no such limit, so one broken server could fill the
+ * Closes a Lettuce connection whose server sends an oversized reply, or invalid RESP2. Lettuce has no such limit, so one broken server could fill the
  * memory. All other bytes reach Lettuce unchanged. Runs on the event loop of its connection.
  */
 final class ReplyGuard extends SimpleChannelInboundHandler<ByteBuf> {
@@ -57,7 +57,7 @@ final class ReplyGuard extends SimpleChannelInboundHandler<ByteBuf> {
 
     private void noteSent(Collection<?> messages) {
         for (Object message : messages) {
-            // Lettuce does not send a command whose time is over
+            // Lettuce does not send a command that has timed out
             if (message instanceof RedisCommand<?, ?, ?> command && !command.isDone()) {
                 pending.add(command);
             }
@@ -81,7 +81,7 @@ final class ReplyGuard extends SimpleChannelInboundHandler<ByteBuf> {
         }
     }
 
-    /** A server can send an error without a command, to turn a new client away. */
+    /** The size limit for the next reply. A server can also send an error without a command, to turn a new client away. */
     private ReplyBound bound() {
         RedisCommand<?, ?, ?> oldest = pending.peek();
         return oldest == null

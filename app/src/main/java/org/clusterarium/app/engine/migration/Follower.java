@@ -53,6 +53,7 @@ final class Follower implements AutoCloseable {
     private final CommandKeys commands;
     private final Replay replay;
     private final WriteCounter writes;
+    private final ScriptsAsText scripts;
     private final Map<Spool, Cursor> cursors = new LinkedHashMap<>();
     private Optional<Streams.Goal> settling = Optional.empty();
     private long checkpointMillis = Pace.millis();
@@ -84,6 +85,7 @@ final class Follower implements AutoCloseable {
         this.streams = run.streams;
         this.target = run.target;
         this.source = run.source;
+        this.scripts = new ScriptsAsText(run.values);
         target.connect();
         Layout from = run.from.completeLayout();
         NodeCommand table = NodeCommand.of("COMMAND");
@@ -233,12 +235,11 @@ final class Follower implements AutoCloseable {
     /** Handles one command of a stream. Returns false if the stream had to be discarded. */
     private boolean accept(Cursor cursor, NodeCommand command) {
         expiring = expiring.or(target.expiring()).or(Expiring.after(command));
-        if (command.name().startsWith("EVAL")) {
-            // the keys that the script names are read again; it may have changed others
-            run.values.require(Kind.SCRIPT_KEYS, run.from.name());
-        }
         Position position = cursor.position();
         List<Key> keys = commands.of(position.database(), command);
+        if (command.name().startsWith("EVAL")) {
+            keys = scripts.keysOf(command, keys);
+        }
         if (!keys.isEmpty()) {
             List<Key> kept =
                     keys.stream().filter(key -> run.values.has(key.database())).toList();

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.clusterarium.app.engine.storage.OwnerOnly;
@@ -70,6 +71,11 @@ final class MigrationFolder implements AutoCloseable {
         } catch (IOException e) {
             throw Folders.failed(path, e);
         }
+    }
+
+    /** The folder of all migrations. */
+    Path root() {
+        return Objects.requireNonNull(path.getParent());
     }
 
     MigrationRecord record() {

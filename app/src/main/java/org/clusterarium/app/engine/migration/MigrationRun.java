@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.SystemCommands;
 import org.clusterarium.model.migration.Inventory;
+import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.Migration;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationPreview;
@@ -23,6 +24,7 @@ import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.WriteStop;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
@@ -238,11 +240,23 @@ public final class MigrationRun implements Migration {
             current.close();
             direction = null;
             from.side().replicaWarnings().forEach(progress::note);
+            if (before.from().writeStop() == WriteStop.MIN_REPLICAS
+                    && mayHaveRunScripts(before.from().layout())) {
+                progress.note(Notice.of(Kind.LATE_SCRIPT, to.side().name()));
+            }
             retryTransient(() -> deletePositions(
                     from, PositionKeys.count(before.from().layout(), before.to().layout())));
             folder.delete().ifPresent(progress::note);
             progress.note(Notice.of(Kind.FINISHED, to.side().name()));
             progress.stop();
+        }
+    }
+
+    private boolean mayHaveRunScripts(Layout left) {
+        try {
+            return InventoryReader.hasRunScripts(to.links(), left);
+        } catch (MigrationException silent) {
+            return true;
         }
     }
 

@@ -25,6 +25,8 @@ public final class MigrationService {
     /** Risks whose acceptance is valid for one start only, and is not saved. */
     static final Set<Kind> ACCEPTED_ONCE = Set.of(Kind.TARGET_NOT_EMPTY, Kind.SOURCE_EMPTY, Kind.WRITES_NOT_STOPPED);
 
+    private static final long REOPEN_MILLIS = 5_000;
+
     private final Path root;
     private final Path path;
     private final Optional<MigrationRecord> earlier;
@@ -51,7 +53,7 @@ public final class MigrationService {
         earlier.ifPresent(this::recognise);
     }
 
-    private static Path newFolder(Path root, String name) {
+    static Path newFolder(Path root, String name) {
         return root.resolve(
                 name.replaceAll("[^\\w.-]", "_") + "-" + Instant.now().getEpochSecond());
     }
@@ -92,6 +94,15 @@ public final class MigrationService {
 
     /** Inspects both sides and returns what would be migrated. Changes nothing. */
     public MigrationPreview preview() {
+        for (Side side : List.of(from, to)) {
+            // without an unfinished migration, the user may have undone the stop by hand
+            if (StoppedServers.has(root, side)
+                    && (earlier.isPresent() || !side.poll().isComplete())) {
+                throw new MigrationException(
+                        side.equals(to) && earlier.isPresent() ? Kind.ONLY_FINISH_LEFT : Kind.LEFT_STOPPED,
+                        side.name());
+            }
+        }
         MigrationPreview preview =
                 MigrationPreview.of(InventoryReader.of(from), InventoryReader.of(to), earlier.isPresent());
         return preview.stopsAtArrays()
@@ -121,6 +132,10 @@ public final class MigrationService {
         });
         Set<Kind> lasting =
                 all.stream().filter(risk -> !ACCEPTED_ONCE.contains(risk)).collect(Collectors.toSet());
+        if (earlier.isEmpty() && !preview.from().isCountingReplicas()) {
+            // the user has undone the stop of an earlier switch by hand
+            StoppedServers.forget(root, from);
+        }
         MigrationFolder folder = take(lasting);
         recognise(folder.record());
         MigrationRun run = new MigrationRun(folder, from, to, preview, all, permission);
@@ -157,10 +172,17 @@ public final class MigrationService {
         } else if (earlier.isEmpty()) {
             throw notBegun();
         }
+        if (StoppedServers.has(root, from)) {
+            reopenStopped(root, from);
+        }
+        if (reopens && StoppedServers.has(root, to)) {
+            reopenStopped(root, to);
+        }
+        boolean isLeftStopped = StoppedServers.has(root, to);
         try (MigrationFolder folder = take(Set.of());
                 WriteAccess used = new WriteAccess(from, folder.record().from().name(), folder);
                 WriteAccess left = new WriteAccess(to, folder.record().to().name(), folder)) {
-            int slots = PositionKeys.count(from.completeLayout(), to.completeLayout());
+            int slots = isLeftStopped ? HashSlot.COUNT : PositionKeys.count(from.completeLayout(), to.completeLayout());
             int switches = folder.record().switches();
             boolean wasClosed = switches > 1 || !used.closed().isEmpty();
             List<Notice> notes = new ArrayList<>();
@@ -171,7 +193,9 @@ public final class MigrationService {
             if (switches > 0) {
                 notes.addAll(cleanUp(used, slots));
             }
-            notes.addAll(cleanUp(left, slots));
+            if (!isLeftStopped) {
+                notes.addAll(cleanUp(left, slots));
+            }
             if (wasClosed) {
                 used.savedRights().ifPresent(notes::add);
             }
@@ -192,12 +216,23 @@ public final class MigrationService {
 
     /** Makes both sides writable again without a migration record, from the backups of the rights on the servers. */
     private List<Notice> reopenBoth() {
-        List<Side> closed =
-                Stream.of(from, to).filter(MigrationService::hasBackups).toList();
+        List<Side> closed = Stream.of(from, to)
+                .filter(side -> StoppedServers.has(root, side) || hasBackups(side))
+                .toList();
         if (closed.isEmpty()) {
             throw new MigrationException(Kind.NOT_BEGUN);
         }
         return closed.stream().flatMap(side -> reopen(root, side).stream()).toList();
+    }
+
+    /** Undoes the stop of servers before 6.0, and checks that each master takes a write. */
+    private static void reopenStopped(Path root, Side side) {
+        StoppedServers.reopen(root, side);
+        try (Target target = new Target(side, List::of, (risk, facts) -> {}, new Progress())) {
+            Pace.await(REOPEN_MILLIS, () -> side.poll().isComplete());
+            target.connect();
+            target.deletePositions(side.lastLayout().isCluster() ? HashSlot.COUNT : 1);
+        }
     }
 
     private static boolean hasBackups(Side side) {
@@ -211,6 +246,11 @@ public final class MigrationService {
      * @param root the folder of all migrations
      */
     public static List<Notice> reopen(Path root, Side side) {
+        side.poll();
+        if (StoppedServers.has(root, side)) {
+            reopenStopped(root, side);
+            return List.of(Notice.of(Kind.REOPENED, side.name()));
+        }
         Layout layout = side.completeLayout();
         Optional<Path> known = MigrationFolder.all(root).entrySet().stream()
                 .filter(entry -> leftSide(entry.getValue(), side).isPresent())

@@ -85,7 +85,7 @@ final class OldServerFence {
         }
     }
 
-    private static String line(NodeCommand command) {
+    static String line(NodeCommand command) {
         return IntStream.range(0, command.size()).mapToObj(command::text).collect(Collectors.joining(" "));
     }
 
@@ -130,7 +130,7 @@ final class OldServerFence {
     /**
      * Stops the writes, and checks that each master refuses one.
      *
-     * @throws MigrationException if one does not; call {@link #open} then
+     * @throws MigrationException if one does not; the caller must then send the commands of {@link #undo}
      */
     void close() {
         Map<NodeAddress, List<NodeCommand>> commands = new LinkedHashMap<>();
@@ -244,12 +244,8 @@ final class OldServerFence {
                 .orElseThrow(() -> new MigrationException(Kind.NOT_NOW, master.hostAndPort(), "DUMP"));
     }
 
-    /** Lets the applications write again. A command whose counterpart never ran fails, or changes nothing. */
-    void open() {
-        links.close();
-        undo.forEach((server, commands) -> {
-            commands.reversed().forEach(command -> side.log(server, command));
-            links.send(server, commands.reversed());
-        });
+    /** The commands that let the applications write again, for each server. The last one is sent first. */
+    Map<NodeAddress, List<NodeCommand>> undo() {
+        return undo;
     }
 }

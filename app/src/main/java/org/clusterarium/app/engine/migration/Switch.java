@@ -23,7 +23,6 @@ import org.clusterarium.model.migration.WriteStop;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The cutover of a migration: makes the target the deployment that applications use. Until the record is saved, any failure leaves the source as it was.
@@ -49,7 +48,7 @@ final class Switch {
     private final MigrationFolder folder;
     private final Inventory left;
     private final boolean stopsWrites;
-    private @Nullable OldServerFence fence;
+    private boolean hasFence;
     private long beganMillis;
 
     /** @param left the source as it is now. If it refuses a command of the switch, the user has stopped the applications instead */
@@ -144,8 +143,9 @@ final class Switch {
         if (!direction.progress.notes().contains(undo)) {
             direction.progress.note(undo);
         }
+        StoppedServers.remember(folder.root(), source.side(), closing.undo());
+        hasFence = true;
         begin();
-        fence = closing;
         closing.close();
         direction.source.close();
         if (closing.endsMasters()) {
@@ -248,8 +248,8 @@ final class Switch {
 
     private void rollBack() {
         try {
-            if (fence != null) {
-                fence.open();
+            if (hasFence) {
+                StoppedServers.reopen(folder.root(), source.side());
             }
             source.open();
         } finally {

@@ -41,7 +41,7 @@ public final class KeyWeights {
         this.pace = pace;
     }
 
-    /** A big key. */
+    /** A key that is big enough to need care when it moves. Until a key is measured, its size is 0. */
     public record BigKey(SlotPlace place, byte[] key, long bytes, boolean isString) {
         /** The longest time, in milliseconds, in which source and target serve no client while the key moves. */
         public long millis() {
@@ -62,6 +62,7 @@ public final class KeyWeights {
     /**
      * The measured key sizes of some slots on one node.
      *
+     * @param heavy the big keys
      * @param seen number of keys that were measured
      * @param keys key count of each non-empty slot
      * @param bytes size of each non-empty slot, estimated where only a sample was measured
@@ -202,7 +203,7 @@ public final class KeyWeights {
         }
 
         /** Builds the result. Keys that were not measured count with the average size of the small ones. */
-        Weights found(boolean isAvailable) {
+        Weights found(boolean canCountKeys) {
             Sample all = samples.values().stream().reduce(Sample.NONE, Sample::plus);
             Map<Integer, Long> bytes = new TreeMap<>();
             keys.forEach((slot, count) -> {
@@ -210,7 +211,7 @@ public final class KeyWeights {
                 double each = own.small() > 0 ? own.averageOfSmall() : all.averageOfSmall();
                 bytes.put(slot, own.bytes() + Math.round(Math.max(0, count - own.keys()) * each));
             });
-            return new Weights(List.copyOf(heavy), seen, Map.copyOf(keys), Map.copyOf(bytes), isAvailable);
+            return new Weights(List.copyOf(heavy), seen, Map.copyOf(keys), Map.copyOf(bytes), canCountKeys);
         }
     }
 

@@ -54,6 +54,13 @@ class ServerAbilitiesTest {
             writer.join();
 
             assertThat(status).as(commands.said()).isZero();
+            // a migration would take a script of this program for one of the clients
+            assertThat(commands.execute(
+                            "sentinel",
+                            "check",
+                            group.sentinels().getFirst().address().hostAndPort()))
+                    .isNotEqualTo(3);
+            assertThat(group.server(1).ask("INFO", "commandstats")).doesNotContain("cmdstat_eval");
             assertThat(group.server(1).ask("INFO", "replication")).contains("role:master");
             assertThat(Long.parseLong(group.server(1).ask("GET", "count"))).isGreaterThanOrEqualTo(acknowledged.get());
         }

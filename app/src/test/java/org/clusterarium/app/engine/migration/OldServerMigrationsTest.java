@@ -9,9 +9,9 @@ import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.MigrationStatus.Phase;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.WriteStop;
-import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,6 +104,7 @@ class OldServerMigrationsTest {
             try (Running running = new Running(folder, old, young, Kind.SCRIPT_KEYS)) {
                 running.awaitFollowing();
                 old.ask("EVAL", "return redis.call('incr', KEYS[1])", 1, "count");
+                old.ask("EVAL", "redis.call('select', 5) return redis.call('incr', KEYS[1])", 1, "count");
                 running.awaitEqual(old, young);
                 assertThat(young.ask("GET", "count")).isEqualTo(NodeReply.Text.of("2"));
                 assertThat(running.status().comparison().examples()).isEmpty();
@@ -123,6 +124,7 @@ class OldServerMigrationsTest {
             old.run("SETEX kept 9000 x");
             try (Links links = new Links(side, "INFO")) {
                 OldServerFence fence = new OldServerFence(side, links, side.completeLayout(), way, Map.of());
+                StoppedServers.remember(folder, side, fence.undo());
                 fence.close();
                 assertThat(fence.read(new Key(0, "kept")).expireAtMillis()).isGreaterThan(System.currentTimeMillis());
                 assertThat(old.ask("SET", "late", 1).isOk()).isFalse();
@@ -131,8 +133,11 @@ class OldServerMigrationsTest {
                 assertThat(hasScriptWritten)
                         .isEqualTo(way == WriteStop.MIN_REPLICAS)
                         .isEqualTo(fence.hasMissedScripts());
-                fence.open();
-                Await.until("it takes writes", () -> old.ask("SET", "late", 2).isOk());
+                assertThat(MigrationService.reopen(folder, side))
+                        .extracting(Notice::kind)
+                        .containsExactly(Kind.REOPENED);
+                assertThat(old.ask("SET", "late", 2).isOk()).isTrue();
+                assertThat(StoppedServers.has(folder, side)).isFalse();
             }
         }
     }

@@ -16,7 +16,7 @@ import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.simulator.workload.WriteCheck;
 import org.clusterarium.views.scene.Moment;
 
-/** The lab of a page, and all that the reader does to it. Times are microseconds of its clock. */
+/** The simulated deployment behind one web page, and the reader's actions on it. Times are microseconds of the simulation's clock. */
 final class PageLab {
     private static final String NAME = "page";
 
@@ -57,7 +57,7 @@ final class PageLab {
     }
 
     /** The time of the scenario's last scheduled event. */
-    private long plannedMicros() {
+    private long lastScheduledMicros() {
         List<Scenario.Moment> moments = lab.scenario().moments();
         return moments.isEmpty()
                 ? startMicros
@@ -70,7 +70,7 @@ final class PageLab {
         long last = experiment.filter(VirtualExperiment::isRunning).isPresent()
                 ? lab.nowMicros()
                 : Math.max(
-                        plannedMicros(),
+                        lastScheduledMicros(),
                         events.isEmpty() ? startMicros : events.getLast().timeMicros());
         return last + lab.scenario().stage().recoveryMillis() * 1_000;
     }
@@ -88,7 +88,7 @@ final class PageLab {
 
     /** Forks the run at a moment, which becomes the present. Later events, past or scheduled, are discarded. */
     void forkAt(long micros) {
-        if (micros < lab.nowMicros() || plannedMicros() > micros) {
+        if (micros < lab.nowMicros() || lastScheduledMicros() > micros) {
             Scenario other = lab.scenario().fork(micros - VirtualClock.START_MICROS, List.of(), false);
             lab = VirtualLab.form(new VirtualLab.Options(NAME, other, Optional.of(new Origin(lab, micros))));
             shards = new ShardHistory(lab.timeline());
@@ -106,7 +106,7 @@ final class PageLab {
         return begun;
     }
 
-    /** The result of the latest experiment, if that is the latest news at a moment. */
+    /** The result of the latest experiment; empty if it had not finished at that time, or if something else has happened since. */
     Optional<ExperimentRun.Result> resultAt(long micros) {
         return experiment.flatMap(latest -> latest.resultAt(micros));
     }

@@ -17,6 +17,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.operation.ServerTask;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -115,7 +116,11 @@ public final class MasterProbes {
         }
         NodeAddress node = master.address();
         boolean isPaused = known.contains(WriteObstacle.CLIENTS_WAIT) && has(questions, node, PAUSED, "CLIENT", "LIST")
-                || has(questions, node, PAUSED_ONCE, "INFO", "commandstats") && isHeldBack(questions, node);
+                // an older server cannot pause only writers, and a migration would take our script for one of its
+                // clients
+                || !Ability.PAUSE_WRITES.isMissingIn(master.info().version())
+                        && has(questions, node, PAUSED_ONCE, "INFO", "commandstats")
+                        && isHeldBack(questions, node);
         if (!isPaused) {
             return known;
         }

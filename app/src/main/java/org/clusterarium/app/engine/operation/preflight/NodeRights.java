@@ -107,7 +107,14 @@ final class NodeRights {
                 unanswered.add(rights.get(i));
             }
         }
-        askByScript(database, unanswered);
+        // the script needs 7.0 too, and a migration would take it for one of the server's clients
+        if (!unanswered.isEmpty()
+                && replies.stream().noneMatch(NodeRights::isDenied)
+                && Ability.ACL_DRYRUN.isMissingIn(serverInfo())) {
+            undetermined.addAll(unanswered);
+        } else {
+            askByScript(database, unanswered);
+        }
     }
 
     private void askByScript(int database, List<String> rights) {
@@ -168,12 +175,15 @@ final class NodeRights {
     /** The steps do without the commands that a server is too old for. */
     private void dropThoseOfLaterVersions() {
         if (!unknown.isEmpty()) {
-            InfoReply info = InfoReply.of(
-                    send(0, List.of(NodeCommand.of("INFO", "server"))).getFirst());
+            InfoReply info = serverInfo();
             unknown.removeIf(right -> Ability.ofCommand(right)
                     .filter(ability -> ability.isMissingIn(info))
                     .isPresent());
         }
+    }
+
+    private InfoReply serverInfo() {
+        return InfoReply.of(send(0, List.of(NodeCommand.of("INFO", "server"))).getFirst());
     }
 
     private static boolean isDenied(NodeReply reply) {

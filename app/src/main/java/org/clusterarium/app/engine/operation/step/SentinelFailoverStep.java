@@ -23,10 +23,15 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * {@link SentinelStep.FailOver}. SENTINEL FAILOVER of a live master loses writes, because it accepts them until it learns of the new master.
- * So writes are paused until the replica has caught up, unless the Sentinel can do that itself (COORDINATED, Valkey 9).
- * A master before 6.2 cannot pause writes, and steps down first.
- * This step also repoints the old master, which would take the Sentinels ten seconds.
+ * {@link SentinelStep.FailOver}. SENTINEL FAILOVER of a live master loses writes, because it accepts them until it learns of the new master. So this step first
+ * tries the option COORDINATED, which Valkey 9 has. If the Sentinel refuses it, the step sends:
+ * <ol>
+ * <li>CLIENT PAUSE WRITE to the master, and again when the replica has caught up.
+ * <li>SENTINEL FAILOVER.
+ * <li>REPLICAOF and CONFIG REWRITE to the old master, once the replica is promoted. The Sentinels would take ten seconds for that.
+ * <li>CLIENT KILL and CLIENT UNPAUSE, once all Sentinels name the new master. That ends the pause.
+ * </ol>
+ * A master before 6.2 cannot pause writes, and steps down in place of the pause: see {@link StepDown}.
  */
 final class SentinelFailoverStep implements Step {
     private static final long TIMEOUT_SECONDS = 60;
@@ -51,7 +56,7 @@ final class SentinelFailoverStep implements Step {
     private final StepContext context;
     private final SentinelStep.FailOver step;
 
-    /** The master to replace. If the plan is open, it is the current master, and the Sentinels choose the replica. */
+    /** The master to replace. If the plan lets the Sentinels choose the replica, it is the master that they name now. */
     private NodeId master;
 
     private NodeAddress replica;
@@ -59,7 +64,7 @@ final class SentinelFailoverStep implements Step {
     /** The Sentinel that accepted SENTINEL FAILOVER. */
     private NodeAddress leader;
 
-    /** How many changes the master had counted when the replica had them all. */
+    /** The master's {@code rdb_changes_since_last_save} when the replica had all its writes. */
     private long pausedChanges = Long.MAX_VALUE;
 
     private boolean hasSteppedDown;
@@ -78,7 +83,7 @@ final class SentinelFailoverStep implements Step {
                 .at(step.master(), "info", "replicaof", "client|kill", "client|pause", "client|unpause");
     }
 
-    /** No stop takes effect once the master is known, because the Sentinels would go on without this program. */
+    /** Once the master is known, the user cannot stop this step, because the Sentinels would go on without this program. */
     @Override
     public void run(StepIo io) {
         FailoverPoll first = findMaster(io);
@@ -130,9 +135,11 @@ final class SentinelFailoverStep implements Step {
         if (Ability.PAUSE_WRITES.isMissingIn(ofMaster)) {
             return stepDownAndFailOver(io, poll, ofMaster);
         }
-        return sendCoordinatedFailover(io)
-                || pauseUntilInSync(io, pause).isReplicaMaster()
-                || hasBegun(io, sendFailover(io));
+        if (sendCoordinatedFailover(io)) {
+            return true;
+        }
+        FailoverPoll paused = pauseUntilInSync(io, pause);
+        return paused.isReplicaMaster() || hasBegun(io, sendFailover(io));
     }
 
     private boolean stepDownAndFailOver(StepIo io, FailoverPoll poll, InfoReply ofMaster) {
