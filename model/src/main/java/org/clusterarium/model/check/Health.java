@@ -45,6 +45,11 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
         }
     }
 
+    /** Whether the servers belong to a managed service, so that this program cannot tell what follows a failure. */
+    public boolean isProvided() {
+        return findings.stream().anyMatch(ReplicationFinding.ProviderFailsOver.class::isInstance);
+    }
+
     public static Health of(Collection<Finding> findings, Circumstances circumstances) {
         List<Finding> sorted =
                 findings.stream().sorted(Comparator.comparing(Finding::state)).toList();

@@ -2,9 +2,7 @@ package org.clusterarium.model.check;
 
 import java.util.Collection;
 import java.util.List;
-import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -28,11 +26,12 @@ public final class ProviderCheck {
         ProviderCheck check = new ProviderCheck(servers);
         // a master that reports a replica as online knows better than a program that cannot reach it
         findings.removeIf(finding -> finding instanceof PlacementFinding.MasterWithoutReplica lone
-                && check.hasUnaskedReplica(lone.master()));
+                && check.unaskedReplicas(lone.master()) > 0);
         if (sentinels.isEmpty() && check.isManaged()) {
-            List<NodeId> unasked = check.unaskedReplicas();
-            findings.removeIf(finding -> isProvidersMatter(finding, unasked));
-            findings.add(new ReplicationFinding.ProviderFailsOver(unasked));
+            findings.removeIf(ProviderCheck::isProvidersMatter);
+            findings.add(new ReplicationFinding.ProviderFailsOver(check.topology.masters().stream()
+                    .mapToInt(master -> check.unaskedReplicas(master.id()))
+                    .sum()));
         } else if (check.topology.has(Capability.BUS)) {
             servers.facts().values().stream()
                     .map(server -> server.platform().withoutElection())
@@ -42,12 +41,13 @@ public final class ProviderCheck {
         }
     }
 
-    private boolean hasUnaskedReplica(NodeId master) {
+    private int unaskedReplicas(NodeId master) {
         long asked = topology.replicasOf(master).stream()
                 .filter(replica -> servers.facts().containsKey(replica.id()))
                 .count();
-        return !topology.has(Capability.BUS)
-                && servers.factsOf(master).platform().onlineReplicas() > asked;
+        return topology.has(Capability.BUS)
+                ? 0
+                : (int) Math.max(0, servers.factsOf(master).platform().onlineReplicas() - asked);
     }
 
     /** Operators take CONFIG away too. So it takes a second sign: replicas that clients cannot reach, or one address for a whole cluster. */
@@ -69,24 +69,11 @@ public final class ProviderCheck {
                                         .distinct()
                                         .count()
                                 == 1
-                        : topology.masters().stream().anyMatch(master -> hasUnaskedReplica(master.id())));
+                        : topology.masters().stream().anyMatch(master -> unaskedReplicas(master.id()) > 0));
     }
 
-    private List<NodeId> unaskedReplicas() {
-        return topology.masters().stream()
-                .filter(master -> hasUnaskedReplica(master.id()))
-                .flatMap(master -> topology.replicasOf(master.id()).stream()
-                        .filter(replica -> !servers.facts().containsKey(replica.id())
-                                && servers.factsOf(master.id()).replicas().stream()
-                                        .anyMatch(listed -> AddressId.of(listed).equals(replica.id()))))
-                .map(ClusterNode::id)
-                .toList();
-    }
-
-    private static boolean isProvidersMatter(Finding finding, List<NodeId> unasked) {
+    private static boolean isProvidersMatter(Finding finding) {
         return switch (finding) {
-            case MembershipFinding.NotAsked f -> unasked.contains(f.node());
-            case MembershipFinding.NodeFailed f -> unasked.contains(f.node());
             case PlacementFinding.MasterWithoutReplica _ -> false;
             case PlacementFinding _, ConfigurationFinding _, ReplicationFinding.NoAutomaticFailover _ -> true;
             default -> false;

@@ -161,15 +161,11 @@ public sealed interface ReplicationFinding extends Finding {
     /**
      * The servers belong to a managed service. Their settings and their hosts were not checked.
      *
-     * @param unasked replicas that their master reports as online, and that only it can reach
+     * @param unaskedReplicas how many replicas only their master reaches; it reports them as online
      */
     @Judgement(area = Area.REPLICATION, state = HealthState.HEALTHY, remedy = Remedy.DECIDE)
     @WireName("ProviderFailsOver")
-    record ProviderFailsOver(List<NodeId> unasked) implements ReplicationFinding {
-        public ProviderFailsOver {
-            unasked = List.copyOf(unasked);
-        }
-    }
+    record ProviderFailsOver(int unaskedReplicas) implements ReplicationFinding {}
 
     /** The nodes of this product answer as a cluster, but elect no master. A controller may do that, which the nodes cannot show. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)

@@ -36,7 +36,7 @@ public final class ReplicationAssembler {
 
     /** Gives every server the view of all of them. Answers of cluster nodes are left as they are. */
     public List<NodeObservation> assemble(List<NodeObservation> answers) {
-        return merge(answers, List.of());
+        return assembleWithout(answers, List.of());
     }
 
     /**
@@ -49,7 +49,7 @@ public final class ReplicationAssembler {
                 .filter(answer -> !hasAssembled || isMember(answer))
                 .toList();
         hasAssembled |= !answers.isEmpty();
-        return merge(members, removed);
+        return assembleWithout(members, removed);
     }
 
     private boolean isMember(NodeObservation answer) {
@@ -58,7 +58,8 @@ public final class ReplicationAssembler {
                 || answer.id().filter(remembered::containsKey).isPresent();
     }
 
-    private List<NodeObservation> merge(List<NodeObservation> answers, List<NodeAddress> removed) {
+    /** As {@link #assemble(List)}, but leaves out the servers at the addresses {@code removed}. */
+    public List<NodeObservation> assembleWithout(List<NodeObservation> answers, List<NodeAddress> removed) {
         List<NodeObservation> own = answers.stream()
                 .filter(answer -> !answer.shape().has(Capability.BUS))
                 .toList();

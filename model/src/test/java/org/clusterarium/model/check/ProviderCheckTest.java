@@ -44,7 +44,7 @@ class ProviderCheckTest {
         Finding few = new PlacementFinding.FewMasters(1);
 
         assertThat(adapted("os:Amazon ElastiCache\r\n" + REPLICA, few))
-                .containsExactly(new ReplicationFinding.ProviderFailsOver(List.of()));
+                .containsExactly(new ReplicationFinding.ProviderFailsOver(0));
         assertThat(adapted("os:Linux\r\n" + REPLICA, few)).containsExactly(few);
     }
 

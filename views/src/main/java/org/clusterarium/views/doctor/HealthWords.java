@@ -66,7 +66,12 @@ public final class HealthWords {
             String work = verdict.isOperating() ? texts.get("health.operating") : announced(verdict);
             return found.isEmpty() ? work : texts.get("health.work", work, found);
         }
-        return found.isEmpty() && verdict.allowance().workUntilMicros() > 0 ? announced(verdict) : found;
+        if (found.isEmpty() && verdict.allowance().workUntilMicros() > 0) {
+            return announced(verdict);
+        }
+        return found.isEmpty() && verdict.health().isProvided()
+                ? findings(names::of).meaning(verdict.health())
+                : found;
     }
 
     /** Whether clients cannot write or no failover is possible, which matters more than any other risk. */

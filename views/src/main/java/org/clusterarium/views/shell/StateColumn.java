@@ -14,6 +14,7 @@ import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.doctor.DoctorView;
 import org.clusterarium.views.doctor.DoctorViewModel;
+import org.clusterarium.views.doctor.HealthViewModel;
 import org.clusterarium.views.whatif.NextFailureView;
 import org.clusterarium.views.whatif.WhatIfView;
 import org.clusterarium.views.words.Messages;
@@ -26,6 +27,7 @@ final class StateColumn extends VBox {
     private final WindowViewModel window;
     private final DoctorView findings;
     private final NextFailureView next;
+    private final HealthViewModel health;
     private final ChaosViewModel events;
     private final Subscription updates;
 
@@ -33,6 +35,7 @@ final class StateColumn extends VBox {
         window = context.window();
         Messages texts = context.texts(DoctorView.class, "Doctor");
         DoctorViewModel doctor = new DoctorViewModel(window.health(), window.moment(), texts, ZoneId.systemDefault());
+        health = window.health();
         doctor.setOnPlan(window.staged()::stage);
         findings = new DoctorView(doctor, window.selection(), texts);
         events = new ChaosViewModel(window.moment(), context.lab(), context.language());
@@ -63,7 +66,14 @@ final class StateColumn extends VBox {
                 window.moment().deployment().get().flatMap(Deployment::lab).isEmpty()
                         && window.moment().snapshot().get().hosts().size() <= MAX_HOSTS
                         && !window.health().isSilent();
-        Parts.show(next, showsNextFailure);
+        // the forecast knows elections and Sentinels, not what a provider does
+        Parts.show(
+                next,
+                showsNextFailure
+                        && health.verdict()
+                                .get()
+                                .filter(verdict -> verdict.health().isProvided())
+                                .isEmpty());
         if (showsNextFailure) {
             next.pulse(elapsedWallMicros);
         }

@@ -228,7 +228,7 @@ public final class TopologyViewModel {
         long now = moment.timeMicros().get();
         Motion motion = new Motion(last.scene(), now);
         if (!reduceMotion.get()) {
-            motion.addKeys();
+            motion.addMigratingKeys();
         }
         motion.addFollowedKey();
         Optional<Particle> step = step();

@@ -38,7 +38,6 @@ public final class FindingSubjects {
             case MembershipFinding.InHandshake f -> List.of();
             case MembershipFinding.NoRedirects f -> List.of(f.node());
             case MembershipFinding.LinkDown f -> List.of(f.from());
-            case ReplicationFinding.ProviderFailsOver _ -> List.of();
             case ReplicationFinding.ReplicaLoginRefused f -> List.of(f.node());
             case ReplicationFinding.ReplicaEmptied f -> List.of(f.replica());
             case PlacementFinding.ReplicaBesideMaster f -> List.of(f.replica(), f.master());

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
@@ -196,6 +197,13 @@ public final class FindingWords {
         return texts.get("severity." + severity.name());
     }
 
+    /** What the state means for clients. For a managed service, it promises nothing about failures. */
+    public String meaning(Health health) {
+        return health.state() == HealthState.HEALTHY && health.isProvided()
+                ? texts.get("state.provided")
+                : meaning(health.state());
+    }
+
     /** A state in a word, such as "At risk". */
     public String name(HealthState state) {
         return texts.get("state." + state + ".name");
@@ -292,8 +300,6 @@ public final class FindingWords {
                         quantities.count(f.copies()),
                         f.bufferBytes() > 0 ? 2 : f.overflows() > 0 ? 1 : 0,
                         quantities.bytes(f.bufferBytes()));
-            case ReplicationFinding.ProviderFailsOver f ->
-                of(nodes(f.unasked()), f.unasked().size());
             case ReplicationFinding.ReplicaDropsWrites f ->
                 of(node(f.replica()), node(f.master()), quantities.bytes(f.limitBytes()));
             case ReplicationFinding.BufferBelowBacklog f ->

@@ -205,7 +205,7 @@ class LiveSceneTest {
         picture.setMoves(() -> List.of(move));
         LiveScene scene = at(KILL - 1);
         Motion motion = new Motion(scene, KILL - 1);
-        motion.addKeys();
+        motion.addMigratingKeys();
         Band band = scene.band(move.slots(), HOST03_6381).orElseThrow();
 
         assertThat(Scenes.texts(scene)).contains("sends 1,461", "gets 1,461");

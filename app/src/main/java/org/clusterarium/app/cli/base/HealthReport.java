@@ -17,7 +17,6 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Progress;
-import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.Trouble;
@@ -59,7 +58,7 @@ public final class HealthReport {
     }
 
     /**
-     * Builds the report. Connection errors of servers that a finding already reports as down, or as out of reach, are left out.
+     * Builds the report. Connection errors of servers that a finding already reports as down are left out.
      *
      * @param servers topology that gives the addresses of servers that are down
      * @param routes maps announced addresses to the reachable ones, which the troubles use
@@ -72,11 +71,8 @@ public final class HealthReport {
             AddressMap routes,
             Allowance allowance,
             FindingWords words) {
-        Set<NodeId> down = findings.stream()
-                .flatMap(finding -> finding instanceof ReplicationFinding.ProviderFailsOver managed
-                        ? managed.unasked().stream()
-                        : finding.down().stream())
-                .collect(Collectors.toSet());
+        Set<NodeId> down =
+                findings.stream().flatMap(finding -> finding.down().stream()).collect(Collectors.toSet());
         Set<String> places = servers.nodes().stream()
                 .filter(node -> down.contains(node.id()))
                 .map(node -> routes.reachable(node.id(), node.address()).hostAndPort())
@@ -122,7 +118,7 @@ public final class HealthReport {
         details.run();
         console.println(
                 health.state() == HealthState.HEALTHY
-                        ? "[OK] " + healthy
+                        ? "[OK] " + (health.isProvided() ? words.meaning(health) : healthy)
                         : mark(health.state()) + words.state(health.state()));
     }
 

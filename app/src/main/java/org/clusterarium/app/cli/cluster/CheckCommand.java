@@ -182,6 +182,14 @@ public final class CheckCommand extends ServerCommand {
             session.answers().forEach(answer -> answer.id().ifPresent(id -> byId.put(id, answer)));
         }
 
+        /** A master of a managed service has replicas that are not in the topology, because only it reaches them. */
+        private int replicaCount(ClusterNode master) {
+            NodeObservation answer = topology.has(Capability.BUS) ? null : byId.get(master.id());
+            return Math.max(
+                    topology.replicasOf(master.id()).size(),
+                    answer == null ? 0 : answer.info().platform().onlineReplicas());
+        }
+
         void print(Console console) {
             long keys = 0;
             int counted = 0;
@@ -196,7 +204,7 @@ public final class CheckCommand extends ServerCommand {
                         master.id().shortForm(),
                         own.isPresent() ? Long.toString(own.getAsLong()) : "unknown",
                         master.slots().size(),
-                        Counted.of(replicas.size(), "replica"));
+                        Counted.of(replicaCount(master), "replica"));
                 if (!master.slots().isEmpty()) {
                     console.println("  slots " + ranges(master));
                 }

@@ -57,6 +57,9 @@ class ManagedServicesTest {
                 assertThat(commands.out())
                         .contains("The provider manages failover. Not checked: settings, hosts, and replicas")
                         .doesNotContain("Add a replica", "[ERR]", "[WARNING]");
+                assertThat(commands.execute("cluster", "slowlog", address))
+                        .as(commands.said())
+                        .isZero();
             }
             Await.until(
                     "the replica is gone",

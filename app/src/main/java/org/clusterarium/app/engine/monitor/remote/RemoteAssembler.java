@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
 import org.clusterarium.model.deployment.AddressMap;
+import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeLocations;
 import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.observe.ProviderReplicas;
 import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -17,6 +20,8 @@ import org.clusterarium.model.topology.NodeId;
 /** Completes the answers of each poll: leaves out servers that are no members, and learns where nodes are reached that announce another address. */
 final class RemoteAssembler {
     private final ReplicationAssembler replication = new ReplicationAssembler();
+    private final ProviderReplicas hidden;
+    private final NodeTroubles troubles;
     private AddressMap saved;
     private final Consumer<AddressMap> routes;
     private final Set<NodeAddress> seeds;
@@ -27,7 +32,14 @@ final class RemoteAssembler {
      * @param seeds addresses whose replies always count
      * @param routes is called with each changed address map
      */
-    RemoteAssembler(Collection<NodeAddress> seeds, AddressMap saved, Consumer<AddressMap> routes) {
+    RemoteAssembler(
+            Collection<NodeAddress> seeds,
+            AddressMap saved,
+            Consumer<AddressMap> routes,
+            ProviderReplicas hidden,
+            NodeTroubles troubles) {
+        this.hidden = hidden;
+        this.troubles = troubles;
         this.seeds = seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toSet());
         this.saved = saved;
         this.known = saved;
@@ -59,9 +71,23 @@ final class RemoteAssembler {
         if (answers.isEmpty()) {
             return answers;
         }
-        List<NodeObservation> seen =
-                replication.assemble(MemberViews.withoutRemoved(MemberViews.withoutStrangers(answers, seeds, members)));
+        var unused =
+                hidden.update(answers, replica -> troubles.now().stream().anyMatch(trouble -> isAt(trouble, replica)));
+        List<NodeObservation> own = MemberViews.withoutRemoved(MemberViews.withoutStrangers(answers, seeds, members));
+        List<NodeObservation> seen = replication.assembleWithout(own, hidden.all());
         found(seen);
         return seen;
+    }
+
+    /** Why members do not answer. */
+    List<Trouble> troubles() {
+        List<NodeAddress> others = hidden.all();
+        return troubles.now().stream()
+                .filter(trouble -> others.stream().noneMatch(replica -> isAt(trouble, replica)))
+                .toList();
+    }
+
+    private boolean isAt(Trouble trouble, NodeAddress announced) {
+        return trouble.node().hostAndPort().equals(known.reachable(announced).hostAndPort());
     }
 }

@@ -34,6 +34,7 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeObservation;
@@ -155,8 +156,21 @@ public final class Inspector {
                         new ClusterObservation(views, hosts, facts, epochs, configuration),
                         new ClusterPicture(merged, hosts, facts, figures(merged, details)),
                         new SlotHoldings(holdings, silent),
-                        troubles.now())
+                        troublesOfMembers(answers, merged))
                 .with(sentinels.isEmpty() ? sentinels : sentinels.with(trials(answers, facts)));
+    }
+
+    /** Leaves out the replicas that a master lists, but that the survey has left out: see {@link org.clusterarium.model.observe.ProviderReplicas}. */
+    private List<Trouble> troublesOfMembers(List<NodeObservation> answers, ClusterTopology merged) {
+        Set<String> leftOut = answers.stream()
+                .filter(answer -> !merged.has(Capability.BUS))
+                .flatMap(answer -> answer.info().replicas().stream())
+                .filter(replica -> merged.node(AddressId.of(replica)).isEmpty())
+                .map(replica -> routes.reachable(replica).hostAndPort())
+                .collect(Collectors.toSet());
+        return troubles.now().stream()
+                .filter(trouble -> !leftOut.contains(trouble.node().hostAndPort()))
+                .toList();
     }
 
     /** Checks whether the servers would accept the Sentinels' commands, and which replicas hold no data. */

@@ -21,6 +21,7 @@ import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeLocations;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
+import org.clusterarium.model.observe.ProviderReplicas;
 import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.topology.ClusterNode;
@@ -36,12 +37,14 @@ public final class Survey {
 
     private final NodeReader reader;
     private final AddressMap routes;
+    private final ProviderReplicas hidden;
     private final Map<NodeAddress, NodeObservation> answers = new LinkedHashMap<>();
 
     /** @param gateway a gateway that takes reachable addresses */
     public Survey(ClusterGateway gateway, AddressMap routes) {
         this.reader = new NodeReader(gateway, WallClock::micros, new ReaderContext(routes::announced));
         this.routes = routes;
+        this.hidden = new ProviderReplicas(gateway);
     }
 
     /** The answers of all nodes that gave one, the seeds' first. */
@@ -55,7 +58,12 @@ public final class Survey {
                     .forEach((address, answer) -> answer.ifPresent(observation -> answers.put(address, observation)));
             next = unasked(asked);
         }
-        return new ReplicationAssembler().assemble(List.copyOf(answers.values()));
+        hidden.update(
+                        answers.values(),
+                        replica ->
+                                !answers.containsKey(routes.reachable(replica).withoutBus()))
+                .join();
+        return new ReplicationAssembler().assembleWithout(List.copyOf(answers.values()), hidden.all());
     }
 
     private Collection<NodeAddress> unasked(Set<NodeAddress> asked) {
