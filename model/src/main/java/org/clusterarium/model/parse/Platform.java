@@ -35,6 +35,7 @@ public record Platform(String withoutElection, boolean isProvided, int onlineRep
     private static boolean isReplica(String description) {
         boolean isReader =
                 description.matches(".*,port=(?:0|65536),.*,offset=0,.*") && !description.startsWith("ip=0.0.0.0,");
-        return description.contains("state=online") && !isReader;
+        // a replica acknowledges every second, and one that hangs stays online for a minute
+        return description.contains("state=online") && !isReader && !description.matches(".*,lag=\\d{2,}.*");
     }
 }

@@ -61,5 +61,8 @@ class ProviderCheckTest {
                 "slave0:ip=0.0.0.0,port=0,state=online,offset=0,lag=0\r\nslave1:ip=10.0.0.9,port=0,state=online,offset=0,lag=0\r\n";
 
         assertThat(NodeInfo.parse(replicas).platform().onlineReplicas()).isEqualTo(1);
+        assertThat(NodeInfo.parse(REPLICA.replace("lag=0", "lag=12")).platform().onlineReplicas())
+                .as("one that hangs")
+                .isZero();
     }
 }

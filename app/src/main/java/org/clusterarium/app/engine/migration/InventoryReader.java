@@ -62,8 +62,11 @@ final class InventoryReader {
             info.keysByDatabase().forEach((database, count) -> keys.merge(database, count, Long::sum));
             expiringHashes += expiringHashes(info);
         }
-        WriteStop writeStop =
-                WriteStop.of(versions, hasRunScripts(links, layout), layout.isCluster(), side.hasSentinels());
+        WriteStop writeStop = WriteStop.of(
+                versions,
+                versions.stream().anyMatch(Ability.ACL::isMissingIn) && hasRunScripts(links, layout),
+                layout.isCluster(),
+                side.hasSentinels());
         ValueFormats formats = FormatInspection.of(
                 links, layout.addresses(), layout.addresses().stream().allMatch(master -> knows(master, "ARSET")));
         return new Inventory(

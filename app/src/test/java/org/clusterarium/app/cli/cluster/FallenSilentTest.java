@@ -25,7 +25,7 @@ class FallenSilentTest {
                 : new RespServer.Failure(
                         words.getFirst().equals("CLUSTER")
                                 ? "ERR This instance has cluster support disabled"
-                                : "ERR unknown command");
+                                : "NOPERM this user has no permissions to run the command");
     }
 
     @Test

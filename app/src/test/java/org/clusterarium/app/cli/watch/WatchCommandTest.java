@@ -116,7 +116,8 @@ class WatchCommandTest {
                 Await.until(
                         commands::said,
                         () -> commands.execute("incident", "show", id, "--from", "http://" + collector) == 0
-                                && commands.out().contains("orders  Outage, resolved after"));
+                                && commands.out().contains("orders  Outage, writes refused for ")
+                                && commands.out().contains("resolved after"));
             } finally {
                 thread.interrupt();
                 thread.join();

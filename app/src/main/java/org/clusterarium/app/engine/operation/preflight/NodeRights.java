@@ -174,12 +174,9 @@ final class NodeRights {
 
     /** The steps do without the commands that a server is too old for. */
     private void dropThoseOfLaterVersions() {
-        if (!unknown.isEmpty()) {
-            InfoReply info = serverInfo();
-            unknown.removeIf(right -> Ability.ofCommand(right)
-                    .filter(ability -> ability.isMissingIn(info))
-                    .isPresent());
-        }
+        unknown.removeIf(right -> Ability.ofCommand(right)
+                .filter(ability -> ability.isMissingIn(serverInfo()))
+                .isPresent());
     }
 
     private InfoReply serverInfo() {
