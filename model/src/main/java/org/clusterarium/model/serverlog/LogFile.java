@@ -34,6 +34,9 @@ public final class LogFile {
 
     private static final int MAX_NODES = 10_000;
 
+    /** A time zone changes its offset only at a full quarter of an hour. */
+    private static final long OFFSET_PERIOD_SECONDS = 900;
+
     private final String name;
     private String unrotated;
     private final ZoneId zone;
@@ -48,6 +51,8 @@ public final class LogFile {
 
     private long lines;
     private long serverLines;
+    private long offsetPeriod = Long.MIN_VALUE;
+    private long offsetMicros;
 
     /** Identifies a process in the logs by file, host or container, and process id. */
     record Source(String file, String place, int process) {}
@@ -92,10 +97,16 @@ public final class LogFile {
 
     public void add(String line) {
         lines++;
-        Optional<LogLine> found = line.contains("signal-handler") ? Optional.empty() : reader.read(line);
+        Optional<LogLine> found = reader.read(line);
+        // syslog gives a time to the line of a signal handler too
+        if (found.isPresent() && found.get().role() == LogLine.NO_ROLE && line.contains("signal-handler")) {
+            found = Optional.empty();
+        }
         if (found.isPresent()) {
             serverLines++;
-            pending.ifPresent(quote -> addPending(quote, found.get()));
+            if (pending.isPresent()) {
+                addPending(pending.get(), found.get());
+            }
             add(found.get(), RemarkReader.read(found.get(), name, lines));
         } else if (nodes.size() < MAX_NODES && NODE.matcher(line).matches()) {
             nodes.add(line);
@@ -153,8 +164,13 @@ public final class LogFile {
     }
 
     private long universal(long localMicros) {
-        LocalDateTime local = LocalDateTime.ofEpochSecond(Math.floorDiv(localMicros, 1_000_000L), 0, ZoneOffset.UTC);
-        return localMicros - zone.getRules().getOffset(local).getTotalSeconds() * 1_000_000L;
+        long period = Math.floorDiv(localMicros, OFFSET_PERIOD_SECONDS * 1_000_000L);
+        if (period != offsetPeriod) {
+            LocalDateTime local = LocalDateTime.ofEpochSecond(period * OFFSET_PERIOD_SECONDS, 0, ZoneOffset.UTC);
+            offsetMicros = zone.getRules().getOffset(local).getTotalSeconds() * 1_000_000L;
+            offsetPeriod = period;
+        }
+        return localMicros - offsetMicros;
     }
 
     public String name() {
