@@ -34,6 +34,9 @@ final class IdentityLinks {
 
     private final Map<Long, Set<String>> candidates = new HashMap<>();
     private final Map<LoggedServer, Set<NodeAddress>> mentioned = new HashMap<>();
+    /** For each replica, the masters that it has connected to, by time. */
+    private final Map<LoggedServer, TreeMap<Long, NodeAddress>> connects = new HashMap<>();
+
     private final TreeMap<Long, List<Request>> requests = new TreeMap<>();
 
     /** A line in which a server names another one that has just done something: asked for a sync, or become a master. */
@@ -98,6 +101,9 @@ final class IdentityLinks {
 
     private void mention(LoggedServer server, Remark remark, NodeAddress address) {
         mentioned.computeIfAbsent(server, none -> new HashSet<>()).add(address);
+        if (remark.kind() == RemarkKind.CONNECTS) {
+            connects.computeIfAbsent(server, none -> new TreeMap<>()).put(remark.micros(), address);
+        }
         if (remark.kind() == RemarkKind.ASKED || remark.isEvent("+promoted-slave")) {
             requests.computeIfAbsent(remark.micros(), none -> new ArrayList<>())
                     .add(new Request(server, remark.kind(), address));
@@ -161,7 +167,8 @@ final class IdentityLinks {
         if (owner != null && owner != replica) {
             linkTo(owner, master);
         }
-        List<Request> asked = near(sync, RemarkKind.ASKED);
+        // a request that is close to two syncs with different masters may belong to either
+        List<Request> asked = triesOtherMaster(replica, sync, master) ? List.of() : near(sync, RemarkKind.ASKED);
         only(asked.stream()
                         .filter(one -> identities.at(one.about()) == identities.of(replica))
                         .map(Request::by))
@@ -170,6 +177,15 @@ final class IdentityLinks {
                         .filter(one -> identities.of(one.by()) == identities.at(master))
                         .map(Request::about))
                 .ifPresent(address -> linkTo(replica, address));
+    }
+
+    private boolean triesOtherMaster(LoggedServer replica, Remark sync, NodeAddress master) {
+        return connects
+                .getOrDefault(replica, new TreeMap<>())
+                .subMap(sync.micros(), sync.micros() + SAME_MOMENT_MICROS)
+                .values()
+                .stream()
+                .anyMatch(other -> !other.equals(master));
     }
 
     /** Unless a client has asked for it, a replica stands for election only if its master has failed. */
