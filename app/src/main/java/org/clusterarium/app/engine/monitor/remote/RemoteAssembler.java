@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Trouble;
@@ -30,20 +31,15 @@ final class RemoteAssembler {
 
     /**
      * @param seeds addresses whose replies always count
-     * @param routes is called with each changed address map
+     * @param gateway gets each changed address map
      */
-    RemoteAssembler(
-            Collection<NodeAddress> seeds,
-            AddressMap saved,
-            Consumer<AddressMap> routes,
-            ProviderReplicas hidden,
-            NodeTroubles troubles) {
-        this.hidden = hidden;
+    RemoteAssembler(Collection<NodeAddress> seeds, AddressMap saved, ServerGateway gateway, NodeTroubles troubles) {
+        this.hidden = new ProviderReplicas(gateway.forPolling());
         this.troubles = troubles;
         this.seeds = seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toSet());
         this.saved = saved;
         this.known = saved;
-        this.routes = routes;
+        this.routes = gateway::routes;
     }
 
     AddressMap known() {

@@ -48,7 +48,6 @@ import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.observe.GossipRecorder;
 import org.clusterarium.model.observe.NodeObservation;
-import org.clusterarium.model.observe.ProviderReplicas;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -118,12 +117,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         this.gateway = gateway;
         this.listeners = listeners;
         Set<NodeAddress> seeds = settings.known();
-        this.assembler = new RemoteAssembler(
-                seeds,
-                settings.addressMap(),
-                gateway::routes,
-                new ProviderReplicas(gateway.forPolling()),
-                listeners.troubles());
+        this.assembler = new RemoteAssembler(seeds, settings.addressMap(), gateway, listeners.troubles());
         RecordedTimeline timeline = new RecordedTimeline();
         GossipRecorder witness = new GossipRecorder(timeline, this::linksOf);
         this.watch = new SentinelWatch(
