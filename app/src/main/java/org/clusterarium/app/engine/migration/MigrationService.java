@@ -233,6 +233,7 @@ public final class MigrationService {
             target.connect();
             target.deletePositions(side.lastLayout().isCluster() ? HashSlot.COUNT : 1);
         }
+        StoppedServers.forget(root, side);
     }
 
     private static boolean hasBackups(Side side) {

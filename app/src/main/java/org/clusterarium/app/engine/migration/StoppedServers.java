@@ -50,9 +50,9 @@ final class StoppedServers {
     }
 
     /**
-     * Sends the saved commands. One whose counterpart never ran fails, or changes nothing.
+     * Sends the saved commands. One whose counterpart never ran fails, or changes nothing. They stay saved until {@link #forget}.
      *
-     * @throws MigrationException if a server does not answer; the commands are kept then
+     * @throws MigrationException if a server does not answer
      */
     static void reopen(Path root, Side side) {
         try (Links links = new Links(side, "CONFIG")) {
@@ -66,7 +66,6 @@ final class StoppedServers {
                 links.tryAsk(server, command);
             }
         }
-        forget(root, side);
     }
 
     private static Optional<Map.Entry<Path, MigrationRecord>> find(Path root, Side side) {

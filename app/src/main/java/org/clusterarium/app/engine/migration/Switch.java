@@ -250,6 +250,7 @@ final class Switch {
         try {
             if (hasFence) {
                 StoppedServers.reopen(folder.root(), source.side());
+                StoppedServers.forget(folder.root(), source.side());
             }
             source.open();
         } finally {
