@@ -20,6 +20,8 @@ public enum Ability {
     PAUSE_WRITES(6, 2),
     /** FAILOVER, by which a master hands over to its replica. */
     FAILOVER(6, 2, "failover"),
+    /** CLUSTER FAILOVER works while the master has not sent its replicas anything yet. */
+    FAILOVER_AT_OFFSET_ZERO(6, 2),
     /** SET with PXAT. */
     ABSOLUTE_SET(6, 2),
     /** PEXPIRETIME. Replicas get each expiry as a point in time. */

@@ -67,6 +67,30 @@ class ServerAbilitiesTest {
     }
 
     @Test
+    @Tag("slow")
+    void theFirstReplicaOfAnIdleMasterOfRedis60TakesOver() {
+        Commands commands = new Commands(folder);
+        // without a PING of the master, the replication offset stays 0
+        try (TestDeployment cluster = TestDeployment.cluster(
+                TestServer.REDIS_6, 3, 1, "--repl-ping-replica-period", "3600", "--repl-timeout", "7200")) {
+            RedisProcess replica = cluster.server(3);
+            Await.until(
+                    "the replica is in sync",
+                    () -> replica.ask("INFO", "replication").contains("master_link_status:up"));
+
+            int status = commands.execute(
+                    "cluster",
+                    "failover",
+                    cluster.server(0).address().hostAndPort(),
+                    replica.address().hostAndPort(),
+                    "--yes");
+
+            assertThat(status).as(commands.said()).isZero();
+            assertThat(replica.ask("INFO", "replication")).contains("role:master");
+        }
+    }
+
+    @Test
     @Tag("nightly")
     void theTableSaysWhatWasFound() throws IOException {
         List<String> rows = new ArrayList<>(List.of(

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -59,6 +60,9 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
      * Without a new epoch the other nodes revert that, and acknowledged writes are lost: findings/failover-back-and-forth-loses-writes.sh.
      */
     private void attempt(StepIo io) {
+        if (isOrderly()) {
+            leaveOffsetZero(io);
+        }
         NodeReply reply = io.ask(step.replica(), List.of(NodeCommand.of("CLUSTER", "BUMPEPOCH"), failover(step.mode())))
                 .getLast();
         if (!reply.isOk()) {
@@ -67,6 +71,17 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
         if (isOrderly() && !io.waitUntil(VOTE_TIMEOUT, () -> views(io).stream().anyMatch(this::isPromoted))) {
             takeOverInPause(io);
         }
+    }
+
+    /**
+     * Before 6.2, a replica takes its master's offset 0 for "not yet known", and never starts the election. A WAIT for more replicas than there are makes the
+     * master send them a few bytes: findings/first-planned-failover-of-an-idle-master-times-out.sh.
+     */
+    private void leaveOffsetZero(StepIo io) {
+        io.info(step.replica())
+                .filter(replica -> replica.replicationOffset() == 0
+                        && Ability.FAILOVER_AT_OFFSET_ZERO.isMissingIn(replica.version()))
+                .ifPresent(any -> io.ask(step.master(), NodeCommand.of("WAIT", Integer.MAX_VALUE, 1)));
     }
 
     /** Takes over without votes. The master's writes stay paused until all nodes know the new master, because they would otherwise be lost. */
