@@ -110,6 +110,11 @@ public final class SnapshotCheck {
         if (witnesses.isEmpty()) {
             now.sentinels().reportingDown(silent.address()).forEach(sentinel -> witnesses.add(sentinel.key()));
         }
+        if (witnesses.isEmpty()) {
+            // after a failover, Sentinels list the dead master as a replica, and start its down-after-milliseconds
+            // again
+            now.sentinels().withoutLinkToReplica(silent.address()).forEach(sentinel -> witnesses.add(sentinel.key()));
+        }
         return witnesses;
     }
 

@@ -1,5 +1,6 @@
 package org.clusterarium.model.history;
 
+import java.util.List;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeAddress;
@@ -31,6 +32,22 @@ public sealed interface Change {
 
     @WireName("NodeRemoved")
     record NodeRemoved(long fromMicros, long toMicros, NodeAddress node) implements Change {}
+
+    /** Servers that did not answer before a gap in the recording, and answered after it. */
+    @WireName("NodesReturned")
+    record NodesReturned(long fromMicros, long toMicros, List<NodeAddress> nodes) implements Change {
+        public NodesReturned {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
+    /**
+     * A shard that had keys in one recorded state, and none in the next. The states do not tell whether the keys were lost, deleted or expired.
+     *
+     * @param keys how many it had
+     */
+    @WireName("ShardEmptied")
+    record ShardEmptied(long fromMicros, long toMicros, NodeAddress master, long keys) implements Change {}
 
     /** So many slots went to other shards. */
     @WireName("SlotsMoved")

@@ -74,6 +74,12 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                                 now.get().topology(),
                                 time)
                         .forEach(change -> add(changes, change));
+                if (time - before.get().timeMicros() > POLL_LAG_MICROS) {
+                    // in the first state after a gap, some servers may not have been asked yet
+                    DeploymentSnapshot settled = history.snapshotAt(deployment, time + POLL_LAG_MICROS)
+                            .orElse(now.get());
+                    changes.addAll(TopologyChanges.ofServers(before.get(), settled, time));
+                }
             }
             before = now.isPresent() ? now : before;
         }

@@ -3,9 +3,13 @@ package org.clusterarium.model.history;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
 /** Compares two recorded states of a deployment. They can be seconds apart, or a whole night in which nothing was recorded. */
@@ -44,6 +48,44 @@ final class TopologyChanges {
             changes.add(new Change.SlotsMoved(fromMicros, toMicros, moved));
         }
         return changes;
+    }
+
+    /**
+     * What the servers' own replies show to have changed: who answers again, and which shard has no keys any more.
+     *
+     * @param toMicros when the recording went on; {@code now} can be a little later
+     */
+    static List<Change> ofServers(DeploymentSnapshot before, DeploymentSnapshot now, long toMicros) {
+        List<Change> changes = new ArrayList<>();
+        List<NodeAddress> returned = now.topology().nodes().stream()
+                .filter(node ->
+                        before.nodes().containsKey(node.id()) && !before.answers(node.id()) && now.answers(node.id()))
+                .map(ClusterNode::address)
+                .toList();
+        if (!returned.isEmpty()) {
+            changes.add(new Change.NodesReturned(before.timeMicros(), toMicros, returned));
+        }
+        TopologyChanges both = new TopologyChanges(before.topology(), now.topology());
+        for (ClusterNode master : now.topology().masters()) {
+            NodeStatus former =
+                    before.nodes().get(both.replacedBy(master).orElse(master).id());
+            if (former != null && former.keys() > 0 && servesNoKeys(master, now)) {
+                changes.add(new Change.ShardEmptied(before.timeMicros(), toMicros, master.address(), former.keys()));
+            }
+        }
+        return changes;
+    }
+
+    /** A master that has given away its slots, or is still loading, has lost nothing. */
+    private static boolean servesNoKeys(ClusterNode master, DeploymentSnapshot now) {
+        NodeStatus status = now.nodes().get(master.id());
+        return status != null
+                && status.reachable()
+                && status.hasFigures()
+                && status.keys() == 0
+                && !status.obstacles().contains(WriteObstacle.LOADING)
+                && !status.obstacles().contains(WriteObstacle.UNTOLD)
+                && (!now.topology().has(Capability.SLOTS) || !master.slots().isEmpty());
     }
 
     /** The master whose place a node has taken. A replica that was only detached from its master has taken none. */

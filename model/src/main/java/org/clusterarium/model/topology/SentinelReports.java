@@ -225,6 +225,16 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                 .toList();
     }
 
+    /** The Sentinels that answer, list the server as a replica, and have no connection to it. */
+    public List<SentinelReport> withoutLinkToReplica(NodeAddress server) {
+        return all.stream()
+                .filter(sentinel -> sentinel.answers()
+                        && sentinel.masters().stream()
+                                .flatMap(master -> master.replica(server).stream())
+                                .anyMatch(replica -> !replica.instance().isUsable()))
+                .toList();
+    }
+
     /**
      * The latest report of one Sentinel.
      *

@@ -93,6 +93,16 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         return builder.story();
     }
 
+    /** Whether the cluster or the Sentinels have promoted a replica in this story. */
+    public boolean hasPromotion() {
+        return steps.stream()
+                .anyMatch(step -> step.kind() == StoryKind.PROMOTED
+                        || step.news()
+                                .filter(news -> Set.of("+promoted-slave", "+switch-master")
+                                        .contains(news.event()))
+                                .isPresent());
+    }
+
     private static long after(long nowMicros) {
         return nowMicros == Long.MAX_VALUE ? nowMicros : nowMicros + 1;
     }

@@ -6,6 +6,7 @@ import static org.clusterarium.model.Sample.M2;
 import static org.clusterarium.model.Sample.R1;
 import static org.clusterarium.model.Sample.SLOTS2;
 
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +22,13 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.Sentinels;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
@@ -119,6 +123,37 @@ class SnapshotCheckTest {
         List<Finding> findings = check(snapshot(PAIR, Set.of(R1), ProcessState.UNKNOWN));
         assertThat(findings).contains(new MembershipFinding.NodeFailed(R1, List.of(M1)));
         assertThat(state(findings)).isEqualTo(HealthState.AT_RISK);
+    }
+
+    @Test
+    void aSilentReplicaToWhichTheSentinelsHaveNoLinkIsDownBeforeTheySaySo() {
+        NodeId replica = AddressId.of(Sentinels.server(2));
+        ClusterTopology group = new ClusterTopology(
+                Shape.REPLICATION,
+                List.of(
+                        Sample.master(M1, SlotSet.EMPTY),
+                        new ClusterNode(
+                                replica,
+                                Sentinels.server(2),
+                                "",
+                                EnumSet.of(NodeFlag.REPLICA),
+                                Optional.of(M1),
+                                0,
+                                0,
+                                1,
+                                true,
+                                SlotSet.EMPTY,
+                                List.of())));
+        DeploymentSnapshot seen = snapshot(group, Set.of(replica), ProcessState.UNKNOWN);
+        DeploymentSnapshot polled =
+                new DeploymentSnapshot(1, group, List.of(), seen.nodes(), seen.health(), seen.probe(), Map.of());
+
+        assertThat(check(polled.with(new Sentinels(3).reports()))).contains(new MembershipFinding.NotAsked(replica));
+        assertThat(check(polled.with(
+                        new Sentinels(3).replicas("slave,disconnected").reports())))
+                .contains(new MembershipFinding.NodeFailed(
+                        replica, List.of(Sentinels.id(1), Sentinels.id(2), Sentinels.id(3))))
+                .doesNotContain(new MembershipFinding.NotAsked(replica));
     }
 
     /** A real snapshot has no views of servers outside a cluster: without them the doctor had nothing to judge, and called that healthy. */

@@ -11,6 +11,7 @@ import java.util.List;
  * @param next what the story waits for in the present; empty if nothing
  * @param outages stopwatches of slots that refused writes since the fault, the longest first
  * @param cause a sentence about why writes stopped if no story explains it; empty if none is needed
+ * @param hasFailover whether a replica has taken over in the story
  */
 public record ChaosReport(
         long startMicros,
@@ -18,8 +19,9 @@ public record ChaosReport(
         List<StorySentence> later,
         String next,
         List<Stopwatch> outages,
-        String cause) {
-    public static final ChaosReport NONE = new ChaosReport(0, List.of(), List.of(), "", List.of(), "");
+        String cause,
+        boolean hasFailover) {
+    public static final ChaosReport NONE = new ChaosReport(0, List.of(), List.of(), "", List.of(), "", false);
 
     public ChaosReport {
         story = List.copyOf(story);

@@ -175,7 +175,8 @@ public final class ChaosViewModel {
                 story.map(known -> later(known, now)).orElse(List.of()),
                 sentences.isEmpty() ? "" : next(now),
                 outages,
-                isUntouched && probe.refused() > 0 ? formatter.noNodeFailed() : "");
+                isUntouched && probe.refused() > 0 ? formatter.noNodeFailed() : "",
+                story.filter(FailoverStory::hasPromotion).isPresent());
     }
 
     /** What the story waits for. Empty for the past, which shows the rest of its story, and for large clusters, where only the headline computes it. */

@@ -118,6 +118,7 @@ public final class ReportView extends VBox {
         next.setText(WrappedAddresses.unbroken(report.next()));
         Parts.show(nextLine, !report.next().isEmpty());
         replay.setVisible(!report.story().isEmpty());
+        replay.setText(messages.get(report.hasFailover() ? "story.replay" : "story.replay.fault"));
         Parts.show(none, report.story().isEmpty());
         Parts.show(card, !report.outages().isEmpty());
 

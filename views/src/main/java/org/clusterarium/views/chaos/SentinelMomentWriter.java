@@ -10,6 +10,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.FailoverOutlook.Obstacle;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.LastingFaults;
@@ -105,7 +106,16 @@ final class SentinelMomentWriter {
     private static FailoverStory ofSentinels(FailoverStory story) {
         return new FailoverStory(
                 story.startMicros(),
-                story.steps().stream().filter(step -> step.news().isPresent()).toList());
+                story.steps().stream()
+                        .filter(step -> step.news()
+                                .filter(SentinelMomentWriter::concernsMaster)
+                                .isPresent())
+                        .toList());
+    }
+
+    /** That a replica or another Sentinel is down says nothing about the state of the failover. */
+    private static boolean concernsMaster(ParsedSentinelEvent news) {
+        return !news.event().endsWith("sdown") || news.type().equals("master");
     }
 
     private MomentSentence ofLost(

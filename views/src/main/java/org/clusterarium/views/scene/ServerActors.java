@@ -188,12 +188,21 @@ final class ServerActors {
 
     private Optional<Phrase> sentinelFailureNote(ClusterNode node) {
         List<DownState> downStates = downStates(node);
-        int downCount = downStates.size();
-        boolean isAgreed = downStates.contains(DownState.ODOWN);
-        return downCount == 0
-                ? Optional.empty()
-                : Optional.of(words.phrase(
-                        isAgreed ? Token.DANGER : Token.WARN, isAgreed ? "note.odown" : "note.sdown", downCount));
+        if (downStates.isEmpty()) {
+            return Optional.empty();
+        }
+        if (downStates.contains(DownState.ODOWN)) {
+            return Optional.of(words.phrase(Token.DANGER, "note.odown", downStates.size()));
+        }
+        // a single Sentinel is named: it may be the one that is cut off
+        List<SentinelReports.SentinelReport> witnesses = snapshot.sentinels().reportingDown(node.address());
+        return Optional.of(
+                downStates.size() == 1 && witnesses.size() == 1
+                        ? words.phrase(
+                                Token.WARN,
+                                "note.sdownBy",
+                                words.name(witnesses.getFirst().key()))
+                        : words.phrase(Token.WARN, "note.sdown", downStates.size()));
     }
 
     /** The SDOWN or ODOWN state from each reachable Sentinel that considers the server down. */

@@ -108,6 +108,8 @@ final class HealthBannerView extends HBox {
             String since = moment.deployment()
                     .get()
                     .filter(shown -> moment.live().get() && shown.remote().isPresent())
+                    // the sentence about silent servers has a time of its own
+                    .filter(any -> known.silentSince().orElse(0) == 0)
                     .map(shown -> fleet.since(shown, now, messages.locale()))
                     .orElse("");
             state.setText((words.name(now) + " " + since).strip());

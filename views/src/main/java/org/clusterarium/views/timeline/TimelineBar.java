@@ -60,6 +60,7 @@ public final class TimelineBar extends HBox {
                         .not());
         live.managedProperty().bind(live.visibleProperty());
         state.setId("timeline-state");
+        Hint.explain(state, messages.get("since.tooltip"));
         HBox.setHgrow(phases.node(), Priority.ALWAYS);
         getChildren()
                 .addAll(

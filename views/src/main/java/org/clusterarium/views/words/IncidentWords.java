@@ -86,6 +86,12 @@ public final class IncidentWords {
                         "change.master", c.successor().hostAndPort(), c.former().hostAndPort());
             case Change.NodeAdded c -> texts.get("change.added", c.node().hostAndPort());
             case Change.NodeRemoved c -> texts.get("change.removed", c.node().hostAndPort());
+            case Change.NodesReturned c ->
+                texts.get(
+                        "change.returned",
+                        c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")),
+                        c.nodes().size());
+            case Change.ShardEmptied c -> texts.get("change.emptied", c.master().hostAndPort(), c.keys());
             case Change.SlotsMoved c -> texts.get("change.slots", c.slots());
         };
         boolean isExact = change instanceof Change.Operated || change.toMicros() - change.fromMicros() <= EXACT_MICROS;

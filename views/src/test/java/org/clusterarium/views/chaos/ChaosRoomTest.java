@@ -33,7 +33,7 @@ class ChaosRoomTest {
                     .mapToObj(i -> new StorySentence(
                             i, i + " s", "line " + i, StorySentence.Mood.GOOD, StoryKind.PROMOTED, ""))
                     .toList();
-            FxStage.onFx(() -> report.show(new ChaosReport(0, story, List.of(), "", List.of(), "")));
+            FxStage.onFx(() -> report.show(new ChaosReport(0, story, List.of(), "", List.of(), "", true)));
             FxStage.settle(stage, () -> {});
             Node newest = FxStage.onFx(() -> {
                 List<Node> shown = ((Parent) report.lookup("#story")).getChildrenUnmodifiable();

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,7 +18,10 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.history.Chronicle;
 import org.clusterarium.model.history.Period;
@@ -29,6 +33,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.history.HistoryWords;
@@ -69,6 +74,55 @@ class ChronicleTest {
                 .containsExactly(new Change.MasterReplaced(START, START + 90 * MINUTE, SECOND, FIRST));
         assertThat(words.title(read().changes().getFirst()))
                 .contains("10.0.0.2:6379 replaced 10.0.0.1:6379", "This happened between");
+    }
+
+    @Test
+    void serversThatCameBackWithoutKeysDuringAGapAreTold() throws IOException {
+        long later = START + 90 * MINUTE;
+        store.put("shop", polled(START, false, 5_000, Set.of()));
+        store.put("shop", polled(later, false, 0, Set.of()));
+        store.put("shop", polled(later + 1_000_000, true, 0, Set.of()));
+
+        assertThat(read().changes())
+                .containsExactly(
+                        new Change.NodesReturned(START, later, List.of(FIRST, SECOND)),
+                        new Change.ShardEmptied(START, later, FIRST, 5_000));
+        assertThat(read().changes().stream().map(words::title))
+                .satisfiesExactly(
+                        title -> assertThat(title).contains("10.0.0.1:6379, 10.0.0.2:6379 answer again."),
+                        title -> assertThat(title)
+                                .contains("Master 10.0.0.1:6379 has no keys. Its shard had 5,000 keys."));
+    }
+
+    @Test
+    void aMasterThatIsLoadingAfterAGapHasLostNothing() throws IOException {
+        store.put("shop", polled(START, true, 5_000, Set.of()));
+        store.put("shop", polled(START + 90 * MINUTE, true, 0, Set.of(WriteObstacle.LOADING)));
+
+        assertThat(read().changes()).isEmpty();
+    }
+
+    private static DeploymentSnapshot polled(long micros, boolean answers, long keys, Set<WriteObstacle> obstacles) {
+        ClusterTopology topology = state(micros, FIRST, SECOND).topology();
+        Map<NodeId, NodeStatus> nodes = new HashMap<>();
+        topology.nodes()
+                .forEach(node -> nodes.put(
+                        node.id(),
+                        new NodeStatus(
+                                node.id(),
+                                ProcessState.UNKNOWN,
+                                answers,
+                                micros,
+                                keys,
+                                0,
+                                0,
+                                0,
+                                OptionalLong.empty(),
+                                true,
+                                "",
+                                false,
+                                obstacles)));
+        return new DeploymentSnapshot(micros, topology, List.of(), nodes, ClusterHealth.UNKNOWN, ProbeReport.NONE);
     }
 
     @Test

@@ -86,12 +86,14 @@ final class DeploymentRecorder {
         this.file = file;
     }
 
-    /** Receives the latest status, and queues its snapshot if the topology has changed. Call it from one thread only. Never blocks. */
+    /** Receives the latest status, and queues its snapshot if the topology has changed or the computer has slept. Call it from one thread only. Never blocks. */
     void note(DeploymentStatus now) {
         Optional<DeploymentSnapshot> before = status.map(DeploymentStatus::snapshot);
         status = Optional.of(now);
         List<?> seen = outline(now.snapshot());
-        if (!seen.equals(outline)) {
+        boolean hasSlept = before.filter(last -> now.snapshot().timeMicros() - last.timeMicros() > MINUTE_MICROS)
+                .isPresent();
+        if (!seen.equals(outline) || hasSlept) {
             outline = seen;
             // the last sight of the former state tells a change that was seen from one during a gap
             before.filter(last -> last.timeMicros() - storedMicros > MIN_STORED_GAP_MICROS)
