@@ -96,6 +96,7 @@ public final class Report {
                 MemoryForecast.read(history, about.name(), state.topology(), nowMicros),
                 state,
                 health(about, state, survey),
+                survey.isPresent(),
                 servers.flatMap(work -> answer(work.investigate(Investigator::configuration)))
                         .flatMap(Report::differences));
         Optional<Incident> incident = review.chosenOrWorst(about.incident()).filter(IncidentScenario::hasFailure);
@@ -160,6 +161,7 @@ public final class Report {
                         facts.forecast(),
                         facts.state(),
                         facts.health(),
+                        facts.isSurveyed(),
                         facts.configuration()
                                 .map(known -> new ReportFacts.Differences(
                                         known.asked(),

@@ -115,7 +115,8 @@ class SentinelLogsTest {
                                 FailoverLogsTest.RHYTHM,
                                 (id, announced) -> announced,
                                 reachable -> reachable,
-                                answers -> NodeObservation.inGroups(replication.assemble(answers), sentinels.latest())),
+                                answers -> NodeObservation.inGroups(
+                                        replication.assembleWithout(answers, List.of()), sentinels.latest())),
                         WallClock::micros,
                         () -> Surroundings.REMOTE)) {
             session.watchedBy(sentinels::latest);

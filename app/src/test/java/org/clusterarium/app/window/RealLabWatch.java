@@ -58,8 +58,8 @@ final class RealLabWatch implements AutoCloseable {
                         PollRhythm.LAB,
                         (id, announced) -> announced,
                         reachable -> reachable,
-                        answers ->
-                                NodeObservation.inGroups(lens.assemble(MemberViews.withoutRemoved(answers)), told())),
+                        answers -> NodeObservation.inGroups(
+                                lens.assembleWithout(MemberViews.withoutRemoved(answers), List.of()), told())),
                 RealServerLab::nowMicros,
                 () -> new Surroundings(List.of(), Map.of(), List.of(), false, probe.report()));
         session.watchedBy(this::told);

@@ -41,6 +41,11 @@ public final class ProviderCheck {
         }
     }
 
+    /** Whether the servers answer as those of a managed service do. */
+    public static boolean isManaged(ClusterObservation servers) {
+        return new ProviderCheck(servers).isManaged();
+    }
+
     private int unaskedReplicas(NodeId master) {
         long asked = topology.replicasOf(master).stream()
                 .filter(replica -> servers.facts().containsKey(replica.id()))

@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 
 /**
  * Parses seed addresses typed by the user, separated by spaces, commas, semicolons or line breaks. Accepts {@code host:port}, {@code [::1]:7000} and {@code host}
- * (port 6379). Also accepts the URIs {@code redis://user:password@host:port} and {@code rediss://…} (IANA registration of the scheme), and the same with {@code valkey}. A database number in a URI is
- * ignored: this application monitors servers, not databases.
+ * (port 6379). Also accepts the URIs {@code redis://user:password@host:port} and {@code rediss://…} (IANA registration of the scheme), and the same with {@code valkey}. {@link #database} reads the
+ * database number of a URI.
  */
 public final class SeedText {
     public static final int DEFAULT_PORT = 6379;
@@ -25,6 +27,8 @@ public final class SeedText {
 
     /** A URI with a separator before its last "@". Its parts would count as addresses, and an error would quote them. */
     private static final Pattern SPLIT_LOGIN = Pattern.compile("://[^\\s,;]*[\\s,;](?:(?!://)[^@])*+@");
+
+    private static final Pattern DATABASE = Pattern.compile("://(?:.*@)?[^/@]*/([0-9]{1,9})/?(?:\\?[^@]*)?$");
 
     private final List<NodeAddress> seeds = new ArrayList<>();
     private String user = "";
@@ -63,6 +67,17 @@ public final class SeedText {
             }
         }
         return new Parsed(parser.seeds.stream().distinct().toList(), parser.user, parser.password, parser.encrypted);
+    }
+
+    /** The number of the database in the first URI that has one, as in {@code redis://host/3}; 0 if none has. */
+    public static int database(List<String> texts) {
+        return texts.stream()
+                .flatMap(text -> Stream.of(text.split("[\\s,;]+")))
+                .map(DATABASE::matcher)
+                .filter(Matcher::find)
+                .findFirst()
+                .map(found -> Integer.parseInt(found.group(1)))
+                .orElse(0);
     }
 
     private void word(String word) {

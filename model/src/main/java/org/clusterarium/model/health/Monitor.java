@@ -12,6 +12,7 @@ import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.SharedSurveys;
 
@@ -156,7 +157,7 @@ public final class Monitor {
             return TROUBLE_PAUSE_MICROS;
         }
         return switch (state) {
-            case HEALTHY -> CALM_PAUSE_MICROS;
+            case HEALTHY -> hasHiddenReplicas(now) ? MAX_ATTENDED_PAUSE_MICROS : CALM_PAUSE_MICROS;
             // each survey counts known stray keys again
             case AT_RISK ->
                 !strayKeys.isEmpty()
@@ -164,6 +165,14 @@ public final class Monitor {
                         : isAttended ? Math.min(MAX_ATTENDED_PAUSE_MICROS, riskPauseMicros) : riskPauseMicros;
             case OUTAGE, UNKNOWN, MAINTENANCE -> TROUBLE_PAUSE_MICROS;
         };
+    }
+
+    /** Polls do not show the replicas that only their master reaches. Only a survey notices that one is gone. */
+    private boolean hasHiddenReplicas(DeploymentSnapshot now) {
+        return now.topology().nodes().stream().noneMatch(ClusterNode::isReplica)
+                && judge.latest().stream()
+                        .flatMap(last -> last.survey().observation().facts().values().stream())
+                        .anyMatch(facts -> facts.platform().onlineReplicas() > 0);
     }
 
     /** A migration can make its source read-only at any time, also from another process. Only a survey shows that. */

@@ -19,6 +19,7 @@ public record Participation(
      * @param user the ACL user that sent the query
      * @param rights missing permissions as ACL rules; empty if the cause is something else
      * @param reason the server's error message
+     * @param unknownCommand the name of the command if the server does not have it; else empty
      */
-    public record Refusal(String user, Set<String> rights, String reason) {}
+    public record Refusal(String user, Set<String> rights, String reason, String unknownCommand) {}
 }

@@ -34,11 +34,6 @@ public final class ReplicationAssembler {
         known.forEach(this::remember);
     }
 
-    /** Gives every server the view of all of them. Answers of cluster nodes are left as they are. */
-    public List<NodeObservation> assemble(List<NodeObservation> answers) {
-        return assembleWithout(answers, List.of());
-    }
-
     /**
      * Gives every server of a lab the view of all of them. Servers that it has removed are left out: they would count as dead. So is an empty server that it
      * has started later and that has
@@ -58,7 +53,7 @@ public final class ReplicationAssembler {
                 || answer.id().filter(remembered::containsKey).isPresent();
     }
 
-    /** As {@link #assemble(List)}, but leaves out the servers at the addresses {@code removed}. */
+    /** Gives every server the view of all of them, except those at the addresses {@code removed}. Answers of cluster nodes are left as they are. */
     public List<NodeObservation> assembleWithout(List<NodeObservation> answers, List<NodeAddress> removed) {
         List<NodeObservation> own = answers.stream()
                 .filter(answer -> !answer.shape().has(Capability.BUS))

@@ -119,7 +119,13 @@ public final class ReportAuthor {
         }
         HealthState health = facts.health().state();
         addParagraph(
-                texts.get("state", words.exact(state.timeMicros()), findings.name(health), findings.meaning(health)));
+                health == HealthState.HEALTHY && !facts.isSurveyed()
+                        ? texts.get("state.recorded", words.exact(state.timeMicros()))
+                        : texts.get(
+                                "state",
+                                words.exact(state.timeMicros()),
+                                findings.name(health),
+                                findings.meaning(health)));
         ShardNumbering shards = ShardNumbering.EMPTY.next(state.topology());
         blocks.add(grid(
                 "node",

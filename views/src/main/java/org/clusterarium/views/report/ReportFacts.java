@@ -19,6 +19,7 @@ import org.clusterarium.views.history.Review;
  * @param charts the further ones
  * @param state the newest that is known; {@link DeploymentSnapshot#EMPTY} if none is
  * @param health of that state
+ * @param isSurveyed whether the servers were asked; otherwise the health ignores their settings
  * @param configuration empty if the servers could not be asked
  */
 public record ReportFacts(
@@ -28,6 +29,7 @@ public record ReportFacts(
         MemoryForecast forecast,
         DeploymentSnapshot state,
         Health health,
+        boolean isSurveyed,
         Optional<Differences> configuration) {
     /** @param asked how many servers reported their configuration */
     public record Differences(int asked, List<ConfigurationComparison.Option> options) {}

@@ -210,7 +210,9 @@ public final class InvestigationWords {
                         Math.ceilDiv(clients, CLIENTS_PER_MILLI))));
         Map<String, Set<String>> lacking = new TreeMap<>();
         participation.refusals().forEach((node, refusal) -> {
-            if (refusal.rights().isEmpty()) {
+            if (refusal.rights().isEmpty() && !refusal.unknownCommand().isEmpty()) {
+                missing.add(texts.get("missing.command", node.hostAndPort(), refusal.unknownCommand()));
+            } else if (refusal.rights().isEmpty()) {
                 missing.add(texts.get("missing.reason", node.hostAndPort(), refusal.reason()));
             } else {
                 lacking.computeIfAbsent(

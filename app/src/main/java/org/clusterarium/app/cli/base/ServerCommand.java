@@ -224,6 +224,7 @@ public abstract class ServerCommand extends BaseCommand {
         if (parsed.password().isPresent()) {
             throw usageError(NO_PASSWORDS);
         }
+        warnOfIgnoredDatabase(texts);
         List<NodeAddress> seeds = new ArrayList<>(parsed.seeds());
         if (host != null || port != null) {
             seeds.addAll(SeedText.parse(
@@ -250,6 +251,19 @@ public abstract class ServerCommand extends BaseCommand {
                 ask,
                 Optional.empty(),
                 new ConnectionRequest.SentinelLogin(sentinelUser, sentinelPasswordFile));
+    }
+
+    /** Whether this command works on the one database that an address names. */
+    protected boolean selectsDatabase() {
+        return false;
+    }
+
+    private void warnOfIgnoredDatabase(List<String> addresses) {
+        int database = SeedText.database(addresses);
+        if (database != 0 && !selectsDatabase()) {
+            console.warn(
+                    "this command works on whole servers, so it ignores the database " + database + " in the address.");
+        }
     }
 
     /** Whether a node or a saved connection is named by an option. */

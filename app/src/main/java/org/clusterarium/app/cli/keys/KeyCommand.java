@@ -21,6 +21,7 @@ import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.key.KeyContent;
 import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyId;
@@ -46,6 +47,11 @@ public abstract class KeyCommand extends ServerCommand {
         Session session = connect(request, mode, confirmation);
         ClusterTopology topology = session.topology();
         return new KeyWork(session.gateway().onKeys(), () -> topology);
+    }
+
+    @Override
+    protected final boolean selectsDatabase() {
+        return true;
     }
 
     @Override
@@ -80,8 +86,11 @@ public abstract class KeyCommand extends ServerCommand {
         @SuppressWarnings("NullAway.Init")
         private List<String> words;
 
-        @Option(names = "--database", paramLabel = "NUMBER", description = "Database of the key (default 0).")
-        private int database;
+        @Option(
+                names = "--database",
+                paramLabel = "NUMBER",
+                description = "Database of the key (default: that of the address, or 0).")
+        private @Nullable Integer database;
 
         @Option(
                 names = "--element",
@@ -90,7 +99,7 @@ public abstract class KeyCommand extends ServerCommand {
         Optional<String> element = Optional.empty();
 
         KeyId id() {
-            return new KeyId(words.getLast(), database);
+            return new KeyId(words.getLast(), database == null ? SeedText.database(seeds()) : database);
         }
 
         List<String> seeds() {
@@ -238,8 +247,11 @@ public abstract class KeyCommand extends ServerCommand {
                 description = "Stop after this many keys (default 100).")
         private int maxKeys;
 
-        @Option(names = "--database", paramLabel = "NUMBER", description = "Database of the keys (default 0).")
-        private int database;
+        @Option(
+                names = "--database",
+                paramLabel = "NUMBER",
+                description = "Database of the keys (default: that of the address, or 0).")
+        private @Nullable Integer database;
 
         @Option(
                 names = "--rate",
@@ -261,7 +273,7 @@ public abstract class KeyCommand extends ServerCommand {
             return new KeySearch(
                     pattern,
                     slot == null ? OptionalInt.empty() : OptionalInt.of(slot),
-                    database,
+                    database == null ? SeedText.database(seeds.all) : database,
                     maxKeys,
                     rate,
                     slot != null);

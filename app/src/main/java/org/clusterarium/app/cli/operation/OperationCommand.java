@@ -27,6 +27,7 @@ import org.clusterarium.app.engine.storage.PlanStore;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.check.ProviderCheck;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.OperationPace;
@@ -245,8 +246,8 @@ public abstract class OperationCommand extends ServerCommand {
             if (movesSlots() && MergedView.of(views).has(Capability.SLOTS)) {
                 Preflight.requireHealthy(views);
             }
-            PreviewedPlan planned =
-                    plan(new Surveyed(session, session.survey(measures()))).at(pace());
+            PreviewedPlan planned = planOrNameProvider(new Surveyed(session, session.survey(measures())))
+                    .at(pace());
             if (planned.plan().kind() != PlanKind.CREATE) {
                 Preflight.require(planned.plan(), views);
             }
@@ -258,6 +259,19 @@ public abstract class OperationCommand extends ServerCommand {
                 throw refused;
             }
             return null;
+        }
+    }
+
+    private PreviewedPlan planOrNameProvider(Surveyed cluster) throws IOException {
+        try {
+            return plan(cluster);
+        } catch (RefusedException refused) {
+            if (cluster.survey().picture().watching().reports().isEmpty()
+                    && ProviderCheck.isManaged(cluster.survey().observation())) {
+                console.note(
+                        "These servers answer as those of a managed service do. Use the provider's console for failovers, upgrades and replicas.");
+            }
+            throw refused;
         }
     }
 

@@ -60,6 +60,13 @@ class ManagedServicesTest {
                 assertThat(commands.execute("cluster", "slowlog", address))
                         .as(commands.said())
                         .isZero();
+                assertThat(commands.execute("cluster", "config", address)).isEqualTo(1);
+                assertThat(commands.said())
+                        .contains("does not offer the command CONFIG")
+                        .doesNotContain("ERR");
+                assertThat(commands.execute("cluster", "maintenance", address, "--node-by-node", "--yes"))
+                        .isEqualTo(1);
+                assertThat(commands.said()).contains("Use the provider's console");
             }
             Await.until(
                     "the replica is gone",
@@ -87,6 +94,14 @@ class ManagedServicesTest {
                     .as(commands.said())
                     .isZero();
             assertThat(commands.out()).contains("lamp");
+
+            assertThat(commands.execute("cluster", "key", "redis://" + address + "/3", "cart:7"))
+                    .as("the key is in database 0")
+                    .isEqualTo(1);
+            assertThat(commands.execute("cluster", "key", "redis://" + address + "/3", "cart:7", "--database", "0"))
+                    .isZero();
+            commands.execute("cluster", "check", "redis://" + address + "/3");
+            assertThat(commands.said()).contains("ignores the database 3");
         }
     }
 

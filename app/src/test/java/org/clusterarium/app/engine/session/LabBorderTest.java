@@ -212,7 +212,9 @@ class LabBorderTest {
 
     @Test
     void aPortThatADeadServerLeftIsNotTheLabsAnyMore() throws IOException {
-        try (LabSession broken = started(new LabOptions(3, 3, 1, 0, 1_000))) {
+        // the bus port of a lab on free ports can be in the ephemeral range, where any connection may take it
+        int port = org.clusterarium.testservers.FreePorts.next(6);
+        try (LabSession broken = started(new LabOptions(3, 3, 1, port, 1_000))) {
             Terminal there = labs.terminal(broken.cluster()).orElseThrow();
             NodeAddress dead = broken.addresses().getFirst();
             for (int i = 1; i <= 3; i++) {

@@ -228,9 +228,10 @@ public final class NodeInvestigator implements Investigator {
             rights.add(question.aclName());
         }
         String user = access.secrets().secretFor(node).flatMap(NodeSecret::user).orElse("default");
-        refusals.merge(node, new Participation.Refusal(user, rights, reply.complaint()), (before, now) -> {
+        String unknown = reply.isUnknownCommand() ? question.name() : "";
+        refusals.merge(node, new Participation.Refusal(user, rights, reply.complaint(), unknown), (before, now) -> {
             rights.addAll(before.rights());
-            return new Participation.Refusal(user, rights, before.reason());
+            return new Participation.Refusal(user, rights, before.reason(), before.unknownCommand());
         });
     }
 }
