@@ -42,7 +42,7 @@ class DescriptorsTest {
     }
 
     @Test
-    void whatIsAddedAtInstallationIsWhatIsRemovedAtTheEnd() throws IOException {
+    void uninstallingRemovesExactlyTheInstalledEntries() throws IOException {
         String added = links("postinst");
 
         assertThat(added).contains("/usr/bin/clusterarium", "/usr/share/applications/clusterarium.desktop");

@@ -44,7 +44,7 @@ class JpackageOptionsTest {
     }
 
     @Test
-    void whatInfoPlistNeedsIsGivenForTheImage() {
+    void theImageGetsTheOptionsForInfoPlist() {
         assertThat(new JpackageOptions(TargetSystem.MACOS, "1.0.0", LAYOUT).image(List.of()))
                 .contains("--mac-package-identifier", "--file-associations");
     }

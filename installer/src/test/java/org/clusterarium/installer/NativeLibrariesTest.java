@@ -18,7 +18,7 @@ class NativeLibrariesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void ofTwoLibrariesWithOneNameTheNewerStays(boolean isJavaFxNewer, @TempDir Path javafx, @TempDir Path runtime)
+    void theNewerOfTwoLibrariesWithOneNameStays(boolean isJavaFxNewer, @TempDir Path javafx, @TempDir Path runtime)
             throws IOException {
         Files.write(javafx.resolve("msvcp140.dll"), isJavaFxNewer ? NEWER : OLDER);
         Files.write(runtime.resolve("msvcp140.dll"), isJavaFxNewer ? OLDER : NEWER);

@@ -21,7 +21,7 @@ class FaintTextsTest {
     }
 
     @Test
-    void textsWithTooLittleContrastAreNamedUnlessNobodyIsToReadThem() {
+    void textsWithTooLittleContrastAreNamedUnlessTheyAreHiddenOrDisabled() {
         Text off = text("switched off", Color.LIGHTGRAY);
         off.setDisable(true);
         VBox page = new VBox(text("clear", Color.BLACK), text("faint", Color.web("#999999")), off);

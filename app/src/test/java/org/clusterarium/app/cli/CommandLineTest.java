@@ -77,7 +77,7 @@ class CommandLineTest {
     }
 
     @Test
-    void whoAskedForJsonGetsItForMistakesToo() throws JsonProcessingException {
+    void errorsAreJsonTooWithTheJsonOption() throws JsonProcessingException {
         assertThat(execute("cluster", "reshard", "127.0.0.1:1", "--json")).isEqualTo(CommandLine.ExitCode.USAGE);
         JsonNode json = new ObjectMapper().readTree(out.toString());
         assertThat(json.path("ok").asBoolean(true)).isFalse();
@@ -94,7 +94,7 @@ class CommandLineTest {
     }
 
     @Test
-    void aPlanThatIsNotThereIsMissedInWords() {
+    void aMissingPlanFileGetsAClearError() {
         assertThat(execute("cluster", "plan", "nowhere.plan")).isEqualTo(1);
         assertThat(err.toString()).contains("There is no file or folder nowhere.plan.");
     }
@@ -123,7 +123,7 @@ class CommandLineTest {
     }
 
     @Test
-    void whatFollowsTheWordOfACallBelongsToIt() {
+    void argumentsAfterTheCommandOfCallArePassedOn() {
         for (String line : List.of(
                 "cluster call --operate 127.0.0.1:1 SET a -x --json", "cluster call -h a -p 1 SET a -x --json")) {
             CommandLine.ParseResult call =
@@ -155,7 +155,7 @@ class CommandLineTest {
     }
 
     @Test
-    void aReplayTellsWhatTheSentinelsDid(@TempDir Path folder) throws IOException {
+    void aReplayReportsWhatTheSentinelsDid(@TempDir Path folder) throws IOException {
         Path scenario = Files.writeString(folder.resolve("sentinels.txt"), """
                 clusterarium-simulation 1
                 stage lab 3 1 2 6379 2000 redis-7.0 3 1

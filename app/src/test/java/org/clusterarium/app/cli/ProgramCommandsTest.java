@@ -48,7 +48,7 @@ class ProgramCommandsTest {
     }
 
     @Test
-    void tooLittleMemoryIsSaidWithTheWayOut() {
+    void anOutOfMemoryErrorNamesTheRemedy() {
         CommandLine line = ClusterariumCommand.commandLine(
                         new Environment(new Properties(), Map.of(), InputStream.nullInputStream()), "version")
                 .addSubcommand("grow", new BaseCommand() {
@@ -63,13 +63,13 @@ class ProgramCommandsTest {
     }
 
     @Test
-    void versionTellsWhereFilesAre() {
+    void versionReportsWhereFilesAre() {
         assertThat(execute("version")).isZero();
         assertThat(out.toString()).contains("clusterarium ", "JDK ", "Settings: here");
     }
 
     @Test
-    void aServerIsOpenedInTheWindowAndAWrongWordIsExplained() {
+    void anAddressOpensTheWindowAndAnUnknownCommandIsExplained() {
         assertThat(execute("10.0.0.1:6379")).isEqualTo(1);
         assertThat(err.toString()).contains("no display for the window", "cluster check 10.0.0.1:6379");
         assertThat(execute("clutser")).isEqualTo(2);
@@ -132,7 +132,7 @@ class ProgramCommandsTest {
     }
 
     @Test
-    void marksAreColouredOnTheirWayToATerminal() {
+    void marksAreColouredInATerminal() {
         PrintWriter terminal = new Console.ColouredLines(new PrintWriter(out, true));
         Console console = new Console(terminal, terminal, false);
 

@@ -36,7 +36,7 @@ class ThreadPriorityTest {
     }
 
     @Test
-    void lowPrioritiesGiveWayAndHighOnesDoNotPushAhead() throws IOException {
+    void lowPrioritiesYieldAndHighOnesDoNotPushAhead() throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "@src/dist/conf/linux.options",

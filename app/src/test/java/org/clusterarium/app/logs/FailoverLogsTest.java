@@ -49,7 +49,7 @@ class FailoverLogsTest {
     /** {@code -Dfailovers.on=VALKEY_9} uses one server only. */
     @ParameterizedTest
     @MethodSource("versions")
-    void logsTellTheSameAsARecording(TestServer version) throws IOException {
+    void logsReportTheSameAsARecording(TestServer version) throws IOException {
         List<String> differences = new ArrayList<>();
         for (int i = 0; i < FAILOVERS; i++) {
             differences.addAll(compare(version, i));

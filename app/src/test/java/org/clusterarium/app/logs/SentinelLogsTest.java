@@ -60,7 +60,7 @@ class SentinelLogsTest {
 
     @ParameterizedTest
     @MethodSource("org.clusterarium.app.logs.FailoverLogsTest#versions")
-    void logsTellTheSameAsARecording(TestServer version) throws IOException {
+    void logsReportTheSameAsARecording(TestServer version) throws IOException {
         for (int i = 0; i < FAILOVERS; i++) {
             start(version);
             Sightings seen = failOver();

@@ -69,7 +69,7 @@ class SavedPageTest {
 
     @ParameterizedTest
     @CsvSource({"CHROMIUM, WASM", "FIREFOX, WASM", "CHROMIUM, JAVASCRIPT"})
-    void whatReadersDoIsRepeatedHereEventByEvent(Browser browser, WebPage.Kind kind) throws IOException {
+    void theActionsOfAReaderAreRepeatedEventByEvent(Browser browser, WebPage.Kind kind) throws IOException {
         Scenario scenario = Scenario.of(LabOptions.DEFAULT, 7).withWrites(50);
         String page = new String(WebPage.of(scenario, kind), StandardCharsets.UTF_8);
 

@@ -161,7 +161,7 @@ class ReportTest {
     }
 
     @Test
-    void bothFormatsTellTheIncidentAndWhatIsUnknown() throws IOException {
+    void bothFormatsReportTheIncidentAndWhatIsUnknown() throws IOException {
         for (ReportFormat format : ReportFormat.values()) {
             // the search for a subsequence would take hours in the megabyte of the replay
             assertThat(text(report(), format).replaceAll("srcdoc=\"[^\"]*\"", ""))
@@ -180,7 +180,7 @@ class ReportTest {
     }
 
     @Test
-    void whatServersSayIsNoMarkup() throws IOException {
+    void textFromServersIsEscaped() throws IOException {
         assertThat(text(report(), ReportFormat.HTML))
                 .contains("<polyline", "&lt;img src=x onerror=alert(1)&gt; | [click](http://evil) &quot;&amp;")
                 .doesNotContain("<img", "<script");

@@ -22,7 +22,7 @@ class DisplayTest {
     }
 
     @Test
-    void otherSystemsHaveOneUnlessToldOtherwise() {
+    void otherSystemsHaveADisplayByDefault() {
         assertThat(Display.isPresent(system("Mac OS X"), Map.of())).isTrue();
         assertThat(Display.isPresent(system("Windows 11"), Map.of())).isTrue();
         assertThat(Display.isPresent(system("Windows 11"), Map.of(Display.HEADLESS_VARIABLE, "1")))
@@ -33,7 +33,7 @@ class DisplayTest {
     }
 
     @Test
-    void linuxWithoutAGraphicsDeviceDrawsBySoftwareUnlessToldOtherwise(@TempDir Path devices) throws IOException {
+    void linuxWithoutAGraphicsDeviceDrawsBySoftwareByDefault(@TempDir Path devices) throws IOException {
         assertThat(rendering(system("Linux"), devices)).isEqualTo("sw");
         assertThat(rendering(system("Windows 11"), devices)).isNull();
         Properties told = system("Linux");

@@ -67,7 +67,7 @@ class FilmFilesTest {
     }
 
     @Test
-    void aFilmTellsItsProgressAndLeavesTheOldFileIfItIsCancelled() throws Exception {
+    void aFilmReportsItsProgressAndLeavesTheOldFileIfItIsCancelled() throws Exception {
         watchAKill();
         Path film = Files.writeString(folder.resolve("failover.gif"), "the old film");
         List<Long> drawn = new CopyOnWriteArrayList<>();
@@ -89,7 +89,7 @@ class FilmFilesTest {
     }
 
     @Test
-    void whatHappenedSinceTheLastFaultBecomesAFilm() throws Exception {
+    void theTimeSinceTheLastFaultBecomesAFilm() throws Exception {
         watchAKill();
         List<Long> drawn = new ArrayList<>();
         new FilmFiles(window, dialogs, recording -> micros -> picture(micros, drawn)).install();

@@ -30,7 +30,7 @@ class LabLifecycleTest {
     }
 
     @Test
-    void aLabThatNobodyHasSeenYetCanStillBeCancelledAndStartedAgain() {
+    void aLabThatIsNotShownYetCanBeCancelledAndStartedAgain() {
         LabOptions options = new LabOptions(3, 3, 0, 0, 5_000);
         RunningLabs running = new RunningLabs(window);
         try (LabLifecycle lifecycle = new LabLifecycle(window, running, () -> LabSession.start("lab", options))) {

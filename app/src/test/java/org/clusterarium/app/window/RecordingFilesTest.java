@@ -72,7 +72,7 @@ class RecordingFilesTest {
     }
 
     @Test
-    void whatIsShownIsSavedWithTheSuffixAndCanBeOpenedAgainAsARecording() throws Exception {
+    void theShownDeploymentIsSavedWithTheSuffixAndOpensAsARecording() throws Exception {
         window.watch(new RecordedDeployment(recording));
 
         window.files(FileAction.SAVE_RECORDING).get().orElseThrow().run();
@@ -117,7 +117,7 @@ class RecordingFilesTest {
     }
 
     @Test
-    void aFileThatCannotBeWrittenIsToldOfAndLeavesNothing() throws Exception {
+    void aFileThatCannotBeWrittenIsReportedAndLeavesNothing() throws Exception {
         Files.createDirectory(folder.resolve("saved" + RecordingStore.SUFFIX));
         Files.writeString(folder.resolve("saved" + RecordingStore.SUFFIX).resolve("taken"), "");
         window.watch(new RecordedDeployment(recording));

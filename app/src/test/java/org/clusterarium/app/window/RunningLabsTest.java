@@ -71,7 +71,7 @@ class RunningLabsTest {
     }
 
     @Test
-    void itTellsItsProgressAndStopsTheWorkWhenItIsCancelled() {
+    void itReportsItsProgressAndStopsTheWorkWhenItIsCancelled() {
         ready.reached(40);
         assertThat(window.notice().get().orElseThrow().text()).isEqualTo("Preparing another future: 40%");
 

@@ -119,7 +119,7 @@ class ServerLogFilesTest {
     }
 
     @Test
-    void whatTheLogsDoNotTellIsNamed() throws InterruptedException {
+    void gapsOfTheLogsAreNamed() throws InterruptedException {
         Notice notice = drop(LOGS.resolve("redis-8.0/27025.log"), LOGS.resolve("redis-8.0/27021.log"));
 
         assertThat(notice.text())

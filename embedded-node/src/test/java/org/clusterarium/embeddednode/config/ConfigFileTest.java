@@ -71,7 +71,7 @@ class ConfigFileTest {
                 "dbfilename a/b; dbfilename can't be a path, just a filename",
                 "rename-command a b; Bad directive or wrong number of arguments"
             })
-    void wrongValuesAreToldInRedisWords(String line, String problem) {
+    void wrongValuesGetTheErrorsOfRedis(String line, String problem) {
         assertThatThrownBy(() -> read(line + "\n")).hasMessageContaining(">>> '" + line + "'\n" + problem + "\n");
     }
 
@@ -90,7 +90,7 @@ class ConfigFileTest {
     }
 
     @Test
-    void aListMayBeOneWordInQuotes() throws ConfigException {
+    void aListMayBeOneQuotedArgument() throws ConfigException {
         read("replicaof \"127.0.0.1 6379\"\nbind \"127.0.0.1 127.0.0.2\"\nsave \"900 1\"\n");
         assertThat(store.get(Directives.REPLICAOF)).isEqualTo("127.0.0.1 6379");
         assertThat(store.get(Directives.BIND)).isEqualTo("127.0.0.1 127.0.0.2");

@@ -42,7 +42,7 @@ class ClusterConfigFileTest {
     }
 
     @Test
-    void whatNeedNotBeSyncedIsWrittenInPlaceWhetherItGrowsOrShrinks() throws Exception {
+    void aSaveWithoutFsyncWritesInPlaceAtAnyLength() throws Exception {
         file.replace("first\n", true);
         Object first = key();
         file.replace("a longer one\n", false);
@@ -54,7 +54,7 @@ class ClusterConfigFileTest {
     }
 
     @Test
-    void whatIsSyncedOrLongerThanAPageTakesThePlaceOfTheOldFile() throws Exception {
+    void aSaveWithFsyncOrOfMoreThanAPageReplacesTheFile() throws Exception {
         file.replace("first\n", true);
         Object first = key();
         file.replace("synced\n", true);
@@ -72,7 +72,7 @@ class ClusterConfigFileTest {
     }
 
     @Test
-    void aFileThatSomebodyDeletedOrReplacedComesBack() throws Exception {
+    void aDeletedOrReplacedFileIsWrittenAgain() throws Exception {
         file.replace("first\n", true);
         Files.delete(path);
         file.replace("second\n", false);
@@ -84,7 +84,7 @@ class ClusterConfigFileTest {
     }
 
     @Test
-    void theLockSurvivesBothWaysOfSaving() throws Exception {
+    void theLockSurvivesBothKindsOfSaving() throws Exception {
         file.replace("first\n", true);
         file.replace("second\n", false);
         assertThatThrownBy(() -> ClusterConfigFile.open(path)).isInstanceOf(NodeStartException.class);
@@ -103,7 +103,7 @@ class ClusterConfigFileTest {
 
     /** A process that does nothing but save, long texts after short ones, is killed in the middle of it. */
     @Test
-    void aKillLeavesOneOfTheTextsAsAWhole() throws Exception {
+    void aKillLeavesOneCompleteVersion() throws Exception {
         Path saved = folder.resolve("killed.conf");
         for (int round = 0; round < 3; round++) {
             Process saver = new ProcessBuilder(

@@ -120,7 +120,7 @@ class EmbeddedNodeTest {
     }
 
     @Test
-    void aBusyPortIsRefusedInTheWordsOfRedis() throws Exception {
+    void aBusyPortGetsTheErrorOfRedis() throws Exception {
         start(config(port));
         assertThatThrownBy(() -> EmbeddedNode.start(config(port), NodeTap.NONE))
                 .isInstanceOf(NodeStartException.class)

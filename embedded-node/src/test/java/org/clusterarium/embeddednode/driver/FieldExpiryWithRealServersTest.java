@@ -84,7 +84,7 @@ class FieldExpiryWithRealServersTest {
 
     @ParameterizedTest
     @CsvSource({"REDIS_8, REDIS_8_0", "REDIS_8_6, REDIS_8_0", "VALKEY_9, VALKEY_9_1"})
-    void fieldsKeepTheirExpiryOnEveryWay(TestServer program, ServerVersion version) throws Exception {
+    void fieldsKeepTheirExpiryInEveryTransfer(TestServer program, ServerVersion version) throws Exception {
         Path files = Files.createDirectory(folder.resolve("real"));
         EmbeddedNode node = EmbeddedNode.start(config(version), NodeTap.NONE);
         String before;

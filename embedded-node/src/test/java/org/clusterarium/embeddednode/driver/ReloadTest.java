@@ -118,7 +118,7 @@ class ReloadTest {
 
     @ParameterizedTest
     @CsvSource({"1, true", "2, false", "3, true"})
-    void whatAJavaNodeWroteIsTheSameAfterEveryReload(long seed, boolean preamble) throws Exception {
+    void dataOfAJavaNodeIsTheSameAfterEveryReload(long seed, boolean preamble) throws Exception {
         Map<String, String> before = onJava(true, preamble, server -> write(server, new RandomKeyspace(seed)));
         assertThat(before).hasSizeGreaterThan(50);
         assertThat(onJava(true, preamble, RandomKeyspace::of)).isEqualTo(before);
@@ -141,7 +141,7 @@ class ReloadTest {
 
     @ParameterizedTest
     @CsvSource({"4, true", "5, false"})
-    void whatARealServerWroteIsTheSameOnAJavaNode(long seed, boolean preamble) throws Exception {
+    void dataOfARealServerIsTheSameOnAJavaNode(long seed, boolean preamble) throws Exception {
         assumeTrue(RealServerClient.isInstalled(), "no redis-server on this machine: its files were not read");
         Map<String, String> before = onReal(true, preamble, server -> write(server, new RandomKeyspace(seed)));
         assertThat(onJava(true, true, RandomKeyspace::of)).isEqualTo(before);

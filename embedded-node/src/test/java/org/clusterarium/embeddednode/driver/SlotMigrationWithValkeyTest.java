@@ -116,7 +116,7 @@ class SlotMigrationWithValkeyTest {
     }
 
     @Test
-    void slotsGoBothWaysWithoutLossAndTheLastOneMakesAReplica() throws Exception {
+    void slotsMoveInBothDirectionsWithoutLossAndTheLastOneMakesAReplica() throws Exception {
         Path files = Files.createDirectory(folder.resolve("real"));
         EmbeddedNode node = startJava();
         try (RealServerClient server = RealServerClient.start(

@@ -50,7 +50,7 @@ class SynchronisationWithRealServersTest {
 
     @ParameterizedTest
     @EnumSource(names = {"REDIS_7", "REDIS_8_6", "REDIS_8_8"})
-    void everyTypeGoesBothWays(TestServer program) throws Exception {
+    void everyTypeIsReplicatedInBothDirections(TestServer program) throws Exception {
         EmbeddedNode node = startJava();
         try (RealServerClient real = startReal(program);
                 BytesClient java = new BytesClient(JAVA_PORT)) {

@@ -205,7 +205,7 @@ class AccessTest {
     }
 
     @Test
-    void whatTheNodeDoesNotOfferIsNamedAndRefused() {
+    void unsupportedFeaturesAreNamedAndRefused() {
         assertThat(node.ask("MODULE LIST"))
                 .isEqualTo("-ERR the command 'module|list' of redis-server is not offered by this node\r\n");
         assertThat(node.ask("COMMAND INFO module")).isEqualTo("*1\r\n$-1\r\n");

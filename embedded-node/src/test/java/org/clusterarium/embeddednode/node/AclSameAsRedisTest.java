@@ -131,7 +131,7 @@ class AclSameAsRedisTest {
     }
 
     @Test
-    void rulesAreToldAndJudgedAsThereAfterRandomChanges() throws IOException {
+    void rulesAreListedAndAppliedAsInRedisAfterRandomChanges() throws IOException {
         NodeRandom random = new NodeRandom(7);
         TestNode node = completeNode();
         try (ReferenceConnection real = new ReferenceConnection(server)) {

@@ -55,7 +55,7 @@ class BlockedClientsTest {
     }
 
     @Test
-    void aKeyOfAnotherTypeAndAClientThatIsGoneServeNobody() {
+    void aKeyOfAnotherTypeAndAClosedClientAreNotServed() {
         node.send(first, "BLPOP a 0");
         node.send(second, "BLPOP a 0");
         node.send(pusher, "SET a text");
@@ -68,7 +68,7 @@ class BlockedClientsTest {
     }
 
     @Test
-    void insideATransactionNobodyWaitsAndPushesServeAfterItsEnd() {
+    void aTransactionNeverBlocksAndItsPushesServeClientsAfterItsEnd() {
         assertThat(node.send(first, "MULTI", "BLPOP a 0", "EXEC")).endsWith("*1\r\n*-1\r\n");
         node.send(first, "BLPOP a 0");
         node.send(pusher, "MULTI", "RPUSH a 1", "DEL a", "RPUSH a 2");
@@ -101,7 +101,7 @@ class BlockedClientsTest {
     }
 
     @Test
-    void whoWaitsForASortedSetGetsTheLowestOrHighestAndReplicasSeeAPlainPop() {
+    void aClientBlockedOnASortedSetGetsTheLowestOrHighestAndReplicasSeeAPlainPop() {
         assertThat(node.send(first, "BZPOPMIN a b 0")).isEmpty();
         assertThat(node.send(second, "BZPOPMAX b 0")).isEmpty();
         node.effects.clear();

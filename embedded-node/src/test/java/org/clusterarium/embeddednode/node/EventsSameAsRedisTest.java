@@ -133,7 +133,7 @@ class EventsSameAsRedisTest {
     }
 
     @Test
-    void keysThatExpireAreToldWithoutAnyCommand() throws IOException {
+    void expiredKeysArePublishedWithoutAnyCommand() throws IOException {
         play("CONFIG SET notify-keyspace-events Ex; >SUBSCRIBE __keyevent@0__:expired");
         realWriter.ask("SET", "session", "1", "PX", "1");
         node.replyTo(writer, "SET", "session", "1", "PX", "1");

@@ -82,7 +82,7 @@ class HostileScriptsTest {
     }
 
     @Test
-    void whatALibraryKeepsBetweenCallsCounts() {
+    void memoryThatALibraryKeepsBetweenCallsCounts() {
         node.reply(
                 "FUNCTION",
                 "LOAD",

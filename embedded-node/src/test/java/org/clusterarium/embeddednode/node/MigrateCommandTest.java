@@ -71,7 +71,7 @@ class MigrateCommandTest {
     }
 
     @Test
-    void aTransactionWaitsForItsMigrationsAndNobodySeesItsMiddle() {
+    void aTransactionWaitsForItsMigrationsAndStaysAtomic() {
         node.ask("SET a 1");
         node.ask("SET b 2");
         long other = node.connect();
@@ -105,7 +105,7 @@ class MigrateCommandTest {
     }
 
     @Test
-    void onlyTakenKeysAreDeletedAndTheFirstErrorIsToldOn() {
+    void onlyAcceptedKeysAreDeletedAndTheFirstErrorIsReturned() {
         node.ask("SET a 1");
         node.ask("SET b 2");
         node.ask(MIGRATE + "KEYS a b");
@@ -159,7 +159,7 @@ class MigrateCommandTest {
     }
 
     @Test
-    void wrongCallsAreRefusedInTheWordsOfRedis() {
+    void wrongCallsGetTheErrorsOfRedis() {
         node.ask("SET a 1");
         assertThat(node.ask("MIGRATE h 1 a 0 1000 KEYS a"))
                 .isEqualTo("-ERR When using MIGRATE KEYS option, the key argument must be set to the empty string\r\n");

@@ -70,7 +70,7 @@ class PubSubTest {
     }
 
     @Test
-    void pubsubTellsWhoListens() {
+    void pubsubListsTheSubscribers() {
         node.send(subscriber, "SUBSCRIBE a abc", "PSUBSCRIBE n*", "SSUBSCRIBE s");
         assertThat(node.send(publisher, "PUBSUB CHANNELS a?c", "PUBSUB NUMSUB a x", "PUBSUB NUMPAT"))
                 .isEqualTo("*1\r\n$3\r\nabc\r\n*4\r\n$1\r\na\r\n:1\r\n$1\r\nx\r\n:0\r\n:1\r\n");
@@ -82,7 +82,7 @@ class PubSubTest {
     }
 
     @Test
-    void whoIsGoneOrResetsListensNoMore() {
+    void closingOrResettingAConnectionEndsItsSubscriptions() {
         node.send(subscriber, "SUBSCRIBE a");
         assertThat(node.effects).contains(new Effect.ClientSubscribes(subscriber, true));
         node.send(subscriber, "RESET");

@@ -63,7 +63,7 @@ class RedisNodeCoreTest {
     }
 
     @Test
-    void aKeyWhoseTimeIsOverIsDeletedAndToldByTheTimerOrTheFirstLookup() {
+    void anExpiredKeyIsDeletedAndPropagatedByTheTimerOrTheFirstLookup() {
         node.ask("SET a 1 PX 100");
         node.ask("SET b 1 PX 100");
         node.parts.propagated.clear();
@@ -104,7 +104,7 @@ class RedisNodeCoreTest {
     }
 
     @Test
-    void aPasswordIsAskedForAndTheDriverIsToldWhenItWasRight() {
+    void aPasswordIsRequiredAndTheDriverLearnsOfTheLogin() {
         node.config.set(Directives.REQUIREPASS, "secret");
         long client = node.connect();
         assertThat(node.send(client, "GET a")).isEqualTo("-NOAUTH Authentication required.\r\n");
@@ -184,7 +184,7 @@ class RedisNodeCoreTest {
     }
 
     @Test
-    void tooManyClientsAndStrangersInProtectedModeAreTurnedAway() {
+    void tooManyClientsAndRemoteClientsInProtectedModeAreRefused() {
         node.config.set(Directives.MAXCLIENTS, 1L);
         node.connect();
         long second = node.connect();
@@ -207,7 +207,7 @@ class RedisNodeCoreTest {
     }
 
     @Test
-    void whoSpeaksHttpIsCutOff() {
+    void aClientThatSendsHttpIsDisconnected() {
         long client = node.connect();
         assertThat(node.send(client, "POST / HTTP/1.1", "PING")).isEmpty();
         assertThat(node.effects).contains(new Effect.CloseClient(client));

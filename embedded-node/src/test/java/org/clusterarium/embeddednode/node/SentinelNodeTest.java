@@ -30,7 +30,7 @@ class SentinelNodeTest {
     }
 
     @Test
-    void aVoteIsOnDiskBeforeItIsTold() throws ConfigException {
+    void aVoteIsOnDiskBeforeItIsSent() throws ConfigException {
         TestSentinel sentinel = new TestSentinel(MASTER);
         sentinel.effects.clear();
         vote(sentinel, 5, ID);
@@ -113,7 +113,7 @@ class SentinelNodeTest {
                 "127.0.0.2,26379,id,x,m,127.0.0.1,6379,0",
                 "127.0.0.2,26379,id,0,other,127.0.0.1,6379,0"
             })
-    void whatIsNoMessageIsIgnored(String message) throws ConfigException {
+    void malformedMessagesAreIgnored(String message) throws ConfigException {
         TestSentinel sentinel = new TestSentinel(MASTER);
         hello(sentinel, message);
         assertThat(sentinel.ask("SENTINEL", "SENTINELS", "m")).isEqualTo("*[]");

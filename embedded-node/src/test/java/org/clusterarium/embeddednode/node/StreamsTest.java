@@ -38,7 +38,7 @@ class StreamsTest {
     }
 
     @Test
-    void consumersThatWaitAreServedInTheirOrderAndReplicasAreToldWhoGotWhat() {
+    void blockedConsumersAreServedInOrderAndReplicasLearnOfEachDelivery() {
         node.send(writer, "XGROUP CREATE s g $ MKSTREAM");
         node.send(first, "XREADGROUP GROUP g one COUNT 1 BLOCK 0 STREAMS s >");
         node.send(second, "XREADGROUP GROUP g two NOACK BLOCK 0 STREAMS s >");
@@ -58,7 +58,7 @@ class StreamsTest {
     }
 
     @Test
-    void whoWaitsInAGroupIsToldThatItOrItsStreamIsGone() {
+    void aBlockedConsumerGetsAnErrorIfItsGroupOrStreamIsDeleted() {
         node.send(writer, "XGROUP CREATE s g $ MKSTREAM", "XGROUP CREATE t g $ MKSTREAM");
         node.send(first, "XREADGROUP GROUP g one BLOCK 0 STREAMS s >");
         node.send(second, "XREADGROUP GROUP g two BLOCK 0 STREAMS t >");
@@ -149,7 +149,7 @@ class StreamsTest {
     }
 
     @Test
-    void theKeysOfReadsAreFoundBehindTheWord() {
+    void theKeysOfReadsAreFoundAfterTheStreamsKeyword() {
         assertThat(node.send(first, "COMMAND GETKEYS XREADGROUP GROUP streams c COUNT 2 NOACK STREAMS a b > 0"))
                 .isEqualTo("*2\r\n$1\r\na\r\n$1\r\nb\r\n");
         assertThat(node.send(first, "COMMAND GETKEYS XREAD BLOCK 5 STREAMS a 0"))

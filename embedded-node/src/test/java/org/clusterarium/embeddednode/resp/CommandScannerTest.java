@@ -34,7 +34,7 @@ class CommandScannerTest {
     }
 
     @Test
-    void anIncompleteCommandIsNotOneWhereverItIsCut() throws Exception {
+    void aCommandThatIsCutAtAnyByteIsIncomplete() throws Exception {
         byte[] bytes = CommandEncoder.encode("SET", "key", "some value");
         for (int cut = 0; cut < bytes.length; cut++) {
             CommandScanner scanner = new CommandScanner(bytes, 0, cut);

@@ -54,7 +54,7 @@ class DoubleTextTest {
     }
 
     @Test
-    void whatIsWrittenIsReadBack() {
+    void writtenNumbersAreReadBack() {
         SplittableRandom random = new SplittableRandom(300);
         for (int i = 0; i < 300; i++) {
             long bits = random.nextLong();
@@ -69,7 +69,7 @@ class DoubleTextTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", " 1", "1 ", "nan", "1e400", "-1e400", "1e-400", "1e", "0x", "0x1p", "1f", "1d", "+", "."})
-    void whatIsNoExactNumberIsNone(String text) {
+    void textThatIsNoExactNumberIsRefused(String text) {
         assertThat(exact(text)).isNaN();
     }
 

@@ -84,7 +84,7 @@ class RequestDecoderTest {
                 "foo \"bar; unbalanced quotes in request",
                 "get \"a\"b; unbalanced quotes in request"
             })
-    void brokenStreamsAreToldInRedisWords(String line, String error) {
+    void brokenStreamsGetTheErrorsOfRedis(String line, String error) {
         feed(decoder, "PING\r\n" + line.replace("\\r\\n", "\r\n") + "\r\n");
         assertThat(shown(decoder.drain())).containsExactly("PING");
         assertThat(decoder.error()).isEqualTo("ERR Protocol error: " + error);
@@ -101,7 +101,7 @@ class RequestDecoderTest {
     }
 
     @Test
-    void whoIsNotAuthenticatedMaySendSmallCommandsOnly() {
+    void anUnauthenticatedClientMaySendOnlySmallCommands() {
         RequestDecoder stranger = new RequestDecoder();
         feed(stranger, "*11\r\n");
         assertThat(stranger.drain()).isEmpty();
@@ -136,7 +136,7 @@ class RequestDecoderTest {
     }
 
     @Test
-    void aQueryBufferBeyondItsLimitIsClosedWithoutAWord() {
+    void aQueryBufferBeyondItsLimitIsClosedWithoutAReply() {
         RequestDecoder small = authenticated(new RequestDecoder(1000, 512 << 20));
         feed(small, "*1\r\n$5000\r\n" + "x".repeat(900));
         assertThat(small.drain()).isEmpty();

@@ -62,7 +62,7 @@ class BeliefMatrixTest {
     }
 
     @Test
-    void aNodeThatHasNotHeardOfAPromotionDeviatesThoughItHoldsEverybodyForAlive() {
+    void aNodeThatMissedAPromotionDeviatesAlthoughItSuspectsNoNode() {
         BeliefMatrix matrix = BeliefMatrix.of(snapshot(1, views(PROMOTED, Map.of(5, FAILED))));
 
         assertThat(matrix.disputed()).containsExactlyInAnyOrder(column(matrix, 1), column(matrix, 4));
@@ -72,7 +72,7 @@ class BeliefMatrixTest {
     }
 
     @Test
-    void aStrangerIsAColumnThatMostDoNotKnow() {
+    void aNewNodeIsAColumnThatMostNodesDoNotKnow() {
         ClusterTopology more = Clusters.fresh(3, 1, 1);
         Map<NodeId, ClusterTopology> views = views(HEALTHY, Map.of());
         views.put(id(6), more);

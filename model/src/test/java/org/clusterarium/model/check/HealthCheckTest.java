@@ -41,7 +41,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void slotsThatNobodyOwnsOrAFailedNodeOwnsAreErrors() {
+    void unownedSlotsAndSlotsOfAFailedNodeAreErrors() {
         ClusterTopology holed = Clusters.change(
                 HEALTHY, id(0), node -> node.withSlots(node.slots().minus(SOME)));
         assertThat(check(views(holed))).containsExactly(new SlotFinding.SlotsWithoutOwner(SOME));
@@ -55,7 +55,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void slotsThatTwoNodesClaimAreToldFromSlotsThatViewsDispute() {
+    void slotsThatTwoNodesClaimAreDistinguishedFromDisputedSlots() {
         ClusterTopology claimed = Clusters.change(
                 HEALTHY, id(1), node -> node.withSlots(node.slots().plus(SOME)));
         List<NodeView> views = new ArrayList<>(views(HEALTHY));
@@ -84,7 +84,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void ghostsStrangersAndHandshakesAreNamed() {
+    void ghostsUnknownNodesAndHandshakesAreNamed() {
         List<ClusterNode> more = new ArrayList<>(HEALTHY.nodes());
         more.add(Clusters.flagged(Clusters.node(40, 4, java.util.Optional.of(id(1)), SlotSet.EMPTY), NodeFlag.NOADDR));
         more.add(Clusters.node(41, 5, java.util.Optional.empty(), SlotSet.EMPTY));
@@ -140,7 +140,7 @@ class HealthCheckTest {
     }
 
     @Test
-    void whatIsKnownBesideTheTopologyIsJudgedToo() {
+    void factsBesideTheTopologyAreJudgedToo() {
         Map<NodeId, ServerState> facts = Map.of(
                 id(0), ServerStates.state(0, 0, 0, 9_000_000, true),
                 id(3), ServerStates.state(0, 0, 0, 1_000_000, true),

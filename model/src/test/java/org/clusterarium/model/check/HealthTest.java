@@ -70,7 +70,7 @@ class HealthTest {
     }
 
     @Test
-    void whatFollowsFromAnotherFindingIsNotToldWithWrongAdvice() {
+    void aConsequenceOfAnotherFindingGetsNoWrongAdvice() {
         Finding refuses = new SentinelFinding.Refuses("shop", NODE, List.of());
         Finding unreached = new SentinelFinding.OutOfReach("shop", NODE);
         assertThat(HealthCheck.isExplained(refuses, List.of(new ServiceFinding.DiskRefused(NODE, false))))

@@ -61,7 +61,7 @@ class LightTest {
     }
 
     @Test
-    void twoMastersOfTheSameSlotsAreTold() {
+    void twoMastersOfTheSameSlotsAreReported() {
         List<Light> lights = Light.of(claims(ALL, new SlotRange(0, 99), ProbeReport.NONE));
 
         assertThat(lights)
@@ -73,7 +73,7 @@ class LightTest {
     }
 
     @Test
-    void whatNobodyTellsIsNotWell() {
+    void missingEvidenceIsNotHealthy() {
         DeploymentSnapshot silent = new DeploymentSnapshot(
                 1_000_000, topology(ONE, ALL), List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
 
@@ -86,7 +86,7 @@ class LightTest {
     }
 
     @Test
-    void whatWasLostIsUnknownWhileThereAreTwoMasters() {
+    void lostWritesAreUnknownWhileThereAreTwoMasters() {
         ProbeReport before = new ProbeReport(10, 0, OptionalLong.of(0), List.of());
 
         assertThat(Light.of(claims(ALL, ALL, before))).contains(new Light(Question.WRITES_KEPT, Answer.UNKNOWN, 0));
@@ -95,7 +95,7 @@ class LightTest {
 
     /** As where Sentinels have replaced a master that was cut off, and clients still reach it. */
     @Test
-    void whatWasLostIsUnknownWhileThereAreTwoMastersOutsideACluster() {
+    void lostWritesAreUnknownWhileThereAreTwoMastersOutsideACluster() {
         ProbeReport before = new ProbeReport(10, 0, OptionalLong.of(0), List.of());
 
         assertThat(Light.of(servers(before, ONE, TWO))).contains(new Light(Question.WRITES_KEPT, Answer.UNKNOWN, 0));
@@ -103,7 +103,7 @@ class LightTest {
     }
 
     @Test
-    void aMasterThatSentinelsHaveReplacedAndThatStillTakesWritesIsTold() {
+    void aMasterThatSentinelsHaveReplacedAndThatStillTakesWritesIsReported() {
         DeploymentSnapshot two = servers(ProbeReport.NONE, ONE, TWO).with(new Sentinels(3).reports());
         DeploymentSnapshot one = servers(ProbeReport.NONE, ONE).with(new Sentinels(3).reports());
 

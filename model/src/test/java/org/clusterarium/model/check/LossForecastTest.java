@@ -27,7 +27,7 @@ class LossForecastTest {
     }
 
     @Test
-    void theReplicaOfADyingMasterIsPromotedAndNobodyProtectsTheShardThen() {
+    void theReplicaOfADyingMasterIsPromotedAndTheShardHasNoReplicaThen() {
         LossForecast forecast = LossForecast.of(ONE_EACH, Map.of(id(1), at(900), id(4), at(850)), List.of(id(1)));
 
         assertThat(forecast.hasMajority()).isTrue();
@@ -42,7 +42,7 @@ class LossForecastTest {
     }
 
     @Test
-    void aShardThatDiesWholeIsGoneAndStopsAClusterThatRequiresFullCoverage() {
+    void aShardThatLosesAllNodesStopsAClusterThatRequiresFullCoverage() {
         LossForecast forecast = LossForecast.of(ONE_EACH, Map.of(), List.of(id(1), id(4)));
 
         assertThat(forecast.gone()).isEqualTo(slotsOf(1));
@@ -51,7 +51,7 @@ class LossForecastTest {
     }
 
     @Test
-    void withoutAMajorityNobodyIsPromotedThoughReplicasLive() {
+    void withoutAMajorityNoLivingReplicaIsPromoted() {
         LossForecast forecast = LossForecast.of(ONE_EACH, Map.of(), List.of(id(1), id(2)));
 
         assertThat(forecast.hasMajority()).isFalse();
@@ -61,7 +61,7 @@ class LossForecastTest {
     }
 
     @Test
-    void whoIsDeadAlreadyCountsAsLostAndForTheMajority() {
+    void aNodeThatIsDeadAlreadyCountsAsLostAndForTheMajority() {
         LossForecast forecast = LossForecast.of(Clusters.failed(ONE_EACH, id(0)), Map.of(), List.of(id(1)));
 
         assertThat(forecast.lost()).containsExactly(id(0), id(1));

@@ -36,7 +36,7 @@ class MembershipTest {
     }
 
     @Test
-    void whomSomeStillRefuseIsNoMember() {
+    void aNodeThatOthersStillBanIsNoMember() {
         // only M1 has taken it back after CLUSTER FORGET; the newcomer itself has heard of all
         Set<NodeId> refusing = new TreeSet<>(OLD_IDS);
         refusing.remove(Sample.M1);
@@ -64,7 +64,7 @@ class MembershipTest {
     }
 
     @Test
-    void whoIsLinkedOneWayOnlyIsNoMember() {
+    void aNodeThatIsLinkedInOneDirectionIsNoMember() {
         List<NodeView> views = new ArrayList<>(joining(NEWCOMER, Set.of()));
         views.replaceAll(view -> view.observer().equals(NEW)
                 ? new NodeView(
@@ -78,7 +78,7 @@ class MembershipTest {
     }
 
     @Test
-    void aDeadReplicaIsNoMemberAndKeepsNobodyElseFromBeingOne() {
+    void aDeadReplicaIsNoMemberAndDoesNotAffectOtherNodes() {
         List<ClusterNode> nodes =
                 replaced(node -> node.id().equals(Sample.R1) ? with(unlinked(node), NodeFlag.FAIL) : node);
         List<NodeView> views = new ArrayList<>(views(nodes));
@@ -89,7 +89,7 @@ class MembershipTest {
     }
 
     @Test
-    void ofTwoThatHaveNotMetTheOneWithSlotsIsTheCluster() {
+    void theNodeWithSlotsIsTheClusterIfTwoNodesHaveNotMet() {
         ClusterNode alone = Sample.master(Sample.M1, SlotSet.ALL);
         Membership membership = Membership.of(List.of(
                 new NodeView(Sample.M1, new ClusterTopology(Shape.CLUSTER, List.of(alone))),
@@ -99,7 +99,7 @@ class MembershipTest {
     }
 
     @Test
-    void whoCouldNotBeAskedIsJudgedByTheOthers() {
+    void aNodeThatCouldNotBeAskedIsJudgedByTheOthers() {
         List<NodeView> views = new ArrayList<>(views(OLD));
         views.removeIf(view -> view.observer().equals(Sample.M2));
         assertThat(Membership.of(views).isMember(Sample.M2)).isTrue();

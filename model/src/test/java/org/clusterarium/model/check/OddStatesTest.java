@@ -45,7 +45,7 @@ class OddStatesTest {
     }
 
     @Test
-    void slotsOfAMasterThatNobodyCanFindAreNotServed() {
+    void slotsOfAMasterWithoutAddressAreNotServed() {
         ClusterTopology lost = Clusters.change(WITHOUT_REPLICAS, id(2), OddStatesTest::lost);
         assertThat(lost.coveredSlots()).isEqualTo(SlotSet.ALL.minus(slotsOf(2)));
         assertThat(check(views(lost, Set.of(id(2)))))
@@ -92,7 +92,7 @@ class OddStatesTest {
     }
 
     @Test
-    void withoutAMajorityNobodyIsElected() {
+    void withoutAMajorityNoReplicaIsElected() {
         ClusterTopology two = Clusters.change(
                 Clusters.change(HEALTHY, id(0), node -> Clusters.flagged(node, NodeFlag.PFAIL)),
                 id(1),

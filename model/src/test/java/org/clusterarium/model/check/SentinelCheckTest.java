@@ -45,7 +45,7 @@ class SentinelCheckTest {
 
     /** Redis 6.0 has no SENTINEL MYID. */
     @Test
-    void sentinelsThatDoNotTellTheirIdsAreKnownByTheirAddresses() {
+    void sentinelsThatDoNotReportTheirIdsAreKnownByTheirAddresses() {
         List<SentinelReport> nameless = new Sentinels(3)
                 .reports().all().stream()
                         .map(one -> new SentinelReport(
@@ -69,7 +69,7 @@ class SentinelCheckTest {
     }
 
     @Test
-    void whileReplicasAreToldOfTheNewMasterTheLeaderMayListTheOldOne() {
+    void whileReplicasAreReconfiguredTheLeaderMayListTheOldMaster() {
         assertThat(check(new Sentinels(3).switched(2, 3).failingOver("reconf_slaves")))
                 .isEmpty();
     }
@@ -140,7 +140,7 @@ class SentinelCheckTest {
     }
 
     @Test
-    void twoGroupsWithOneNameAreToldFromTheMomentAfterAFailover() {
+    void twoGroupsWithOneNameAreDistinguishedFromAFreshFailover() {
         List<SentinelReport> all = new ArrayList<>(new Sentinels(3).reports().all());
         SentinelReport odd = all.get(2);
         MasterReport theirs = odd.masters().getFirst();

@@ -46,7 +46,7 @@ class SnapshotCheckTest {
     }
 
     @Test
-    void ofARemoteMasterThatIsSilentHereOnlyNothingIsClaimed() {
+    void aRemoteMasterThatOnlyThisProgramCannotReachIsUnknown() {
         DeploymentSnapshot seen = snapshot(Sample.healthy(), Set.of(M2), ProcessState.UNKNOWN);
         Map<NodeId, NodeStatus> linked = new TreeMap<>(seen.nodes());
         linked.replaceAll((node, status) -> status(node, status.process(), status.reachable(), true));
@@ -102,7 +102,7 @@ class SnapshotCheckTest {
     }
 
     @Test
-    void whereAMasterHidesItsSettingsNoSentinelIsMissed() {
+    void missingSentinelsAreNotReportedIfAMasterHidesItsSettings() {
         Finding missed = new ReplicationFinding.NoAutomaticFailover(M1);
         assertThat(unwatched(Map.of("maxmemory", "0"))).contains(missed);
         assertThat(unwatched(Map.of())).doesNotContain(missed);
@@ -175,7 +175,7 @@ class SnapshotCheckTest {
     }
 
     @Test
-    void whereNoServerAnswersAllIsOld() {
+    void aSnapshotIsSilentOnlyIfNoServerAnswers() {
         assertThat(SnapshotCheck.isSilent(snapshot(PAIR, Set.of(M1, R1), ProcessState.UNKNOWN)))
                 .isTrue();
         assertThat(SnapshotCheck.isSilent(snapshot(PAIR, Set.of(M1), ProcessState.UNKNOWN)))

@@ -59,7 +59,7 @@ class TroubledClustersTest {
     }
 
     @Test
-    void hostNamesCountWhereClientsAreToldThem() {
+    void hostNamesCountIfClientsAreRedirectedToThem() {
         ClusterTopology named = HEALTHY.with(HEALTHY.nodes().stream()
                 .map(node -> named(node, "cache.example"))
                 .map(node -> node.at(new NodeAddress(node.address().host(), 6379, 0)))
@@ -111,7 +111,7 @@ class TroubledClustersTest {
     }
 
     @Test
-    void aDeadMasterWithoutReplicaIsToldAsSuch() {
+    void aDeadMasterWithoutReplicaIsReportedAsSuch() {
         ClusterTopology suspected =
                 Clusters.change(Clusters.fresh(3, 0, 0), id(0), node -> Clusters.flagged(node, NodeFlag.PFAIL));
         assertThat(check(views(suspected, Set.of(id(0))), Map.of(), Map.of()))
@@ -229,7 +229,7 @@ class TroubledClustersTest {
 
     /** Whatever ends the copies: a short repl-timeout, a backlog that is too small. */
     @Test
-    void aCopyThatBeginsAnewBetweenTwoLooksDoesNotPass() {
+    void aFullSyncThatRestartsBetweenTwoSurveysIsReported() {
         ClusterObservation first = copying(5, 1_000);
         List<Finding> copies = HealthCheck.check(first);
         assertThat(copies).contains(new ReplicationFinding.ReplicaCopies(id(3), id(0), 5, 1_000));
@@ -274,7 +274,7 @@ class TroubledClustersTest {
     }
 
     @Test
-    void onlyNodesThatNobodyReachesAreIntroduced() {
+    void onlyUnreachedNodesAreIntroduced() {
         assertThat(meetings(moved(Set.of(3, 4, 5))))
                 .containsExactly(
                         new PlanStep.Meet(id(0), id(3)),

@@ -132,7 +132,7 @@ class CommandPolicyTest {
     }
 
     @Test
-    void whoeverLooksMayChooseADatabaseAndNothingElse() {
+    void anObserverMaySelectADatabaseAndChangeNothing() {
         assertThat(CommandPolicy.permitsWithSelect(ConnectionMode.OBSERVE, command("SELECT 3")))
                 .isTrue();
         assertThat(CommandPolicy.permits(ConnectionMode.OPERATE, command("SELECT 3")))

@@ -41,7 +41,7 @@ class CommandTextTest {
     }
 
     @Test
-    void whatIsSaidOfManySlotsOrKeysIsToldOnce() {
+    void commandsForManySlotsOrKeysAreSummarised() {
         List<NodeCommand> sent = Stream.of(
                         "CLUSTER SETSLOT 7 STABLE",
                         "CLUSTER SETSLOT 7 NODE a",

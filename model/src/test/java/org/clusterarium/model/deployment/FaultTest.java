@@ -11,7 +11,7 @@ class FaultTest {
     private static final List<Fault> EACH = EachKind.of(Fault.class);
 
     @Test
-    void whateverBreaksSomethingKnowsWhatHealsIt() {
+    void everyFaultKnowsItsRepair() {
         assertThat(EACH)
                 .filteredOn(fault -> fault instanceof Fault.OfProcesses process
                         && (process.change() == Fault.Change.KILL || process.change() == Fault.Change.PAUSE))

@@ -67,7 +67,7 @@ class RespReaderTest {
     }
 
     @Test
-    void whatIsNoReplyIsRefused() {
+    void malformedRepliesAreRefused() {
         assertThat(refusal("HTTP/1.1 200 OK")).hasMessageContaining("HTTP");
         assertThat(List.of("HTTP", ":1x\r\n", "$\r\n", "$1\r\nab\r\n", "*1\r\n".repeat(40), "+" + "x".repeat(70_000)))
                 .allSatisfy(text -> assertThat(refusal(text).kind()).isEqualTo(TroubleKind.NOT_REDIS));

@@ -64,7 +64,7 @@ class SeedTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"h:0", "h:65536", "h:port", ":7000", "http://h", "redis://"})
-    void whatIsNoAddressIsNamed(String text) {
+    void textThatIsNoAddressIsNamed(String text) {
         assertThatThrownBy(() -> SeedText.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -39,7 +39,7 @@ class DayLogTest {
     }
 
     @Test
-    void whatWasRecordedEarlierComesFirst() {
+    void earlierRecordsComeFirst() {
         Incident outage = new Incident(SLICE + 5, OptionalLong.of(SLICE + 7), HealthState.OUTAGE, List.of(), Map.of());
         day.note(3 * SLICE, HealthState.HEALTHY, OptionalDouble.of(2));
         day.remember(DayLog.recorded(0, new double[] {4, 1, Double.NaN}, List.of(outage)));

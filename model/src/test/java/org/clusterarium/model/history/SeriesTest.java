@@ -26,7 +26,7 @@ class SeriesTest {
     }
 
     @Test
-    void whatWasNotRecordedStaysEmpty() {
+    void unrecordedTimesStayEmpty() {
         Series minutes = Series.of(at(58, 59, 60, 120, 121), 1);
         Series hours = Series.of(at(0, 60, 180, 240), 1);
 

@@ -82,7 +82,7 @@ class IncidentTrackerTest {
     }
 
     @Test
-    void aFailoverIsToldFromTheFailureToTheLastReplica() {
+    void aFailoverIsReportedFromTheFailureToTheLastReplica() {
         poll(3);
         dead = Set.of(M2, R1);
         long failed = poll(6);
@@ -251,7 +251,7 @@ class IncidentTrackerTest {
     }
 
     @Test
-    void whatHappensWhileTheComputerSleepsIsUnknown() {
+    void theTimeWhileTheComputerSleepsIsUnknown() {
         poll(3);
         dead = Set.of(R1);
         poll(10);

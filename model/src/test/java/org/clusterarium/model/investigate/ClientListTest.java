@@ -17,7 +17,7 @@ class ClientListTest {
     }
 
     @Test
-    void whoFloodsIsFoundWhereServersCountCommands() {
+    void aFloodingClientIsFoundIfServersCountCommands() {
         ClientSample before =
                 sample("", "id=7 addr=10.0.0.9:500 idle=0 cmd=get tot-cmds=100", "id=8 addr=10.0.0.8:1 tot-cmds=5");
         ClientSample now = sample(
@@ -34,7 +34,7 @@ class ClientListTest {
 
     /** Also if the server refuses all that the client sends: such calls count for no client. */
     @Test
-    void whoFloodsIsFoundByItsLastCommandElsewhere() {
+    void aFloodingClientIsOtherwiseFoundByItsLastCommand() {
         ClientSample before = sample("cmdstat_get:calls=10,usec=1,rejected_calls=10");
         ClientSample now = sample(
                 "cmdstat_get:calls=10,usec=1,rejected_calls=5010\r\ncmdstat_ping:calls=3,usec=1",

@@ -43,7 +43,7 @@ class HotKeysTest {
     }
 
     @Test
-    void ofShownCommandsOnlyKeysAndClientsAreKept() {
+    void onlyKeysAndClientsOfMonitoredCommandsAreKept() {
         for (int pieces : new int[] {1, 7, 10_000}) {
             RequestSample sample = sample(6, pieces);
 

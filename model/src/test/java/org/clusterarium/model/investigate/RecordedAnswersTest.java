@@ -52,7 +52,7 @@ class RecordedAnswersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"redis-7.0", "redis-8.6", "valkey-9.1"})
-    void serversTellWhichArgumentsAreKeys(String server) {
+    void serversReportWhichArgumentsAreKeys(String server) {
         KeyPositions keys =
                 KeyPositions.parse(reply(server, "COMMAND INFO eval hgetall xread mset object|encoding ping"));
 
@@ -91,7 +91,7 @@ class RecordedAnswersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"redis-7.0", "redis-8.6", "valkey-9.1"})
-    void aClientTellsItsNameAndItsBuffers(String server) {
+    void aClientReportsItsNameAndItsBuffers(String server) {
         assertThat(new ClientList(ClientConnection.parse(NODE, reply(server, "CLIENT LIST"))).matching("web"))
                 .singleElement()
                 .satisfies(client -> {
@@ -102,7 +102,7 @@ class RecordedAnswersTest {
     }
 
     @Test
-    void whatIsNoAnswerIsLeftOut() {
+    void malformedAnswersAreLeftOut() {
         for (NodeReply odd : List.of(
                 new NodeReply.Nil(),
                 new NodeReply.Error("NOPERM"),

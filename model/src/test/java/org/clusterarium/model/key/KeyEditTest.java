@@ -94,7 +94,7 @@ class KeyEditTest {
     }
 
     @Test
-    void whatAClientHasChangedMeanwhileIsNotWrittenOver() {
+    void aValueThatAClientChangedMeanwhileIsNotOverwritten() {
         List<NodeReply> state = state("hash", 80, new NodeReply.Int(2), NodeReply.Text.of("newer"));
         assertRefused(
                 KeyProblem.CHANGED_MEANWHILE, () -> edit(put("old", "new")).commands(state));
@@ -106,7 +106,7 @@ class KeyEditTest {
     }
 
     @Test
-    void whatWouldHaveExpiredMeanwhileIsNotDeletedByAnUndo() {
+    void anUndoDoesNotDeleteAKeyThatWouldHaveExpiredMeanwhile() {
         assertRefused(
                 KeyProblem.EXPIRED,
                 () -> edit(new KeyChange.ExpireAt(1_800_000_000_500L)).commands(state("hash", 80)));

@@ -75,7 +75,7 @@ class KeyTallyTest {
     }
 
     @Test
-    void lifetimesAndLargeKeysAreTold() {
+    void lifetimesAndLargeKeysAreReported() {
         KeyTally tally = new KeyTally();
         add(tally, "small", 10);
         batch.expires(-5);
@@ -109,7 +109,7 @@ class KeyTallyTest {
     }
 
     @Test
-    void growthIsToldByName() {
+    void growthIsReportedByName() {
         List<KeyGroup> before =
                 List.of(new KeyGroup("a:", 10, 100), new KeyGroup("b:", 5, 50), new KeyGroup("c:", 1, 9));
         List<KeyGroup> now = List.of(new KeyGroup("a:", 12, 180), new KeyGroup("c:", 1, 9), new KeyGroup("d:", 3, 30));

@@ -50,7 +50,7 @@ class ExperimentTest {
     }
 
     @Test
-    void whatWasDoneByHandCanBeDoneAgain() {
+    void manualActionsCanBeRepeated() {
         NodeId first = new NodeId("1".repeat(40));
         NodeId second = new NodeId("2".repeat(40));
         HostStatus host = new HostStatus(new Host("host01", ""), ProcessState.RUNNING, 0, List.of(first, second));
@@ -102,7 +102,7 @@ class ExperimentTest {
     }
 
     @Test
-    void aNodeThatIsNotThereIsToldAndNoOtherStepIsSkipped() {
+    void aNodeThatIsNotThereIsReportedAndNoOtherStepIsSkipped() {
         ExperimentRun run = new ExperimentRun(Experiment.read("kill host01 node 7\nheal", 1), List::of, at(0), 0);
         assertThatThrownBy(() -> run.advance(at(0), new RecordedTimeline(), 0))
                 .hasMessage("There is no node 7 on host01");
@@ -150,7 +150,7 @@ class ExperimentTest {
     }
 
     @Test
-    void aLineThatMeansNothingIsToldWithItsNumberAndWhatIsKnown() {
+    void anInvalidLineIsReportedWithItsNumberAndTheValidCommands() {
         assertProblem("kill host01\nburn host02", 11, "'burn' is not known");
         assertProblem("until rain", 10, "two masters");
         assertProblem("kill", 10, "Write 'kill host01' or 'kill host01 node 1'");

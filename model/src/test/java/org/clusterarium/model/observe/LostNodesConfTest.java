@@ -38,7 +38,7 @@ class LostNodesConfTest {
     }
 
     @Test
-    void ofTwoCopiesOfAShardOnlyOneBecomesAMaster() {
+    void onlyOneOfTwoCopiesOfAShardBecomesAMaster() {
         assertThat(MemberViews.foreignAnswers(List.of(alone(1, "5 70"), alone(2, "6000"), alone(3, "6000"))))
                 .hasSize(1);
         assertThat(MemberViews.foreignAnswers(List.of(alone(1, "0-16383"), alone(2, "0-16383"))))

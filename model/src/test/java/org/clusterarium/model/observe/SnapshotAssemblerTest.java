@@ -43,7 +43,7 @@ class SnapshotAssemblerTest {
             """;
 
     @Test
-    void aWholeClusterIsWholeAndTheLagIsTheDistanceToTheMaster() {
+    void aHealthyClusterIsCoveredAndTheLagIsTheDistanceToTheMaster() {
         DeploymentSnapshot snapshot = whole();
         assertThat(snapshot.health().ok()).isTrue();
         assertThat(snapshot.health().coveredSlots().size()).isEqualTo(16_384);
@@ -80,7 +80,7 @@ class SnapshotAssemblerTest {
     }
 
     @Test
-    void whoKnowsOfTheNewestPromotionIsBelieved() {
+    void theNodeThatKnowsTheNewestPromotionIsBelieved() {
         List<NodeObservation> answered = List.of(
                 observation("127.0.0.12", 7000, view(WHOLE, B), 4, true, 100),
                 observation("127.0.0.12", 7001, view(PROMOTED, R), 4, true, 60),
@@ -128,7 +128,7 @@ class SnapshotAssemblerTest {
     }
 
     @Test
-    void whoComesBackFromAPartitionIsNotBelievedToMissTheOthers() {
+    void suspicionsOfANodeThatReturnsFromAPartitionAreIgnored() {
         DeploymentSnapshot snapshot = SnapshotAssembler.assemble(
                 whole(),
                 List.of(
@@ -185,7 +185,7 @@ class SnapshotAssemblerTest {
     }
 
     @Test
-    void whenNobodyAnswersThePictureStaysAndNothingIsCovered() {
+    void whenNoNodeAnswersThePictureStaysAndNothingIsCovered() {
         DeploymentSnapshot snapshot = SnapshotAssembler.assemble(whole(), List.of(), lab(true), 2_000);
         assertThat(snapshot.topology()).isEqualTo(whole().topology());
         assertThat(snapshot.nodes().values()).noneMatch(NodeStatus::reachable);

@@ -108,7 +108,7 @@ class AgreementTest {
     }
 
     @Test
-    void whoWasSentAwayMayNotBeListedAnyMore() {
+    void aRemovedNodeMayNotBeListedAnyMore() {
         List<NodeId> others =
                 EVERYBODY.stream().filter(node -> !node.equals(Sample.R3)).toList();
         assertThat(Agreement.of(views(OLD, List.of(Sample.R3)), others, List.of(Sample.R3))

@@ -90,7 +90,7 @@ class OperationTest {
 
     /** Any sequence of permitted events, read back from the journal. */
     @Test
-    void theJournalTellsTheSameStateAndStepsNeverMeet() {
+    void theJournalGivesTheSameStateAndStepsNeverOverlap() {
         Seeds.each(150, random -> {
             int events = random.nextInt(1, 151);
             Operation operation = rebalance();
@@ -205,7 +205,7 @@ class OperationTest {
     }
 
     @Test
-    void whoeverTookThePlaceOfADeadNodeCarriesOn() {
+    void theSuccessorOfADeadNodeCarriesOn() {
         SlotMove move = new SlotMove(id(0), id(1), SlotSet.of(new SlotRange(0, 5)));
         Operation operation = Operation.prepare("failover", plan(new PlanStep.MoveSlots(move)), BEFORE, 6);
         OperationState dead =

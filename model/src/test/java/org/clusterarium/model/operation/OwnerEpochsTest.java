@@ -21,7 +21,7 @@ class OwnerEpochsTest {
     }
 
     @Test
-    void equalEpochsAreSettledFirstUnlessNobodyHasEverHadOne() {
+    void equalEpochsAreSettledFirstUnlessNoNodeEverHadOne() {
         assertThat(canWin(8, 8, 8)).isFalse();
         assertThat(canWin(0, 0, 0)).isTrue();
     }

@@ -41,7 +41,7 @@ class SlotMigrationTest {
 
     /** Clients write between any two commands; answers get lost, batches time out, the application dies and resumes. */
     @Test
-    void whateverHappensEveryWriteIsAtTheEndWithTheOneOwner() {
+    void afterAnyFaultEveryWriteEndsAtTheOneOwner() {
         Seeds.each(300, random -> {
             int window = random.nextInt(1, 17);
             boolean relays = random.nextBoolean();
@@ -213,7 +213,7 @@ class SlotMigrationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"LOADING Redis is loading", "NOREPLICAS Not enough good replicas to write."})
-    void whatAServerCannotDoJustNowIsTriedAgain(String refusal) {
+    void aTemporaryRefusalIsRetried(String refusal) {
         SlotMigration move = toMigrate(SlotSituation.FRESH);
         move.answered(new NodeReply.Error(refusal));
         assertThat(move.failure()).isEmpty();
@@ -278,7 +278,7 @@ class SlotMigrationTest {
     }
 
     @Test
-    void ofAWaveTheFirstAndTheLastSlotRaiseTheEpochAndTellTheBus() {
+    void theFirstAndTheLastSlotOfAWaveRaiseTheEpochAndNotifyTheBus() {
         SlotMigrationPipeline move = new SlotMigrationPipeline(
                 SlotSet.of(new SlotRange(0, 4)),
                 ENDS,

@@ -33,7 +33,7 @@ class SuccessionTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void aMoveGoesOnWithWhoeverTookThePlaceOfAnEnd(int end) {
+    void aMoveGoesOnWithTheSuccessorOfItsSourceOrTarget(int end) {
         cluster.die(id(end));
         assertThat(afterFailure(MOVE)).contains(new Succession(Optional.empty()));
         cluster.comeBack(id(end));
@@ -53,7 +53,7 @@ class SuccessionTest {
     }
 
     @Test
-    void nobodyWaitsForAReplicaThatShallNotTakeOver() {
+    void aReplicaThatMayNotTakeOverIsNotAwaited() {
         ClusterTopology configured = CLUSTER.with(CLUSTER.nodes().stream()
                 .map(node -> node.isReplica() ? Clusters.flagged(node, NodeFlag.NOFAILOVER) : node)
                 .toList());
@@ -64,14 +64,14 @@ class SuccessionTest {
     }
 
     @Test
-    void whatFailedWithoutAFailoverHasFailed() {
+    void aFailureWithoutAFailoverEndsTheStep() {
         assertThat(afterFailure(MOVE)).isEmpty();
         cluster.die(id(2));
         assertThat(afterFailure(MOVE)).as("a third master was replaced").isEmpty();
     }
 
     @Test
-    void aBackupGoesOnWithWhoeverTookThePlaceOfAMaster() {
+    void aBackupGoesOnWithTheSuccessorOfAMaster() {
         PlanStep backup = new PlanStep.SaveData(SOURCE, SOURCE);
         cluster.hang(SOURCE);
         assertThat(Succession.of(failed(), Map.of(0, backup), cluster.views()))

@@ -110,7 +110,7 @@ class WaysOutTest {
     }
 
     @Test
-    void whatIsCalledPossibleIsPossible() {
+    void everyOfferedRecoveryIsPossible() {
         plans().forEach((name, plan) ->
                 interrupt(name, Operation.prepare("id", plan, CLUSTER, 6_000), staged(plan), true));
         assertThat(cases).isGreaterThan(4_500);
@@ -119,7 +119,7 @@ class WaysOutTest {
 
     /** The way back is an operation of its own, which is interrupted as well. */
     @Test
-    void theWayBackHasWaysOutItself() {
+    void aRollbackOffersRecoveriesItself() {
         plans().forEach((name, plan) -> {
             Operation operation = Operation.prepare("id", plan, CLUSTER, 6_000);
             StagedCluster cluster = staged(plan);

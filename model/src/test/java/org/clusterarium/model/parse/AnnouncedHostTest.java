@@ -48,7 +48,7 @@ class AnnouncedHostTest {
     }
 
     @Test
-    void whatFollowsTheDigitsAndTheHostNameBelongToItToo() {
+    void aSecretInTheHostIsMaskedWithAnySuffix() {
         String named = SEEN_BY_VALKEY
                 .replace(SECRET + ":", SECRET + "US:")
                 .replace("@21843", "@21843," + SECRET + ",shard-id=1");

@@ -83,7 +83,7 @@ class CapturedRepliesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"redis-7.0.15", "redis-7.4.1", "valkey-8.0.1"})
-    void clusterInfoTellsStateSlotsAndMessages(String server) {
+    void clusterInfoReportsStateSlotsAndMessages(String server) {
         Captured captured = Captured.of(server);
         captured.to("CLUSTER INFO")
                 .forEach((state, reply) -> ClusterInfo.parse(reply.text().orElseThrow()));

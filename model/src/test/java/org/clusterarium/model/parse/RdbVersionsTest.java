@@ -82,7 +82,7 @@ class RdbVersionsTest {
     }
 
     @Test
-    void whatIsNewerThanTheTableIsUnknownAndOurOwnNodeReadsMoreThanTheRedisThatItResembles() {
+    void aNewerVersionIsUnknownAndOurNodeReadsMoreThanTheRedisThatItImitates() {
         assertThat(ReportedVersion.of(InfoReply.parse("redis_version:9.2.0\r\n"))
                         .flatMap(RdbVersions::of))
                 .isEmpty();
@@ -94,7 +94,7 @@ class RdbVersionsTest {
     }
 
     @Test
-    void versionsAreReadWithWhateverFollowsThem() {
+    void versionsAreReadWithAnySuffix() {
         assertThat(ReportedVersion.of(InfoReply.parse(OF_VALKEY + "9.0.0-rc1\r\n")))
                 .hasToString("Optional[Valkey 9.0.0]");
         assertThat(ReportedVersion.of(InfoReply.parse("redis_version:255.255.255\r\n")))

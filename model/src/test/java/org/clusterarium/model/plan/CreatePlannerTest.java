@@ -88,7 +88,7 @@ class CreatePlannerTest {
     }
 
     @Test
-    void whatAPersonShouldKnowIsAWarning() {
+    void weakPlacementsGetAWarning() {
         assertThat(findings(1, 1, 1, 1, 1, 1, 1))
                 .hasSize(4)
                 .contains(new PlacementFinding.MajorityOnOneHost("h1", 3, 3))

@@ -70,7 +70,7 @@ class FixPlannerTest {
 
     /** Its keys would be lost to a new owner, or to a meeting of two owners. */
     @Test
-    void nothingIsRepairedWhileAMasterDoesNotTellItsKeys() {
+    void nothingIsRepairedWhileAMasterDoesNotReportItsKeys() {
         SlotTables cluster = healthy();
         cluster.own(id(2), SlotSet.ofSlots(List.of(7)));
         ClusterObservation observation = ClusterObservation.of(cluster.views());
@@ -100,7 +100,7 @@ class FixPlannerTest {
     }
 
     @Test
-    void slotsThatNobodyHasAreDealtOutInRangesToThoseWithFewest() {
+    void unownedSlotsAreDealtOutInRangesToTheMastersWithFewest() {
         SlotTables cluster = new SlotTables(4);
         cluster.own(id(0), SLOTS0);
         cluster.own(id(1), SLOTS1);
@@ -142,7 +142,7 @@ class FixPlannerTest {
     }
 
     @Test
-    void ghostsAreForgottenByThoseWhoKnowThemAndStrangersAreIntroduced() {
+    void ghostsAreForgottenByTheNodesThatKnowThemAndUnknownNodesAreIntroduced() {
         ClusterTopology healthy = Clusters.fresh(3, 0, 1);
         List<ClusterNode> haunted = new ArrayList<>(healthy.nodes());
         haunted.add(Clusters.flagged(Clusters.node(40, 4, Optional.of(id(1)), SlotSet.EMPTY), NodeFlag.NOADDR));

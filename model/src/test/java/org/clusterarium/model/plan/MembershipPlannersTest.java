@@ -81,7 +81,7 @@ class MembershipPlannersTest {
     }
 
     @Test
-    void whoeverLeavesLeavesACoveredClusterWithoutOrphans() {
+    void removingAnyNodeLeavesACoveredClusterWithoutOrphans() {
         Seeds.each(60, random -> {
             int masters = random.nextInt(3, 10);
             int replicas = random.nextInt(0, 3);
@@ -127,7 +127,7 @@ class MembershipPlannersTest {
     }
 
     @Test
-    void theReplicaThatLostLeastTakesOverInTheWayThatTheMasterPermits() {
+    void theMostCurrentReplicaTakesOverInTheModeThatItsMasterPermits() {
         ClusterTopology topology = Clusters.fresh(3, 0, 2);
         Map<NodeId, ServerState> facts = new TreeMap<>();
         facts.put(id(3), ServerStates.state(0, 0, 0, 500, true));
@@ -234,7 +234,7 @@ class MembershipPlannersTest {
     }
 
     @Test
-    void aReplicaFollowsWhomItIsToldUnlessThatLosesData() {
+    void aReplicaFollowsTheChosenMasterUnlessThatLosesData() {
         ClusterTopology topology = Clusters.fresh(3, 1, 1);
         ClusterPicture picture = ClusterPicture.of(topology);
         assertThat(ReplicatePlanner.plan(picture, id(4), Optional.of(id(2))).steps())

@@ -57,7 +57,7 @@ class OddRepairsTest {
 
     /** Such as one with another password, or two with one announced address: it lives, and would delete the keys of slots that go to others. */
     @Test
-    void whoeverIsSilentForThisComputerOnlyLosesNoSlots() {
+    void aMasterThatOnlyThisComputerCannotReachLosesNoSlots() {
         for (ClusterTopology cluster : List.of(WITHOUT_REPLICAS, HEALTHY)) {
             FixPlan fix = fix(views(cluster, Set.of(id(2))), Set.of(FixOption.GIVE_UP_SLOTS, FixOption.TAKE_OVER));
             assertThat(fix.plan().isEmpty()).as(fix.plan().toString()).isTrue();
@@ -105,7 +105,7 @@ class OddRepairsTest {
 
     /** It has keys that were deleted since, and a server that starts alone claims the slots of all its keys. */
     @Test
-    void whoeverComesBackAloneWithOldKeysDoesNotGetTheirSlots() {
+    void aNodeThatComesBackAloneWithOldKeysDoesNotGetTheirSlots() {
         ClusterTopology alone =
                 new ClusterTopology(Shape.CLUSTER, List.of(Clusters.node(2, 2, Optional.empty(), SOME)));
         List<NodeView> views = List.of(
@@ -134,7 +134,7 @@ class OddRepairsTest {
 
     /** It is still listed as failed, and the next check says so. */
     @Test
-    void aMasterWhoseSlotsWereGivenUpIsNotForgottenWithoutAWord() {
+    void aMasterWhoseSlotsWereGivenUpIsNotForgottenWithoutAWarning() {
         List<NodeView> views = views(Clusters.failed(WITHOUT_REPLICAS, id(2)), Set.of(id(2)));
         FixPlan fix = fix(views, Set.of(FixOption.GIVE_UP_SLOTS));
         assertThat(fix.plan().steps()).hasAtLeastOneElementOfType(PlanStep.ClaimSlots.class);

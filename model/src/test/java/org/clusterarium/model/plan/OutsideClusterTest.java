@@ -98,7 +98,7 @@ class OutsideClusterTest {
     }
 
     @Test
-    void nobodyVotesForTheHeirOfADeadMasterWhichMayComeBackAsASecondOne() {
+    void theReplicaOfADeadMasterNeedsNoVotesAndTheMasterMayReturnAsASecondOne() {
         ClusterPicture without = picture(Clusters.failed(SERVERS, MASTER));
         Plan plan = FailoverPlanner.plan(without, new FailoverRequest(MASTER, Optional.empty(), false));
         assertThat(plan.steps()).containsExactly(new PlanStep.Failover(id(2), MASTER, FailoverMode.TAKEOVER));
@@ -109,7 +109,7 @@ class OutsideClusterTest {
     }
 
     @Test
-    void anOldMasterFollowsTheNewOneAndItsKeysAreToldOf() {
+    void anOldMasterFollowsTheNewOneAndItsKeysAreReported() {
         ClusterTopology split = new ClusterTopology(
                 Shape.REPLICATION,
                 List.of(server(0, Optional.empty()), server(1, Optional.empty()), server(2, Optional.of(id(1)))));
@@ -123,7 +123,7 @@ class OutsideClusterTest {
     }
 
     @Test
-    void theDoctorLooksAtWhatThereIsWithoutSlots() {
+    void checksWorkWithoutSlots() {
         Function<ClusterNode, String> hosts = node -> node.address().host();
         assertThat(Clusters.check(List.of(new NodeView(MASTER, SERVERS)), hosts))
                 .isEmpty();
@@ -204,7 +204,7 @@ class OutsideClusterTest {
     }
 
     @Test
-    void whoeverComesBackFromMaintenanceFollowsAgain() {
+    void aServerThatReturnsFromMaintenanceReplicatesAgain() {
         Plan plan = MaintenancePlanner.plan(PICTURE, List.of("10.0.0.0"), true);
         assertThat(plan.steps())
                 .containsExactly(
@@ -220,7 +220,7 @@ class OutsideClusterTest {
     }
 
     @Test
-    void whatIsAboutSlotsIsImpossible() {
+    void plansForSlotsAreRefused() {
         assertThatExceptionOfType(RefusedException.class)
                 .isThrownBy(() -> RebalancePlanner.plan(PICTURE, RebalanceRequest.bySlots()))
                 .withMessageContaining("not a cluster");

@@ -72,7 +72,7 @@ class PlanFileTest {
             7050 17050               | 70500 17050               | not a port
             balance 1                | balance 2                 | neither 0 nor 1
             """)
-    void whatIsWrongIsSaidWithItsLine(String right, String wrong, String complaint) throws IOException {
+    void anErrorIsReportedWithItsLine(String right, String wrong, String complaint) throws IOException {
         String text = text(everyStep());
         assertThat(text).contains(right);
         String changed = text.replace(right, wrong);
@@ -113,7 +113,7 @@ class PlanFileTest {
     }
 
     @Test
-    void theWayBackLeadsToWhereItBegan() {
+    void anUndoPlanRestoresTheFirstState() {
         Seeds.each(60, random -> {
             int done = random.nextInt(0, 10);
             ClusterTopology topology = Clusters.random(random, 4, false);
@@ -132,7 +132,7 @@ class PlanFileTest {
     }
 
     @Test
-    void whatHasNoWayBackIsNamed() {
+    void stepsThatCannotBeUndoneAreNamed() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
         Plan plan = RemoveNodePlanner.plan(
                 ClusterPicture.of(topology), new RemoveNodeRequest(id(0), Measure.SLOTS, false, true));

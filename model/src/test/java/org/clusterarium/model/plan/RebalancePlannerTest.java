@@ -119,7 +119,7 @@ class RebalancePlannerTest {
     }
 
     @Test
-    void aDrainedMasterKeepsNothingByWhateverMeasure() {
+    void aDrainedMasterKeepsNothingByAnyMeasure() {
         Seeds.each(100, random -> {
             Measure measure = Measure.values()[random.nextInt(Measure.values().length)];
             ClusterTopology topology = Clusters.random(random, 5, false);

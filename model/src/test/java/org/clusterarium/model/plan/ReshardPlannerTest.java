@@ -65,7 +65,7 @@ class ReshardPlannerTest {
     }
 
     @Test
-    void chosenSlotsComeFromWhoeverHasThem() {
+    void chosenSlotsComeFromTheirOwners() {
         ClusterPicture picture = ClusterPicture.of(Clusters.fresh(3, 0, 0));
         SlotSet chosen = SlotSet.of(new SlotRange(5_400, 5_500), new SlotRange(16_000, 16_383));
         Plan plan = ReshardPlanner.plan(picture, new ReshardRequest.Chosen(id(2), chosen));
@@ -80,7 +80,7 @@ class ReshardPlannerTest {
     }
 
     @Test
-    void whatCannotBeMovedIsRefusedWithTheReason() {
+    void anImpossibleMoveIsRefusedWithTheReason() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
         ClusterPicture picture = ClusterPicture.of(topology);
         SlotSet some = SlotSet.of(new SlotRange(0, 9));

@@ -83,7 +83,7 @@ class RestorePlannerTest {
     }
 
     @Test
-    void whatTheServersTellCountsMoreThanTheirVersion() {
+    void repliesOfTheServersCountMoreThanTheirVersion() {
         RestoreFacts backup = content(Map.of(14, 5L), Map.of("vectorset", 2L), 1);
 
         assertThat(RestorePlanner.plan(cluster("role:master\n"), told(backup, 14, "vectorset"), 1, false)
@@ -94,7 +94,7 @@ class RestorePlannerTest {
     }
 
     @Test
-    void whatTheServersCannotStoreIsNamed() {
+    void dataThatTheServersCannotStoreIsNamed() {
         RestoreFacts plain = content(Map.of(9, 5L), Map.of(), 1);
         assertRefused(cluster("redis_version:7.0.15\ndb0:keys=7,expires=0,avg_ttl=0\n"), plain, "has 7 keys");
         assertRefused(

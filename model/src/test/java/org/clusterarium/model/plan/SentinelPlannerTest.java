@@ -85,7 +85,7 @@ class SentinelPlannerTest {
     }
 
     @Test
-    void theWayBackMakesTheOldMasterTheFirstChoice() {
+    void anUndoMakesTheOldMasterTheFirstChoice() {
         ClusterPicture picture = picture(new Sentinels(3));
         Plan plan = SentinelPlanner.failOver(picture, NAME, Optional.empty());
 
@@ -110,7 +110,7 @@ class SentinelPlannerTest {
     }
 
     @Test
-    void whileAHostWithOneOfTwoSentinelsIsAwayNobodyWouldFailOver() {
+    void whileAHostWithOneOfTwoSentinelsIsAwayNoFailoverIsPossible() {
         assertThat(awayFindings(new Sentinels(2), "10.0.0.2"))
                 .containsExactly(new SentinelFinding.QuorumLost(NAME, 1, 2));
         assertThat(awayFindings(new Sentinels(2).quorum(1), "10.0.0.2"))
@@ -148,7 +148,7 @@ class SentinelPlannerTest {
 
     /** Its own configuration makes the old master a master again when it starts. A dead replica that followed the present one comes back as such. */
     @Test
-    void aPreviewTellsWhichServerTheSentinelsWouldForget() {
+    void aPreviewReportsWhichServerTheSentinelsWouldForget() {
         SentinelReports reports = new Sentinels(3).replicas("s_down,slave").reports();
         assertThat(risks(reports)).isEmpty();
         assertThat(risks(new Sentinels(3)

@@ -58,7 +58,7 @@ class PlanPreviewTest {
     }
 
     @Test
-    void whatSomeLoseOthersGain() {
+    void lossesAndGainsOfTheMastersAddUp() {
         Seeds.each(60, random -> {
             int masters = random.nextInt(2, 11);
             ClusterTopology topology = Clusters.random(random, masters, false);
@@ -93,7 +93,7 @@ class PlanPreviewTest {
     }
 
     @Test
-    void whatIsNotKnownIsNotInvented() {
+    void unknownFiguresAreNotInvented() {
         ClusterPicture picture = ClusterPicture.of(Clusters.fresh(3, 1, 1));
         PlanPreview preview =
                 PlanPreview.of(RebalancePlanner.plan(picture, RebalanceRequest.bySlots()), picture, MoveRates.DEFAULT);
@@ -187,7 +187,7 @@ class PlanPreviewTest {
     }
 
     @Test
-    void failoversTellWhatIsLost() {
+    void failoversReportWhatIsLost() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
         Map<NodeId, ServerState> facts =
                 Map.of(id(0), ServerStates.state(0, 0, 0, 900, true), id(3), ServerStates.state(0, 0, 0, 700, true));
@@ -199,7 +199,7 @@ class PlanPreviewTest {
     }
 
     @Test
-    void anHeirThatIsTooSmallForItsMastersDataIsNamed() {
+    void aSuccessorThatIsTooSmallForItsMastersDataIsNamed() {
         Map<NodeId, ServerState> facts = Map.of(
                 id(0),
                 ServerStates.state(9, 50 << 20, 0, 0, true),
@@ -210,7 +210,7 @@ class PlanPreviewTest {
     }
 
     @Test
-    void aFailoverToANewerVersionTellsWhoCannotFollow() {
+    void aFailoverToANewerVersionNamesTheReplicasThatCannotFollow() {
         ClusterTopology topology = Clusters.fresh(3, 0, 2);
         NodeId sibling = topology.replicasOf(id(0)).get(1).id();
         Map<NodeId, ServerState> facts = Map.of(
@@ -236,7 +236,7 @@ class PlanPreviewTest {
     }
 
     @Test
-    void aMasterThatComesBackLaterIsNotSaidToLagBehindItsReplicaOfToday() {
+    void aMasterThatComesBackLaterIsNotReportedAsLagging() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
         Map<NodeId, ServerState> facts =
                 Map.of(id(0), ServerStates.state(0, 0, 0, 700, true), id(3), ServerStates.state(0, 0, 0, 763, true));
@@ -249,7 +249,7 @@ class PlanPreviewTest {
     }
 
     @Test
-    void whatTheClusterWouldNotSurviveWhileAHostIsAwayIsSaid() {
+    void failuresThatTheClusterWouldNotSurviveWhileAHostIsAwayAreNamed() {
         ClusterPicture picture = ClusterPicture.of(Clusters.fresh(3, 0, 1));
         Plan oneHost = MaintenancePlanner.plan(picture, List.of("10.0.0.2"), true);
         assertThat(PlanPreview.of(oneHost, picture, MoveRates.DEFAULT).risks())
@@ -296,7 +296,7 @@ class PlanPreviewTest {
     }
 
     @Test
-    void aClusterThatGetsWeakerIsSaidToBeSo() {
+    void aPlanThatWeakensTheClusterSaysSo() {
         ClusterTopology topology = Clusters.fresh(3, 0, 1);
         ClusterPicture picture = ClusterPicture.of(topology);
         Plan leave = RemoveNodePlanner.plan(picture, new RemoveNodeRequest(id(0), Measure.SLOTS, false, false));

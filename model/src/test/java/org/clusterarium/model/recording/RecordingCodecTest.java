@@ -23,7 +23,7 @@ class RecordingCodecTest {
     private static final String HEAD = "clusterarium-recording 1\ndeployment lab\nfrom 1\nto 9\n";
 
     @Test
-    void whatWasWrittenIsRead() {
+    void aWrittenRecordingIsReadBack() {
         Seeds.each(500, random -> {
             long seed = random.nextLong();
             Recording recording = Recordings.of(seed);
@@ -92,7 +92,7 @@ class RecordingCodecTest {
                     EVENTcoverage 5 1;traffic 0;more;      | 9 | something follows after the end
                     EVENTbus 5 NODE;                       | 7 | no such BusMessageType
                     """)
-    void whatIsWrongIsSaidWithItsLine(String text, int line, String reason) {
+    void anErrorIsReportedWithItsLine(String text, int line, String reason) {
         String recording = text.replace("EVENT", "HEADsnapshots 0;events 1; ")
                 .replace("HEAD", HEAD)
                 .replace("NODE", Sample.M1.value())

@@ -190,7 +190,7 @@ class LogIncidentsTest {
                 "{\"pid\":7,\"role\":\"sentinel\",\"timestamp\":\"04 Mar 2026 10:00:0%1$d.100\",\"level\":\"warning\",\"message\":\"%2$s\"}",
                 "pid=7 role=sentinel timestamp=\"04 Mar 2026 10:00:0%1$d.100\" level=warning message=\"%2$s\""
             })
-    void everyFormatTellsTheSameFailoverOfOneServer(String format) {
+    void everyFormatReportsTheSameFailoverOfOneServer(String format) {
         LogFile file = new LogFile("a.log", ZoneOffset.UTC, Instant.parse("2027-01-05T00:00:00Z"));
         file.add(format.formatted(1, "+sdown master shop 192.0.2.1 6379"));
         file.add(format.formatted(2, "+switch-master shop 192.0.2.1 6379 192.0.2.2 6379"));

@@ -54,7 +54,7 @@ class LogReadingTest {
 
     @ParameterizedTest
     @FieldSource("CLUSTERS")
-    void whoOwnsWhichSlotsStaysUnknownWithoutTheNodesFile(String cluster) {
+    void slotOwnersStayUnknownWithoutTheNodesFile(String cluster) {
         Recording with = LogReading.read("logs", RealLogs.of(cluster)).recording();
         Recording without =
                 LogReading.read("logs", RealLogs.withoutSlots(cluster)).recording();

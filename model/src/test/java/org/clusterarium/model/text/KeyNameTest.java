@@ -14,7 +14,7 @@ class KeyNameTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"cart:1", "", "购物车", "a\"b", "\\x41", "\"", "with space"})
-    void whatCanBeReadStaysAsItIs(String name) {
+    void printableNamesStayUnchanged(String name) {
         assertThat(KeyName.exact(name.getBytes(StandardCharsets.UTF_8))).isEqualTo(name);
         assertThat(KeyName.bytes(name)).isEqualTo(name.getBytes(StandardCharsets.UTF_8));
     }

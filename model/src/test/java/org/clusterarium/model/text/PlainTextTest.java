@@ -36,7 +36,7 @@ class PlainTextTest {
             "\ud800");
 
     @Test
-    void whatCannotBeSeenIsWrittenOut() {
+    void invisibleCharactersAreEscaped() {
         assertThat(PlainText.line("a\u001b[2Jb\u202ec\nd\udb40\udc41"))
                 .isEqualTo("a\\x1b[2Jb\\u202ec\\x0ad\\udb40\\udc41");
         assertThat(PlainText.lines("a:1\r\nb:\r2\t3\r\n")).isEqualTo("a:1\r\nb:\\x0d2\t3\r\n");
@@ -45,7 +45,7 @@ class PlainTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"缓存-主", "מטמון", "ذاكرة", "کتاب\u200cخانه", "кэш", "e\u0301", "👩\u200d🏫", "a b~!"})
-    void whatPeopleWriteStays(String name) {
+    void ordinaryTextStaysUnchanged(String name) {
         assertThat(PlainText.line(name)).isSameAs(name);
     }
 
@@ -81,7 +81,7 @@ class PlainTextTest {
     }
 
     @Test
-    void whatIsNoHostIsUnknown() {
+    void anInvalidHostIsUnknown() {
         String line = "07c37dfeb235213a872192d90877d0cd55635b91 %s:7000@17000,%s master - 0 0 1 connected 0-16383\n";
         for (String host :
                 List.of("\u001b[2J", "a\u202eb", "$(reboot)", "`id`", "a;b", "a/b", "<b>", "a:b", "x".repeat(3_000))) {

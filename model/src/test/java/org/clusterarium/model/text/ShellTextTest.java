@@ -39,7 +39,7 @@ class ShellTextTest {
     }
 
     @Test
-    void everyWordStaysAsItIs() throws Exception {
+    void everyArgumentStaysUnchanged() throws Exception {
         for (String word : List.of(
                 "plain",
                 "",
@@ -62,7 +62,7 @@ class ShellTextTest {
     }
 
     @Test
-    void onWindowsAWordHasDoubleQuotesOrIsLeftOut() {
+    void onWindowsAnArgumentHasDoubleQuotesOrIsLeftOut() {
         assertThat(Stream.of("cart:1", "C:\\lab\\ca.pem", "C:\\my lab", "a&b", "it's", "{a},b", "-x.y"))
                 .map(word -> ShellText.quoted(word, OperatingSystem.WINDOWS))
                 .containsExactly(

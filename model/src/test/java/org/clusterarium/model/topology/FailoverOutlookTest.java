@@ -97,7 +97,7 @@ class FailoverOutlookTest {
     }
 
     @Test
-    void whatIsUnderWayOrStandsStillIsSaid() {
+    void aRunningOrStalledFailoverIsReported() {
         assertThat(outlook(new Sentinels(3).failingOver("wait_start")).hindrance())
                 .isEqualTo(Obstacle.UNDER_WAY);
         assertThat(outlook(new Sentinels(3).failingOver("wait_start").replicas("s_down,slave"))
@@ -110,7 +110,7 @@ class FailoverOutlookTest {
     }
 
     @Test
-    void whatWouldBeAfterALossIsKnownBefore() {
+    void theOutlookAfterALossIsKnownBefore() {
         SentinelReports all = new Sentinels(3).reports();
         SentinelReports without = all.after(address -> address.host().equals("10.0.0.2"));
         FailoverOutlook one = FailoverOutlook.of(without, Sentinels.NAME);

@@ -34,7 +34,7 @@ class HashSlotTest {
     }
 
     @Test
-    void aTagDecidesWhereverItStands() {
+    void aTagDecidesAtAnyPosition() {
         int slot = slot("user:17".getBytes(StandardCharsets.US_ASCII), 0, 7);
         for (int before = 0; before < 20; before++) {
             String key = "x".repeat(before) + "{user:17}" + "y".repeat(20 - before) + "{z}";

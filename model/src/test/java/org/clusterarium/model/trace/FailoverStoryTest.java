@@ -83,7 +83,7 @@ class FailoverStoryTest {
     }
 
     @Test
-    void onlyMastersAreToldAsSuspecters() {
+    void onlyMastersAreReportedAsSuspecters() {
         timeline.append(new TraceEvent.Suspected(KILL + 9_400_000, M3, Sample.R3, true));
 
         assertThat(story(Long.MAX_VALUE).steps())
@@ -94,7 +94,7 @@ class FailoverStoryTest {
     }
 
     @Test
-    void eachThingIsToldOnceInOrderWithTimesSinceTheFault() {
+    void eachThingIsReportedOnceInOrderWithTimesSinceTheFault() {
         FailoverStory story = story(Long.MAX_VALUE);
         assertThat(story.steps())
                 .extracting(StoryStep::kind)
@@ -185,7 +185,7 @@ class FailoverStoryTest {
     }
 
     @Test
-    void mastersThatAreMissedInTheSameLookAreCountedOnce() {
+    void mastersThatAreMissedInTheSamePollAreCountedOnce() {
         for (NodeId master : List.of(M1, M3, R2)) {
             timeline.append(new TraceEvent.Answering(KILL + 20_000_000, master, false));
         }
@@ -223,7 +223,7 @@ class FailoverStoryTest {
     }
 
     @Test
-    void aSuspicionThatPassesIsTold() {
+    void aSuspicionThatPassesIsReported() {
         long pause = KILL + 20_000_000;
         timeline.append(new TraceEvent.FaultInjected(pause, new Fault.PauseNode(R3)));
         timeline.append(new TraceEvent.Suspected(pause + 5_000_000, R3, M1, true));

@@ -64,7 +64,7 @@ class GossipInferenceTest {
     }
 
     @Test
-    void aNewConnectionThatNobodyAnswersOnIsAPingWithoutAnAnswer() {
+    void aNewConnectionWithoutAReplyIsAnUnansweredPing() {
         assertThat(linked(1_000, 500, peer(1, 0, 900), peer(2, 0, 0))).isEmpty();
         assertThat(linked(2_000, 500, peer(1, 0, 900), peer(2, 0, 0)))
                 .as("the old connection")
@@ -106,7 +106,7 @@ class GossipInferenceTest {
     }
 
     @Test
-    void timesInWholeSecondsAreHearsay() {
+    void timesInWholeSecondsComeFromGossip() {
         poll(100, Map.of(), peer(1, 0, 99), peer(2, 0, 11));
 
         assertThat(poll(3_100, Map.of(), peer(1, 0, 3_000), peer(2, 0, 11))).isEmpty();
@@ -114,7 +114,7 @@ class GossipInferenceTest {
     }
 
     @Test
-    void aPendingPingIsToldAsLostOnceItsReceiverIsHeldForDead() {
+    void aPendingPingIsReportedAsLostOnceItsReceiverIsHeldForDead() {
         poll(100, Map.of(), peer(1, 0, 99));
         assertThat(poll(1_100, Map.of(), peer(1, 600, 99))).isEmpty();
         assertThat(poll(6_100, Map.of(), peer(1, 600, 99, NodeFlag.PFAIL)))

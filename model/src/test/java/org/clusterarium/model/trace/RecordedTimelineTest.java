@@ -56,7 +56,7 @@ class RecordedTimelineTest {
     }
 
     @Test
-    void ofALargeDeploymentFewerSnapshotsAreKeptUnlessTheyAreARecording() {
+    void aLargeDeploymentKeepsFewerSnapshotsUnlessItIsARecording() {
         ClusterTopology crowd = Clusters.fresh(500, 0, 1);
         int kept = TimelineBudget.DEFAULT.nodes() / crowd.nodes().size();
         List<DeploymentSnapshot> all = LongStream.rangeClosed(1, kept + 100)
@@ -98,7 +98,7 @@ class RecordedTimelineTest {
     }
 
     @Test
-    void ofTwoEqualMessagesEachIsSettledOnce() {
+    void twoEqualMessagesAreEachSettledOnce() {
         timeline.append(inFlight(7));
         timeline.append(inFlight(7));
         assertThat(timeline.received(inFlight(7), 8)).isTrue();
@@ -110,7 +110,7 @@ class RecordedTimelineTest {
     }
 
     @Test
-    void trafficIsInOrderOfSendingWhateverTheOrderOfArrival() {
+    void trafficIsInOrderOfSendingForAnyOrderOfArrival() {
         Seeds.each(1000, random -> {
             List<Integer> times =
                     random.ints(random.nextInt(0, 401), 0, 301).boxed().toList();

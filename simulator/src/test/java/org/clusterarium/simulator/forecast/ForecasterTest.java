@@ -74,7 +74,7 @@ class ForecasterTest {
     }
 
     @Test
-    void whoeverIsCutOffIsReplacedToo() {
+    void aMasterThatIsCutOffIsReplacedToo() {
         ForecastRun run = Trial.play(TWIN.withSeed(2), new InjectedFault(List.of(), List.of("host03")));
         assertThat(run.isRecovered()).isTrue();
         assertThat(run.longestMicros()).isBetween(SECOND / 2, 4 * SECOND);
@@ -84,7 +84,7 @@ class ForecasterTest {
     }
 
     @Test
-    void whatIsNotThereIsNamed() {
+    void anUnknownTargetIsNamed() {
         assertThatThrownBy(() -> new InjectedFault(List.of(), List.of())).hasMessageContaining("Say which");
         try (Forecaster forecaster =
                 new Forecaster(TWIN, new InjectedFault(List.of("host09"), List.of()), 2, told -> {})) {

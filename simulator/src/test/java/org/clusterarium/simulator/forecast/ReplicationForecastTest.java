@@ -42,7 +42,7 @@ class ReplicationForecastTest {
     }
 
     @Test
-    void oneServerCanDieAloneAndTheLastSentinelPromotesNobody() {
+    void oneServerCanDieAloneAndTheLastSentinelPromotesNoReplica() {
         String master = "127.0.0.11:6379";
         assertThat(Trial.play(TWIN.withWrites(50), new InjectedFault(List.of(master), List.of()))
                         .longestMicros())

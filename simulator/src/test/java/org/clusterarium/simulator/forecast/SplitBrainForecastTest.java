@@ -69,7 +69,7 @@ class SplitBrainForecastTest {
     }
 
     @Test
-    void whatACutWillCostIsKnownBefore() throws Exception {
+    void theCostOfACutIsKnownBefore() throws Exception {
         double foretold = foretold();
         assertThat(foretold).isGreaterThan(100);
         assertThat((double) counted()).isBetween(foretold / 2, foretold * 2);

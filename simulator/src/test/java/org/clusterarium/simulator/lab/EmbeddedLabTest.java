@@ -37,7 +37,7 @@ class EmbeddedLabTest {
     private static final LabOptions OPTIONS = new LabOptions(3, 3, 1, 0, 800);
 
     @Test
-    void aKilledHostsMasterIsReplacedWritesResumeAndTheTimelineTellsIt() throws Exception {
+    void aKilledHostsMasterIsReplacedWritesResumeAndTheTimelineReportsIt() throws Exception {
         try (EmbeddedLab lab = EmbeddedLab.start(OPTIONS);
                 ProbeWorkload probe = ProbeWorkload.start(lab.seeds(), ProbeOptions.DEFAULT, lab::nowMicros)) {
             await("writes", () -> probe.report().acknowledged() > 500);

@@ -41,7 +41,7 @@ class LabAddressesTest {
     }
 
     @Test
-    void aPortInUseIsNamedTogetherWithAWayOut() throws IOException, LabStartException {
+    void aPortInUseIsReportedWithAdvice() throws IOException, LabStartException {
         InetAddress first = InetAddress.getByName(LabAddresses.choose(new LabOptions(1, 3, 0, 0, 5000))
                 .hosts()
                 .get(0)

@@ -70,7 +70,7 @@ class LabHostFaultsTest {
     }
 
     @Test
-    void aHostThatNobodyHearsGoesOnHearingAndIsGivenUp() throws Exception {
+    void aHostThatCannotSendStillReceivesAndIsMarkedAsFailed() throws Exception {
         try (EmbeddedLab lab = EmbeddedLab.start(CLUSTER)) {
             NodeAddress muted = master(lab, "host01");
             NodeAddress master = master(lab, "host03");
@@ -142,7 +142,7 @@ class LabHostFaultsTest {
     }
 
     @Test
-    void aSlowDiskHoldsUpWhateverMustBeStored() throws Exception {
+    void aSlowDiskDelaysEveryWriteToIt() throws Exception {
         try (EmbeddedLab lab = EmbeddedLab.start(WATCHED)) {
             NodeAddress sentinel = lab.sentinels().getFirst().address();
             inject(lab, new Fault.SlowDisk("host01", 300_000));

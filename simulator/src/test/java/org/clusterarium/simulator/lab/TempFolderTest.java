@@ -65,7 +65,7 @@ class TempFolderTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need special rights")
-    void whatIsNotCertainlyLeftOverStays() throws Exception {
+    void onlyFoldersThatAreCertainlyLeftOverAreDeleted() throws Exception {
         Path beingMade = left("clusterarium-lab-1-def");
         Path another = left("somebody-else");
         Files.createFile(another.resolve("inhabited.lock"));

@@ -22,7 +22,7 @@ class SimulatedNetworkTest {
     private final End acceptor = new End();
 
     @Test
-    void payloadsArriveInOrderWhateverTheLatency() {
+    void payloadsArriveInOrderWithAnyLatency() {
         SimulatedConnection connection = connected();
         for (int i = 0; i < 100; i++) {
             connection.send(opener, i);
@@ -34,7 +34,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void whatWasWrittenBeforeTheConnectionWasUpArrivesAfterIt() {
+    void dataWrittenBeforeTheConnectionWasUpArrivesAfterIt() {
         network.listen(THERE + ":" + PORT, connection -> acceptor);
         SimulatedConnection connection = network.connect(opener, HERE, THERE, PORT);
         connection.send(opener, 1);
@@ -73,7 +73,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void aClosedEndIsToldToTheOther() {
+    void closingOneEndNotifiesTheOther() {
         SimulatedConnection connection = connected();
         connection.close(opener);
         time.run();
@@ -82,7 +82,7 @@ class SimulatedNetworkTest {
     }
 
     @Test
-    void aPowerCutIsSilentUntilTheHostIsBackAndSomebodyWritesToIt() {
+    void aPowerCutIsSilentUntilTheHostIsBackAndGetsAPacket() {
         SimulatedConnection connection = connected();
         connection.vanish(acceptor);
         network.hostDown(THERE);

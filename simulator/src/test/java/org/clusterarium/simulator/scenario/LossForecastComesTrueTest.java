@@ -29,7 +29,7 @@ class LossForecastComesTrueTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
-    void whatIsForecastHappens(long seed) {
+    void theForecastComesTrue(long seed) {
         Random random = new Random(seed);
         int replicas = 1 + random.nextInt(2);
         int masters = 3 + random.nextInt(3);

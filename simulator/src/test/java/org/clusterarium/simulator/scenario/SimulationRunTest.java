@@ -52,7 +52,7 @@ class SimulationRunTest {
     }
 
     @Test
-    void withoutAMajorityNobodyIsPromotedAndTheClusterReturnsWhenItsHostsDo() {
+    void withoutAMajorityNoReplicaIsPromotedAndTheClusterReturnsWhenItsHostsDo() {
         SimulationOptions options = new SimulationOptions(6, 1, 8, 3, 30, 0.67, 2_000);
         SimulationVerdict verdict = runWith(options, "host01", "host03");
         assertThat(verdict.failovers()).isEmpty();
@@ -74,7 +74,7 @@ class SimulationRunTest {
 
     /** Simulated nodes hand each other messages as they are; on a wire they would arrive the same. */
     @Test
-    void everyMessageIsTheSameAfterItsWayOverTheWire() {
+    void everyMessageIsTheSameAfterEncodingAndDecoding() {
         long[] messages = {0};
         SimulationObserver wire = new SimulationObserver() {
             @Override

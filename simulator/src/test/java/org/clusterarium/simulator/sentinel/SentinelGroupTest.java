@@ -33,7 +33,7 @@ class SentinelGroupTest {
 
     @ParameterizedTest
     @CsvSource({"3, 1, 2, 2, 150", "5, 1, 2, 3, 40", "17, 1, 2, 9, 16", "3, 5, 2, 2, 6"})
-    void sentinelsAgreeAgainWhateverTheSeedDoesToThem(int sentinels, int masters, int replicas, int quorum, int seeds) {
+    void sentinelsAgreeAgainWithAnySeed(int sentinels, int masters, int replicas, int quorum, int seeds) {
         int promotions = IntStream.rangeClosed(1, seeds * MORE)
                 .parallel()
                 .map(seed -> SentinelGroupRun.run(new SentinelGroupOptions(
@@ -46,13 +46,13 @@ class SentinelGroupTest {
 
     /** In this run one partition takes the place of another, while answers are on their way that belong to different masters. */
     @Test
-    void whatAPartitionHeldBackIsNotOvertaken() {
+    void messagesThatAPartitionHeldBackAreNotOvertaken() {
         SentinelGroupRun.run(new SentinelGroupOptions(3, 5, 2, 2, 186, SECONDS_OF_FAULTS, 0.34))
                 .orThrow();
     }
 
     @Test
-    void aMinorityPromotesNobodyEvenIfItIsAQuorum() {
+    void aMinorityPromotesNoReplicaEvenIfItIsAQuorum() {
         // three of five hosts are gone, the master's too: two Sentinels are the quorum, but no majority
         List<Fault> faults = Stream.of("host01", "host04", "host05")
                 .<Fault>map(Fault.KillHost::new)
@@ -92,7 +92,7 @@ class SentinelGroupTest {
 
     /** Sentinels that call every master down that they are asked about. */
     @Test
-    void anOpinionThatNobodyHasIsCaught() {
+    void anOpinionThatNoSentinelHasIsCaught() {
         SentinelVerdict verdict = runWithFault((question, answer) -> answer.replaceFirst(":0", ":1"));
         assertThat(verdict.violatedInvariant()).hasValue("ObjectiveDownNeedsQuorum");
     }

@@ -81,7 +81,7 @@ class ConversationTest {
     }
 
     @Test
-    void aHangupTellsWhatWasNotAnswered() {
+    void aHangupReportsTheUnansweredCommands() {
         send("SET a 1", "SET b 1", "SET c 1");
         receive("+OK|");
 

@@ -82,7 +82,7 @@ class ReplicationTwinTest {
     }
 
     @Test
-    void withoutSentinelsNobodyReplacesAMaster() {
+    void withoutSentinelsNoMasterIsReplaced() {
         DeploymentSnapshot alone = form(Scenario.of(THREE, 3)).latest().with(SentinelReports.EMPTY);
         ReplicationTwin twin = ReplicationTwin.of(alone, Map.of());
         assertThat(twin.sentinels()).isEmpty();
@@ -108,7 +108,7 @@ class ReplicationTwinTest {
     }
 
     @Test
-    void whatIsNotKnownIsNamed() {
+    void unknownSettingsAreNamed() {
         DeploymentSnapshot shown = form(Scenario.of(THREE, 3)).latest();
         SentinelReports silent = new SentinelReports(shown.sentinels().all().stream()
                 .map(one -> SentinelReport.silent(one.address(), one.id()))

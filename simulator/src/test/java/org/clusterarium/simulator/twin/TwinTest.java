@@ -73,7 +73,7 @@ class TwinTest {
     }
 
     @Test
-    void whereAllAreApartNothingCanBeSpread() {
+    void nodesOnSeparateHostsCannotBeSpreadFurther() {
         assertThatThrownBy(() -> APART.changed(Variant.SAME.spread()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("other hosts already");

@@ -57,7 +57,7 @@ class ScenarioRunTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void whoeverLooksChangesNothing(long seed) {
+    void observingChangesNothing(long seed) {
         VirtualRun alone = VirtualRun.of(story(seed));
         Notes unseen = new Notes();
         alone.simulation().observe(unseen);
@@ -84,7 +84,7 @@ class ScenarioRunTest {
     }
 
     @Test
-    void whatSomebodyDidIsRepeatedFromTheText() {
+    void theActionsOfAUserAreRepeatedFromTheText() {
         VirtualLab played = VirtualLab.form(new VirtualLab.Options("played", QUICK, 8));
         played.runFor(2 * SECOND);
         ClusterNode replica = played.latest().topology().nodes().stream()

@@ -93,7 +93,7 @@ class SimulatedFaultsTest {
     }
 
     @Test
-    void aSlowDiskHoldsUpWhateverMustBeStored() {
+    void aSlowDiskDelaysEveryWriteToIt() {
         NodeAddress master = master().address();
         lab.inject(new Fault.SlowDisk(HOST, 400_000));
         long start = lab.nowMicros();

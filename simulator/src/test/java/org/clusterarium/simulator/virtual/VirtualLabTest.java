@@ -53,7 +53,7 @@ class VirtualLabTest {
     }
 
     @Test
-    void whatDoesNotApplyIsRefusedAndNotRecorded() {
+    void aFaultThatDoesNotApplyIsRefusedAndNotRecorded() {
         VirtualLab lab = VirtualLab.form(options(1));
         NodeId node = lab.latest().topology().nodes().getFirst().id();
         assertThat(lab.inject(new Fault.KillHost("host09")).toCompletableFuture())
@@ -79,7 +79,7 @@ class VirtualLabTest {
     }
 
     @Test
-    void whatOthersWantWaitsForTheClock() {
+    void requestsOfOtherThreadsWaitForTheClock() {
         Queue<Runnable> waiting = new ArrayDeque<>();
         boolean[] isFormed = {false};
         VirtualLab lab = VirtualLab.form(options(3), work -> {

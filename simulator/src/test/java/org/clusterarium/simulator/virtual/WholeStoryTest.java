@@ -13,7 +13,7 @@ class WholeStoryTest {
             VirtualLab.form(new VirtualLab.Options("test", new LabOptions(3, 3, 1, 7000, 2_000), 1));
 
     @Test
-    void theStoryKeepsEarlierKillsUntilTheLabHasBeenWholeAgain() {
+    void theStoryKeepsEarlierKillsUntilTheLabHasBeenHealthyAgain() {
         List<Fault> faults = List.of(
                 new Fault.KillHost("host01"),
                 new Fault.KillHost("host02"),

@@ -16,7 +16,7 @@ class ProbeLedgerTest {
     private final ProbeLedger ledger = new ProbeLedger();
 
     @Test
-    void aFaultMakesTheCountUnknownAndSpoilsACheckThatIsUnderWay() {
+    void aFaultMakesTheCountUnknownAndInvalidatesARunningCheck() {
         ledger.checkFinished();
         long before = ledger.disturbances();
 
@@ -182,7 +182,7 @@ class ProbeLedgerTest {
     }
 
     @Test
-    void whatWasSentBeforeTheEndOfAnOutageBeginsNoOther() {
+    void aWriteSentBeforeTheEndOfAnOutageBeginsNoNewOutage() {
         ledger.acknowledged(1, 10, 0, MASTER, 1_000);
         refuse(3, 5_000);
         ledger.acknowledged(77, 12, 0, SUCCESSOR, 9_000);

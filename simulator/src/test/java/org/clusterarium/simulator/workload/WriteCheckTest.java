@@ -30,7 +30,7 @@ class WriteCheckTest {
     });
 
     @Test
-    void writesAreLookedForOnceAfterAFaultAndAgainIfThatFailed() {
+    void writesAreVerifiedOnceAfterAFaultAndAgainIfThatFailed() {
         look(0);
         look(2);
         assertThat(checks).as("nothing has happened").isEmpty();
@@ -49,7 +49,7 @@ class WriteCheckTest {
     }
 
     @Test
-    void writesAreLookedForAfterAnInterruptionWithoutAnyFault() {
+    void writesAreVerifiedAfterAnInterruptionWithoutAnyFault() {
         ProbeReport.Outage hiccup =
                 new ProbeReport.Outage(new SlotRange(0, 99), seconds(1), OptionalLong.of(seconds(2)));
         ProbeReport unknown = new ProbeReport(10, 1, OptionalLong.empty(), List.of(hiccup));
@@ -62,7 +62,7 @@ class WriteCheckTest {
     }
 
     @Test
-    void writesAreLookedForOnceTheFirstAreAcknowledged() {
+    void writesAreVerifiedOnceTheFirstAreAcknowledged() {
         ProbeReport first = new ProbeReport(10, 0, OptionalLong.empty(), List.of());
         look(0, first);
         look(1, first);

@@ -160,7 +160,7 @@ class RedisCliAdministrationTest {
     }
 
     @Test
-    void fixCoversSlotsThatNobodyServes() {
+    void fixCoversUnservedSlots() {
         TaggedSlot slot = new TaggedSlot("uncovered");
         int without = slot.slot + 1;
         for (int i = 0; i < 3; i++) {

@@ -91,7 +91,7 @@ class JsonDocumentTest {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d[^{}]*(?:\\{\\d[^{}]*}[^{}]*)*}");
 
     @Test
-    void everyFieldIsTold() throws IOException, ClassNotFoundException {
+    void everyFieldIsDocumented() throws IOException, ClassNotFoundException {
         for (String section : Files.readString(DOCUMENT).split(GENERATED)[0].split("(?m)^## ")) {
             String heading = section.lines().findFirst().orElse("");
             if (WRITERS.containsKey(heading)) {
@@ -116,7 +116,7 @@ class JsonDocumentTest {
     }
 
     @Test
-    void everyColumnIsTold() throws IOException {
+    void everyColumnIsDocumented() throws IOException {
         String columns = Files.readString(DOCUMENT).split("\n## Columns\n")[1].split("\n## ")[0];
         assertThat(Stream.of(
                                 SlowLog.BY_TIME,
@@ -136,7 +136,7 @@ class JsonDocumentTest {
 
     /** A name that would go or change would break somebody's script; new ones are welcome. */
     @Test
-    void everyNameIsTold() throws IOException {
+    void everyNameIsDocumented() throws IOException {
         String written = Files.readString(DOCUMENT);
         String right = written.substring(0, written.indexOf(GENERATED)) + GENERATED + names();
         Path file = ROOT.resolve("src-test/target/json.md");

@@ -25,7 +25,7 @@ class NodeNeedsTest {
     private static final String MODEL = "org.clusterarium.model.";
 
     @Test
-    void whatTheNodeNeedsOfTheModelIsForItsJava() throws IOException {
+    void theModelClassesThatTheNodeNeedsFitItsJavaVersion() throws IOException {
         JavaClasses classes = new ClassFileImporter()
                 .importPaths(List.of(
                         Repository.root().resolve("model/target/classes"),

@@ -41,12 +41,12 @@ class MoverKillTest {
     private long spanNanos = 400_000_000;
 
     @Test
-    void redisServersComeOutWholeHoweverOftenTheMoverIsKilled() throws IOException {
+    void redisServersLoseNothingHoweverOftenTheMoverIsKilled() throws IOException {
         killAndCarryOn(Kind.REDIS_SERVER);
     }
 
     @Test
-    void javaNodesComeOutWholeHoweverOftenTheMoverIsKilled() throws IOException {
+    void javaNodesLoseNothingHoweverOftenTheMoverIsKilled() throws IOException {
         killAndCarryOn(Kind.JAVA_NODE);
     }
 

@@ -68,7 +68,7 @@ class MoverTroubleTest {
     }
 
     @Test
-    void keysThatTheTargetAlreadyHasAreNotReplacedBeforeSomebodyAllowsIt() throws IOException {
+    void keysThatTheTargetAlreadyHasAreNotReplacedBeforeTheUserAllowsIt() throws IOException {
         CliNode source = cluster.node(0);
         CliNode target = cluster.node(1);
         List<String> plan = new ArrayList<>(List.of(Program.reshard(source, target, 1)));
@@ -142,7 +142,7 @@ class MoverTroubleTest {
     }
 
     @Test
-    void aWrongPasswordAtTheTargetIsNamedAndTheWayBackWorksWhenItIsRight() throws IOException {
+    void aWrongPasswordAtTheTargetIsNamedAndTheRollbackWorksWhenItIsRight() throws IOException {
         CliNode source = cluster.node(1);
         CliNode target = cluster.node(2);
         int before = slots(target);
@@ -174,7 +174,7 @@ class MoverTroubleTest {
     }
 
     @Test
-    void ofTwoMoversOneWorksAndCtrlCBringsItToASafePoint() throws IOException {
+    void oneOfTwoMoversWorksAndCtrlCBringsItToASafePoint() throws IOException {
         CliNode source = cluster.node(0);
         CliNode target = cluster.node(2);
         try (Program.Run run = program.haltedInTheMiddle(source, target, 2_500)) {
@@ -197,7 +197,7 @@ class MoverTroubleTest {
     }
 
     @Test
-    void whoeverIsAskedAndPressesCtrlCIsToldThatNothingWasChanged() throws IOException {
+    void ctrlCAtTheQuestionSaysThatNothingWasChanged() throws IOException {
         String seed = cluster.node(0).address();
         try (Program.Run run = program.startAtTerminal("cluster", "reshard", seed, "--to", seed, "--slots", "10")) {
             run.awaitOutput("Type yes");

@@ -38,7 +38,7 @@ class SentinelFindingsTest {
     }
 
     @Test
-    void whatIsConfiguredWrongly(@TempDir Path folder) {
+    void wrongSettingsAreFound(@TempDir Path folder) {
         try (WatchedGroup group = new WatchedGroup(Kind.REDIS_SERVER, folder);
                 Doctor doctor = new Doctor(group, folder)) {
             assertThat(doctor.findings(1)).isEmpty();
@@ -65,7 +65,7 @@ class SentinelFindingsTest {
     }
 
     @Test
-    void whoMayNotDoWhatItMust(@TempDir Path folder) {
+    void missingRightsAreFound(@TempDir Path folder) {
         try (WatchedGroup group = new WatchedGroup(Kind.VALKEY_9, folder);
                 Doctor doctor = new Doctor(group, folder)) {
             assertThat(doctor.findings(1)).isEmpty();
@@ -104,7 +104,7 @@ class SentinelFindingsTest {
     }
 
     @Test
-    void whoIsMissing(@TempDir Path folder) throws IOException {
+    void missingSentinelsAndServersAreFound(@TempDir Path folder) throws IOException {
         try (WatchedGroup group = new WatchedGroup(Kind.REDIS_8, folder);
                 Doctor doctor = new Doctor(group, folder)) {
             assertThat(doctor.findings(1)).isEmpty();

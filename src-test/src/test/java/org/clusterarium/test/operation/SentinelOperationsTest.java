@@ -78,7 +78,7 @@ class SentinelOperationsTest {
     /** These are the rights that the documentation of Valkey recommends. */
     @Test
     @Tag("nightly")
-    void sentinelsThatMayNotCoordinateFailOverThePlainWay(@TempDir Path folder) {
+    void sentinelsThatMayNotCoordinateUseAPlainFailover(@TempDir Path folder) {
         Tools.needThat(
                 System.getProperty("os.name").startsWith("Linux"), "only Linux has all addresses of 127.0.0.0/8");
         try (WatchedGroup group = new WatchedGroup(Kind.VALKEY_9, folder);

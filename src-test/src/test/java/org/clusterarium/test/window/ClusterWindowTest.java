@@ -140,7 +140,7 @@ class ClusterWindowTest {
     }
 
     @Test
-    void whatIsDraggedCanBeCalledOff() {
+    void aDragCanBeCancelled() {
         SlotSet chosen = select(masters().get(0).id());
         Point2D target = place(masters().get(1).id());
         WindowRobot.press(onSlots(chosen));

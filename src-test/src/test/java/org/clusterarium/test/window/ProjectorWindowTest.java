@@ -102,7 +102,7 @@ class ProjectorWindowTest {
     }
 
     @Test
-    void anotherFutureTellsItsProgressCanBeCancelledAndOpensPaused() {
+    void anotherFutureReportsItsProgressCanBeCancelledAndOpensPaused() {
         try (ConnectedWindow window = new ConnectedWindow(folder, 1280, HEIGHT);
                 OwnLabs labs = new OwnLabs(window.window())) {
             Deployment original = simulate(window, labs);

@@ -18,7 +18,7 @@ class RemoteStoryWindowTest {
     private Path folder;
 
     @Test
-    void aFailoverThatNobodyAnnouncedCanBeReadAfterwards() throws LabStartException {
+    void anUnannouncedFailoverCanBeReadAfterwards() throws LabStartException {
         try (EmbeddedLab lab = EmbeddedLab.start(new LabOptions(3, 3, 1, 0, 1_500));
                 ConnectedWindow window = new ConnectedWindow(folder)) {
             window.operate(lab.seeds().get(0).hostAndPort(), 6);

@@ -27,7 +27,7 @@ class UnfinishedOperationWindowTest {
     private Path folder;
 
     @Test
-    void whatAKilledApplicationLeftIsResumedByTheNextWindow() throws IOException {
+    void theOperationOfAKilledProgramIsResumedByTheNextWindow() throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
         try (CliCluster cluster = new CliCluster(folder, "", "save \"\"\n")) {

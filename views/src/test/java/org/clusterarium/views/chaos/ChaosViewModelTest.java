@@ -32,7 +32,7 @@ class ChaosViewModelTest {
     private final ChaosViewModel chaos = new ChaosViewModel(moment, lab, Locale.ENGLISH);
 
     @Test
-    void whatCanBeDoneFollowsFromTheStateOfTheProcesses() {
+    void theOfferedFaultsFollowFromTheStateOfTheProcesses() {
         moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.KILL + 1_000_000)));
 
         assertThat(chaos.hosts().get())
@@ -73,7 +73,7 @@ class ChaosViewModelTest {
     }
 
     @Test
-    void whereNobodyInjectsFaultsTheStoryIsThatOfTheSentinels() {
+    void withoutInjectedFaultsTheStoryIsThatOfTheSentinels() {
         moment.deployment().set(Optional.of(SampleSentinels.recorded()));
 
         assertThat(chaos.report().get().story())

@@ -51,7 +51,7 @@ class MomentWriterTest {
     }
 
     @Test
-    void aClassIsToldWhyNothingHappens() {
+    void theSentenceExplainsWhyNothingHappens() {
         assertThat(write(new Situation.NoMajority(new Voters(3, 1)), Locale.ENGLISH))
                 .isEqualTo("1 of 3 masters is alive. 2 masters must agree, so no replica can be promoted.");
         assertThat(write(new Situation.NoMajority(new Voters(3, 1)), Locale.SIMPLIFIED_CHINESE))

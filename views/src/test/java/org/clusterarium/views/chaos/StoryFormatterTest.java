@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class StoryFormatterTest {
     @ParameterizedTest
     @EnumSource(StoryKind.class)
-    void everyStepIsASentenceInBothLanguagesWhateverItsNumbers(StoryKind kind) {
+    void everyStepIsASentenceInBothLanguagesWithAnyNumbers(StoryKind kind) {
         for (Locale language : List.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE)) {
             for (int count : new int[] {0, 1, 2, 3, 4, 5_461}) {
                 StoryStep step = new StoryStep(

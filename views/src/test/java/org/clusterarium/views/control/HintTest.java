@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class HintTest {
     @Test
-    void theTooltipIsMadeWhenThePointerComesAndSaysWhatWasToldLast() {
+    void theTooltipIsMadeOnHoverAndHasTheLatestText() {
         FxStage.onFx(() -> {
             Button button = new Button();
             Hint.explain(button, "one");

@@ -37,7 +37,7 @@ class SpritesTest {
 
     /** Whoever took the place of another would have all between the two painted. */
     @Test
-    void nobodyTakesThePlaceOfOneThatIsGone() {
+    void noSpriteTakesThePlaceOfOneThatIsGone() {
         frame("first", 100, "second", 200);
         frame("second", 210);
         assertThat(places()).containsExactly(95.0, 205.0);

@@ -38,7 +38,7 @@ class DoctorRenderTest {
     }
 
     @Test
-    void ofAThousandFindingsOnlySomeAreDrawn() {
+    void onlySomeOfAThousandFindingsAreDrawn() {
         MomentViewModel moment = new MomentViewModel();
         moment.deployment()
                 .set(Optional.of(new SampleDeployment(SampleDeployment.START)

@@ -67,7 +67,7 @@ class DoctorViewModelTest {
     }
 
     @Test
-    void aHealthyClusterIsSaidToBeHealthyAndWhatWasNotExaminedIsNotCalledFine() {
+    void aHealthyClusterIsCalledHealthyAndUncheckedAreasAreNot() {
         watch(sample);
 
         assertThat(report().cards()).isEmpty();
@@ -103,7 +103,7 @@ class DoctorViewModelTest {
     }
 
     @Test
-    void settingsThatTheServersDoNotTellAreNotSaidToBeTheSame() {
+    void hiddenSettingsAreNotCalledEqual() {
         ClusterSurvey seen = SampleOperations.survey(sample.timeline().snapshotAt(sample.nowMicros()));
         ClusterObservation told = seen.observation();
         Map<NodeId, Long> epochs = new TreeMap<>();
@@ -128,7 +128,7 @@ class DoctorViewModelTest {
     }
 
     @Test
-    void aReplicaThatDoesNotAnswerIsNotSaidToKeepUp() {
+    void aReplicaThatDoesNotAnswerIsNotCalledUpToDate() {
         port.showing(Damage.silentReplica());
         watch(sample);
 
@@ -166,7 +166,7 @@ class DoctorViewModelTest {
     }
 
     @Test
-    void aHoleIsAnErrorWhoseRepairIsStagedWithTheLookItWasPlannedFrom() {
+    void aHoleIsAnErrorWhoseRepairIsStagedWithItsSurvey() {
         ClusterSurvey damaged = Damage.hole();
         List<Plan> staged = new ArrayList<>();
         doctor.setOnPlan((plan, survey) -> {
@@ -198,7 +198,7 @@ class DoctorViewModelTest {
     }
 
     @Test
-    void theOperationUnderWayIsNoDamageUntilItHasEnded() {
+    void aRunningOperationIsNoDamageUntilItHasEnded() {
         Plan move = PlanDraft.EMPTY
                 .withSlots(HOST02_6381, SlotSet.of(new SlotRange(0, 499)))
                 .plan(whole().picture());
@@ -253,7 +253,7 @@ class DoctorViewModelTest {
     }
 
     @Test
-    void aSurveyThatFailsIsToldAndTheOlderReportStays() {
+    void aSurveyThatFailsIsReportedAndTheOlderReportStays() {
         watch(sample);
         port.refusing("nobody answers");
         doctor.examine();

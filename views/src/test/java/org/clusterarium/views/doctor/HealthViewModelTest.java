@@ -113,7 +113,7 @@ class HealthViewModelTest {
     }
 
     @Test
-    void theSettingsOfTheLatestCloseLookCount() {
+    void theSettingsOfTheLatestSurveyCount() {
         port.showing(withMinimalReplicas("5"));
         watch(SampleDeployment.START);
         assertThat(port.asked()).as("keys are counted for the doctor only").containsExactly("survey []");
@@ -129,7 +129,7 @@ class HealthViewModelTest {
     }
 
     @Test
-    void whatMayPassIsLookedAtAgainSoonAndAHealthyClusterSeldom() {
+    void aTemporaryFindingIsSurveyedAgainSoonAndAHealthyClusterSeldom() {
         watch(SampleDeployment.START);
         health.pulse(Monitor.TROUBLE_PAUSE_MICROS);
         assertThat(port.asked()).hasSize(1);
@@ -160,7 +160,7 @@ class HealthViewModelTest {
     }
 
     @Test
-    void theSourceOfAMigrationInAnotherProcessIsLookedAtOften() {
+    void theSourceOfAMigrationInAnotherProcessIsSurveyedOften() {
         ClusterSurvey usual = withMinimalReplicas("0");
         ClusterObservation seen = usual.observation();
         Map<NodeId, ServerState> facts = new TreeMap<>(seen.facts());

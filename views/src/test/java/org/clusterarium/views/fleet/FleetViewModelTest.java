@@ -133,7 +133,7 @@ class FleetViewModelTest {
     }
 
     @Test
-    void lastNightIsToldBeforeAnyServerHasAnswered() {
+    void lastNightIsReportedBeforeAnyServerHasAnswered() {
         Incident outage = incident(shop.nowMicros() - 6 * 3_600 * SECOND, HealthState.OUTAGE);
         remember(List.of(), List.of(outage));
 
@@ -142,7 +142,7 @@ class FleetViewModelTest {
     }
 
     @Test
-    void lastNightIsToldBeforeAnyConnectionIsOpen() {
+    void lastNightIsReportedBeforeAnyConnectionIsOpen() {
         Connections saved = (Connections) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {Connections.class},
@@ -245,7 +245,7 @@ class FleetViewModelTest {
     }
 
     @Test
-    void aRowTellsItsLastOutageAndWhyNoServerAnswers() {
+    void aRowReportsItsLastOutageAndWhyNoServerAnswers() {
         see(HealthState.UNKNOWN, HealthState.HEALTHY);
         FleetRow silent = fleet.rows().get().getFirst();
         FleetRow fine = fleet.rows().get().getLast();

@@ -24,7 +24,7 @@ class BeliefsViewModelTest {
     }
 
     @Test
-    void theMatrixIsThatOfTheMomentAndTheSameObjectWhileNobodyChangedHisMind() {
+    void theMatrixIsThatOfTheMomentAndTheSameObjectWhileNoViewChanges() {
         moment.seek(SampleDeployment.START + 1_000_000);
         BeliefMatrix calm = beliefs.matrix();
         assertThat(calm.disputed()).isEmpty();
@@ -37,7 +37,7 @@ class BeliefsViewModelTest {
     }
 
     @Test
-    void theCellUnderTheKeyboardIsToldInWordsAndLeadsToTheNodeItIsAbout() {
+    void theFocusedCellIsDescribedAndLeadsToItsNode() {
         moment.seek(SampleDeployment.FIRST_PFAIL + 1_000);
         beliefs.matrix();
         beliefs.moveToNextDeviation();

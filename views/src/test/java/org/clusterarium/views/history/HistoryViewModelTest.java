@@ -52,7 +52,7 @@ class HistoryViewModelTest {
     }
 
     @Test
-    void aCalmPeriodIsToldApartFromOneThatWasNotRecorded() {
+    void aCalmPeriodIsDistinguishedFromOneThatWasNotRecorded() {
         viewModel.choose(Span.HOUR);
         assertThat(words.answer(read())).isEqualTo("No incident in the last hour.");
 
@@ -68,7 +68,7 @@ class HistoryViewModelTest {
     }
 
     @Test
-    void oneQuestionIsUnderWayAndTheLastChoiceWins() {
+    void onlyOneQueryRunsAndTheLastChoiceWins() {
         viewModel.pulse(0);
         viewModel.choose(Span.WEEK);
         viewModel.pulse(HistoryViewModel.PROGRESS_DELAY_MICROS - 1);

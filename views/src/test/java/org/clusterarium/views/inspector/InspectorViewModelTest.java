@@ -52,7 +52,7 @@ class InspectorViewModelTest {
     }
 
     @Test
-    void busLinksThatANodeLacksAndWhatWaitsOnTheOthersAreTold() {
+    void missingBusLinksAndTheQueuesOfTheOthersAreShown() {
         SampleDeployment sample = new SampleDeployment(SampleDeployment.END + 1);
         RecordedTimeline timeline = (RecordedTimeline) sample.timeline();
         List<BusLink> links = List.of(

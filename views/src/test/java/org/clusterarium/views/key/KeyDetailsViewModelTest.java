@@ -135,7 +135,7 @@ class KeyDetailsViewModelTest {
     }
 
     @Test
-    void whatIsRefusedIsExplainedBesideTheKey() {
+    void aRefusalIsExplainedBesideTheKey() {
         open(ConnectionLabel.DEV, "cart:1");
         key.change(new KeyChange.Rename("cart:2"));
         KeyWords words = new KeyWords(Locale.ENGLISH);

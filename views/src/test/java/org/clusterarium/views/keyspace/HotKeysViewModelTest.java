@@ -42,7 +42,7 @@ class HotKeysViewModelTest {
     }
 
     @Test
-    void serversAreWatchedForSomeSecondsInTheWayThatTheUserHasChosen() {
+    void serversAreWatchedForSomeSecondsByTheChosenMethod() {
         connect();
         page.search(Method.MONITOR);
 

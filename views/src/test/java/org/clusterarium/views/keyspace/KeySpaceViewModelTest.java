@@ -79,7 +79,7 @@ class KeySpaceViewModelTest {
     }
 
     @Test
-    void whatWasReadStaysWhenTheNextReadingFails() {
+    void theLastResultStaysWhenTheNextReadingFails() {
         connect();
         page.read(REPLICAS);
         assertThat(new ReasonWords(Locale.SIMPLIFIED_CHINESE, NodeId::shortForm)

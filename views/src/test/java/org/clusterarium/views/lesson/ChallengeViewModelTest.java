@@ -59,7 +59,7 @@ class ChallengeViewModelTest {
     }
 
     @Test
-    void aCheckThatFailsIsTold() {
+    void aCheckThatFailsIsReported() {
         check();
         said.completeExceptionally(new IllegalArgumentException("There is no host09"));
 

@@ -36,7 +36,7 @@ class ExperimentViewModelTest {
     }
 
     @Test
-    void whoStopsItDoesNothingMore() {
+    void aStoppedExperimentDoesNothingMore() {
         moment.deployment().set(Optional.of(sample));
         experiment.text().set("wait 1\nkill host01");
         experiment.begin();
@@ -48,7 +48,7 @@ class ExperimentViewModelTest {
     }
 
     @Test
-    void whatIsWrongIsToldWithItsLineAndCannotBegin() {
+    void anErrorIsReportedWithItsLineAndPreventsTheStart() {
         moment.deployment().set(Optional.of(sample));
         experiment.text().set("kill host01\nburn host02");
         assertThat(experiment.problemLine().get()).isEqualTo(2);

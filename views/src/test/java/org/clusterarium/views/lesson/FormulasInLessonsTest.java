@@ -51,7 +51,7 @@ class FormulasInLessonsTest {
         "\\sqrt[3]{8}, square root only",
         "{{{{{{{{{{{{{{{{{{{{{a}}}}}}}}}}}}}}}}}}}}}, nested too deeply"
     })
-    void aMistakeIsToldWithItsLine(String tex, String reason) {
+    void aMistakeIsReportedWithItsLine(String tex, String reason) {
         assertThatThrownBy(() -> html("$" + tex + "$"))
                 .hasMessageContaining(reason)
                 .isInstanceOfSatisfying(

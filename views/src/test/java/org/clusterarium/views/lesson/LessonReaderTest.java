@@ -60,7 +60,7 @@ class LessonReaderTest {
     }
 
     @Test
-    void whatIsWrongIsToldWithItsLine() {
+    void anErrorIsReportedWithItsLine() {
         assertProblem(LESSON.replace("kill host01", "kill"), 17);
         assertProblem(LESSON.replace("minutes:", "length:"), 2);
         assertProblem(LESSON.replace("[( )] Nobody", "[(X)] Nobody"), 13);

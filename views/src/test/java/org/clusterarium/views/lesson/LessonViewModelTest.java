@@ -213,7 +213,7 @@ class LessonViewModelTest {
     }
 
     @Test
-    void whatNeverComesCanBeSkipped() {
+    void anEventThatNeverComesCanBeSkipped() {
         lesson.open(given());
         moment.deployment().set(Optional.of(sample));
         lesson.turnPage(1);

@@ -86,7 +86,7 @@ class MigrationViewModelTest {
     }
 
     @Test
-    void aCancelledLookEndsItsConnectionsAndItsAnswerIsDropped() {
+    void aCancelledPreviewEndsItsConnectionsAndItsAnswerIsDropped() {
         choose(OLD, NEW);
         model.back();
         answer(Optional.empty());
@@ -182,7 +182,7 @@ class MigrationViewModelTest {
     }
 
     @Test
-    void theFinishAsksFirstAndTellsWhatStaysReadOnly() {
+    void theFinishAsksFirstAndReportsWhatStaysReadOnly() {
         port.switches = 1;
         run();
         Running before = (Running) model.step().get();

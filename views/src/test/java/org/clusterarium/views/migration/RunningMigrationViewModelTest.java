@@ -89,7 +89,7 @@ class RunningMigrationViewModelTest {
     }
 
     @Test
-    void aFailedSwitchIsToldAndCanBeTriedAgain() {
+    void aFailedSwitchIsReportedAndCanBeTriedAgain() {
         plan(preview("old", "new"));
         model.switchOver();
         assertThat(model.canPlanSwitch()).isFalse();

@@ -87,7 +87,7 @@ class MomentOfSimulationTest {
     }
 
     @Test
-    void whileItsPastIsLookedAtItWaitsAndGoesOnWhereThePastEnds() {
+    void aSimulationWaitsWhileItsPastIsShownAndGoesOnWhereThePastEnds() {
         moment.seek(SampleDeployment.KILL);
         assertThat(simulation.speed()).isZero();
         moment.advance(SimulationClock::step);

@@ -77,7 +77,7 @@ class NodesViewModelTest {
 
     /** As right after the start, when this program is still slow itself. */
     @Test
-    void nobodyStandsOutWhenAllAreSlow() {
+    void noNodeStandsOutWhenAllAreSlow() {
         moment.deployment().set(Optional.of(remote));
         long number = 0;
         for (ClusterNode node : moment.snapshot().get().topology().nodes()) {
@@ -117,7 +117,7 @@ class NodesViewModelTest {
     }
 
     @Test
-    void whereNobodyMeasuresAnswersTheyAreUnknown() {
+    void unmeasuredLatenciesAreUnknown() {
         moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.START)));
 
         assertThat(row(SampleDeployment.HOST01_6381).p95Latency()).isEmpty();

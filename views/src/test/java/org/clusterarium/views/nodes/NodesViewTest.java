@@ -37,7 +37,7 @@ class NodesViewTest {
             OptionalLong.of(3));
 
     @Test
-    void figuresThatAreToldLaterStandInLineWithTheOthers() {
+    void figuresThatArriveLaterStandInLineWithTheOthers() {
         AtomicReference<Map<NodeId, NodeVitals>> told = new AtomicReference<>(Map.of());
         MomentViewModel moment = new MomentViewModel();
         moment.deployment()

@@ -76,7 +76,7 @@ class DragViewModelTest {
     }
 
     @Test
-    void whatIsLetGoOverNothingOrCalledOffChangesNothing() {
+    void aDropOnNothingOrACancelledDragChangesNothing() {
         drag.begin(new DragContent.Slots(SOME));
         drag.drop();
         drag.begin(new DragContent.Slots(SOME));

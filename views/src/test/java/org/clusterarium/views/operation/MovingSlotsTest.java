@@ -42,7 +42,7 @@ class MovingSlotsTest {
     }
 
     @Test
-    void whatTheOperationHasNotMovedYetIsOnItsWayUntilItIsOver() {
+    void remainingSlotsCountAsMovingUntilTheOperationIsOver() {
         ClusterTopology topology = moment.snapshot().get().topology();
         operations.staged().stageSlots(SlotSet.of(new SlotRange(0, 299)), HOST03_6381);
         operations.apply();
@@ -63,7 +63,7 @@ class MovingSlotsTest {
     }
 
     @Test
-    void openSlotsAreOnTheirWayOnlyWhileOthersArrive() {
+    void openSlotsCountAsMovingOnlyWhileOthersArrive() {
         ClusterTopology topology = moment.snapshot().get().topology();
         topology = changed(
                 topology,

@@ -256,7 +256,7 @@ class OperationPicturesTest {
     }
 
     @Test
-    void ofManyStepsTheOneUnderWayIsSeen() {
+    void theRunningStepIsVisibleAmongMany() {
         picture("operation-rolling-dark", Theme.DARK, Locale.ENGLISH, 100, window -> {
             Plan plan = MaintenancePlanner.plan(
                     SampleOperations.survey(window.moment().snapshot().get()).picture(),

@@ -119,7 +119,7 @@ class RunningOperationViewModelTest {
     }
 
     @Test
-    void aFailureIsToldWithItsReasonAndTheWayBackEndsItFirst() {
+    void aFailureIsReportedWithItsReasonAndARollbackEndsItFirst() {
         port.finishSteps(1);
         happens(new OperationEvent.Begun(1), new OperationEvent.Failed(1, Reason.of(PlanObstacle.SAID, "BUSYKEY")));
         assertThat(shown().phase()).isEqualTo(OperationPhase.FAILED);
@@ -153,7 +153,7 @@ class RunningOperationViewModelTest {
     }
 
     @Test
-    void aRepairThatLeftKeysWhereNobodyReadsThemSaysSo() {
+    void aRepairThatLeftUnreachableKeysSaysSo() {
         var now = moment.snapshot().get();
         ClusterSurvey seen = SampleOperations.survey(now);
         SlotHoldings holdings = new SlotHoldings(Map.of(3, Map.of(HOST02_6381, 4L)));
@@ -241,7 +241,7 @@ class RunningOperationViewModelTest {
     }
 
     @Test
-    void whatCannotBeUndoneOffersNoUndo() {
+    void anIrreversibleOperationOffersNoUndo() {
         DeploymentIdentity cluster =
                 DeploymentIdentity.of(moment.snapshot().get().topology());
         port.start(

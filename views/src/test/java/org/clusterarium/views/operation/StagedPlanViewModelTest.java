@@ -50,7 +50,7 @@ class StagedPlanViewModelTest {
     }
 
     @Test
-    void aDragLooksAtTheClusterOnceAndStagesTheMoveWithItsKeysAndBytes() {
+    void aDragSurveysTheClusterOnceAndStagesTheMoveWithItsKeysAndBytes() {
         staged.stageSlots(SOME, HOST02_6381);
 
         assertThat(plan().plan().moves()).containsExactly(new SlotMove(HOST01_6381, HOST02_6381, SOME));
@@ -63,7 +63,7 @@ class StagedPlanViewModelTest {
     }
 
     @Test
-    void aClusterThatWasFilledSinceTheLastLookIsLookedAtAgain() {
+    void aClusterThatWasFilledSinceTheLastSurveyIsSurveyedAgain() {
         ClusterSurvey full = SampleOperations.survey(moment.snapshot().get());
         Map<NodeId, ServerState> empty = new TreeMap<>(full.picture().facts());
         empty.replaceAll((node, facts) -> ServerState.UNKNOWN);
@@ -89,7 +89,7 @@ class StagedPlanViewModelTest {
     }
 
     @Test
-    void whatTheKeysTellIsAddedToThePreviewAndGoesWithItsPlan() {
+    void measuredKeysAreAddedToThePreviewAndDiscardedWithItsPlan() {
         Risk big = new Risk.BigKey(HOST01_6381, 150, "cart:7", 200_000_000, 4_000, false);
         port.setRisks(List.of(big));
         staged.stageSlots(SOME, HOST02_6381);
@@ -102,7 +102,7 @@ class StagedPlanViewModelTest {
     }
 
     @Test
-    void theLookAtTheKeysCanBeCalledOffAndThePlanStays() {
+    void measuringTheKeysCanBeCancelledAndThePlanStays() {
         staged.stageSlots(SOME, HOST02_6381);
         assertThat(staged.scanningKeys().get()).isFalse();
         port.hold();
@@ -116,7 +116,7 @@ class StagedPlanViewModelTest {
     }
 
     @Test
-    void noRisksIsSaidOnlyWhenTheKeysWereLookedAt() {
+    void noRisksIsShownOnlyAfterTheKeysWereMeasured() {
         port.setRisks(List.of());
         staged.stageSlots(SOME, HOST02_6381);
         PlanPreview seen = plan().preview();
@@ -150,7 +150,7 @@ class StagedPlanViewModelTest {
     }
 
     @Test
-    void whatIsDraggedWhileTheClusterIsLookedAtIsStagedAfterwardsAndCanBeCalledOff() {
+    void aDragDuringASurveyIsStagedAfterwardsAndCanBeCancelled() {
         port.hold();
         staged.stageSlots(SOME, HOST02_6381);
         staged.stageReplica(HOST03_6382, HOST02_6381);
@@ -171,7 +171,7 @@ class StagedPlanViewModelTest {
     }
 
     @Test
-    void whatCannotBePlannedIsToldAndLeavesWhatIsStaged() {
+    void aRefusedPlanIsReportedAndKeepsTheStagedOne() {
         staged.stageSlots(SOME, HOST02_6381);
         staged.stageSlots(SOME, HOST03_6382);
 
@@ -180,7 +180,7 @@ class StagedPlanViewModelTest {
     }
 
     @Test
-    void aClusterThatCannotBeLookedAtIsToldWithItsReason() {
+    void aFailedSurveyIsReportedWithItsReason() {
         port.refusing("no node answers");
         staged.stageSlots(SOME, HOST02_6381);
 

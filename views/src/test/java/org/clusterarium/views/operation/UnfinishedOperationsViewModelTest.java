@@ -26,7 +26,7 @@ class UnfinishedOperationsViewModelTest {
     }
 
     @Test
-    void whatWasLeftIsFoundWhenTheDeploymentIsOpenedAndHoldsBackOtherWork() {
+    void anUnfinishedOperationIsFoundOnOpeningAndBlocksOtherWork() {
         assertThat(left.pending().get()).hasSize(1);
         remote.switchMode(ConnectionMode.OPERATE, "");
         operations
@@ -68,7 +68,7 @@ class UnfinishedOperationsViewModelTest {
     }
 
     @Test
-    void aDecisionThatFailsIsToldAndCanBeTakenAgain() {
+    void aDecisionThatFailsIsReportedAndCanBeTakenAgain() {
         port.refusing("the journal is locked");
         left.leave(left.pending().get().getFirst());
 

@@ -20,7 +20,7 @@ class PlanPreviewViewTest {
     private static final int WIDTH = 280;
 
     @Test
-    void whatBecomesOfANodeIsWrappedWhereThereIsLittleRoom() {
+    void theChangeOfANodeIsWrappedIfThereIsLittleRoom() {
         PlanStory.NodeLine line = new PlanStory.NodeLine(
                 SampleDeployment.HOST01_6381,
                 "127.0.0.31:7000",

@@ -83,7 +83,7 @@ class LiveSceneTest {
     }
 
     @Test
-    void theElectionIsToldAtEachNode() {
+    void theElectionIsReportedAtEachNode() {
         assertThat(at(SampleDeployment.ELECTION - 100_000)
                         .actor(HOST01_6382)
                         .orElseThrow()

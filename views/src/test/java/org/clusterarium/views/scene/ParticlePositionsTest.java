@@ -58,7 +58,7 @@ class ParticlePositionsTest {
     }
 
     @Test
-    void aLostMessageStopsOnTheWayAndDies() {
+    void aLostMessageStopsHalfwayAndDisappears() {
         BusTraffic lost = message(OptionalLong.empty(), true);
         Particle flying = ParticlePositions.at(lost, SENT + 100_000).orElseThrow();
         Particle dying = ParticlePositions.at(lost, SENT + 600_000).orElseThrow();
@@ -70,7 +70,7 @@ class ParticlePositionsTest {
     }
 
     @Test
-    void whatWasConcludedFromAPollIsShownASecondLaterAndMarkedAsInferred() {
+    void anInferredMessageIsShownASecondLaterAndMarked() {
         BusTraffic exact = message(OptionalLong.of(SENT + 1_000), false);
         BusTraffic inferred = new BusTraffic(
                 SENT, exact.type(), exact.from(), exact.to(), exact.receivedMicros(), false, 0, Evidence.INFERRED);

@@ -21,7 +21,7 @@ class FramePaceTest {
     }
 
     @Test
-    void theProcessorPaintsLessWhileNobodyTouchesTheWindow() {
+    void softwareRenderingPaintsLessWithoutInput() {
         assertThat(pause(pace, 0, Audience.SOMEBODY)).isEqualTo(25);
         assertThat(pause(pace, 2 * MINUTE, Audience.SOMEBODY)).isEqualTo(100);
         assertThat(pause(pace, 6 * MINUTE, Audience.SOMEBODY)).isEqualTo(250);
@@ -36,7 +36,7 @@ class FramePaceTest {
     }
 
     @Test
-    void nobodyAsksForPulsesWhilePicturesAreRare() {
+    void noPulsesAreRequestedWhileFramesAreRare() {
         assertThat(pace.isDue(0, MINUTE, Audience.SOMEBODY)).isTrue();
         assertThat(pace.sleepNanos(MINUTE, MINUTE, Audience.SOMEBODY)).isZero();
         assertThat(pace.sleepNanos(3 * MINUTE, 3 * MINUTE + 30 * MILLI, Audience.SOMEBODY))
@@ -63,7 +63,7 @@ class FramePaceTest {
     }
 
     @Test
-    void aMinimisedWindowLooksRarelyOnceNothingHappens() {
+    void aMinimisedWindowUpdatesRarelyOnceNothingHappens() {
         assertThat(pause(pace, 0, Audience.NOBODY)).isEqualTo(1_000);
         assertThat(pause(pace, 2 * MINUTE, Audience.NOBODY)).isEqualTo(5_000);
         pace.recordActivity();
@@ -71,7 +71,7 @@ class FramePaceTest {
     }
 
     @Test
-    void aGraphicsDevicePaintsWhateverTheDisplayCanShow() {
+    void aGraphicsDevicePaintsAtTheRateOfTheDisplay() {
         FramePace device = new FramePace(true);
 
         assertThat(pause(device, 5 * MINUTE, Audience.SOMEBODY)).isZero();

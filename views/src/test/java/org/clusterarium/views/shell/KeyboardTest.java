@@ -141,7 +141,7 @@ class KeyboardTest {
     }
 
     @Test
-    void theSearchTellsEachChoiceAndTypingGoesOn() throws TimeoutException {
+    void theSearchAnnouncesEachChoiceAndTypingGoesOn() throws TimeoutException {
         search("zoom");
         assertThat(FxStage.onFx(() -> ((Node) owner().queryAccessibleAttribute(AccessibleAttribute.LABELED_BY))
                         .queryAccessibleAttribute(AccessibleAttribute.TEXT)))

@@ -144,7 +144,7 @@ class LiveTabTest {
 
     @ParameterizedTest
     @ValueSource(ints = {100, 150})
-    void aLongSentenceIsWholeInTheSameRoom(int zoomPercent) {
+    void aLongSentenceFitsTheSameRoom(int zoomPercent) {
         open(10 * zoomPercent, 1100, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
         act(() -> window.zoomPercent().set(zoomPercent));
         double height = place(".headline").getHeight();
@@ -258,7 +258,7 @@ class LiveTabTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh"})
-    void everyPageLeadsToItsTabAndTheTopBarStaysWhole(String language) {
+    void everyPageLeadsToItsTabAndTheTopBarIsNotCut(String language) {
         open(1280, 720, Locale.of(language), new SampleRemote(ConnectionLabel.PROD).offering(port));
         Bounds last = place("#tab-configuration");
         assertThat(DeploymentPages.of(window.moment()))

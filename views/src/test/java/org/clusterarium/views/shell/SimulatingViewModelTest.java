@@ -78,7 +78,7 @@ class SimulatingViewModelTest {
     }
 
     @Test
-    void whatWasChosenIsToldInAnotherLanguage() {
+    void theChoiceSurvivesAChangeOfLanguage() {
         moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.START)));
         SimulatingViewModel.WhatIf english = simulating.whatIf(Locale.ENGLISH);
         english.losses().toggleHost("host02");

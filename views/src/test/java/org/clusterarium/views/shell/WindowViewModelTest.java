@@ -66,7 +66,7 @@ class WindowViewModelTest {
     }
 
     @Test
-    void settingsTellHowTheWindowLooksNow() {
+    void settingsReflectTheCurrentWindow() {
         window.switchTheme();
         window.switchLanguage();
         window.zoomIn();

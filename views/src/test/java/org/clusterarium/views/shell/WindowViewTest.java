@@ -230,7 +230,7 @@ class WindowViewTest {
     }
 
     @Test
-    void everyPartHasItsRoomAgainAfterAPresentationAndAfterALookAtSentinels() {
+    void everyPartHasItsRoomAgainAfterAPresentationAndAfterTheTableOfSentinels() {
         List<Bounds> before = places();
         robot.type(KeyCode.F11);
         WaitForAsyncUtils.waitForFxEvents();

@@ -144,7 +144,7 @@ class WizardWindowTest {
     }
 
     @Test
-    void whatMayNotBeChangedHasNoMenuButAReason() {
+    void aDeploymentThatMayNotBeChangedHasAReasonInPlaceOfTheMenu() {
         FxStage.onFx(() -> window.watch(new SampleRemote(ConnectionLabel.PROD)));
         WaitForAsyncUtils.waitForFxEvents();
         assertThat(find("#operate-menu").isDisabled()).isTrue();

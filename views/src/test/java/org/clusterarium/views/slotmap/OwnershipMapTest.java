@@ -28,7 +28,7 @@ class OwnershipMapTest {
     private static final NodeId B = new NodeId("bb".repeat(20));
 
     @Test
-    void holesOpenSlotsAndSlotsOfTwoOwnersAreToldApart() {
+    void holesOpenSlotsAndSlotsOfTwoOwnersAreDistinguished() {
         OwnershipMap map = OwnershipMap.of(
                 snapshot(
                         node(A, 7_000, new SlotRange(0, 99), new OpenSlot(50, OpenSlot.Direction.MIGRATING, B)),

@@ -77,7 +77,7 @@ class SlotMapRenderTest {
     }
 
     @Test
-    void whatSlotsHoldIsDrawnInBothThemesAndLanguages() {
+    void theContentsOfSlotsAreDrawnInBothThemesAndLanguages() {
         long now = SampleDeployment.START + 6_000_000;
         SplittableRandom random = new SplittableRandom(7);
         long[] keys = random.longs(HashSlot.COUNT, 40, 90).toArray();

@@ -43,7 +43,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void whatHappenedBeforeTheConnectionIsAtTheEndAndCannotBeShown() {
+    void eventsBeforeTheConnectionComeLastAndCannotBeShown() {
         NodeId gone = new NodeId("9".repeat(40));
         sample.setPast(new PastEvents(
                 List.of(new TraceEvent.Answering(5_000_000, gone, false)),
@@ -60,7 +60,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void nothingIsCountedTwiceWhenItLooksAgain() {
+    void nothingIsCountedTwiceAfterARefresh() {
         sample.setNow(SampleDeployment.END);
         moment.deployment().set(Optional.of(sample));
         events.pulse(1_000_000);
@@ -70,7 +70,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void whoComesBackHearsWhatBroke() {
+    void aReturningUserLearnsOfMissedFailures() {
         MissedEvents missed = new MissedEvents(moment);
         moment.deployment().set(Optional.of(sample));
         assertThat(missed.comeBack()).isEmpty();

@@ -23,7 +23,7 @@ class LaneTest {
     }
 
     @Test
-    void whatHappenedMovesWithTheTime() {
+    void pastEventsMoveWithTheTime() {
         Mark mark = new Mark(90 * SECOND, MarkKind.PROMOTED, SampleDeployment.HOST01_6382, Optional.empty(), 7);
 
         assertThat(seen(100 * SECOND, mark)).isNotEqualTo(seen(101 * SECOND, mark));

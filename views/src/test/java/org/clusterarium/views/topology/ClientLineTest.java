@@ -20,7 +20,7 @@ class ClientLineTest {
             new SampleDeployment(SampleDeployment.END).timeline().snapshotAt(SampleDeployment.BOOT);
 
     @Test
-    void lostWritesAreToldThoughAllIsServedAgain() {
+    void lostWritesAreReportedThoughAllIsServedAgain() {
         ClientLine line = ClientLine.of(served, false, 0, TEXTS).orElseThrow();
 
         assertThat(line.hasLost()).isTrue();

@@ -95,7 +95,7 @@ class PictureGesturesTest {
     }
 
     @Test
-    void aShareMakesUnequalMastersAlikeAndKeepsRangesWhole() {
+    void aShareEvensOutMastersAndDoesNotSplitRanges() {
         operations.staged().stageSlots(SlotSet.of(new SlotRange(0, 1_999)), HOST02_6381);
         drag(node(HOST03_6381), node(HOST01_6381));
 

@@ -105,7 +105,7 @@ class TopologyViewModelTest {
     }
 
     @Test
-    void aPauseAtThePromotionShowsNoVoteOnItsWay() {
+    void aPauseAtThePromotionShowsNoTravellingVote() {
         topology.moment().slowsElections().set(true);
         topology.moment().seek(SampleDeployment.ELECTION);
         assertThat(stages()).containsOnly("1 request");
@@ -125,7 +125,7 @@ class TopologyViewModelTest {
     }
 
     @Test
-    void aClickOnAMessageTellsWhatItIs() {
+    void aClickOnAMessageReportsWhatItIs() {
         Motion motion = motionAt(SampleDeployment.ELECTION + 500_000);
         Map.Entry<Particle, Box> request = motion.messages().entrySet().stream()
                 .filter(one -> one.getKey().kind() == MessageKind.AUTH_REQUEST)
@@ -149,7 +149,7 @@ class TopologyViewModelTest {
     }
 
     @Test
-    void messagesToADeadHostDieOnTheWay() {
+    void messagesToADeadHostNeverArrive() {
         assertThat(motionAt(SampleDeployment.KILL + 2_000_000).messages().keySet())
                 .filteredOn(particle -> particle.to().equals(SampleDeployment.HOST02_6381))
                 .isNotEmpty()

@@ -230,7 +230,7 @@ class ForecastViewModelTest {
     }
 
     @Test
-    void whatFailsSaysWhyAndWhatWasCancelledSaysNothingLater() {
+    void aFailedForecastGivesItsReasonAndACancelledOneStaysSilent() {
         forecast.ask();
         port.answers.getLast().completeExceptionally(new IllegalArgumentException("no node is reachable"));
         assertThat(forecast.problem().get()).endsWith("no node is reachable");
@@ -244,7 +244,7 @@ class ForecastViewModelTest {
     }
 
     @Test
-    void answersAndTroublesAreToldInAnotherLanguage() {
+    void answersAndErrorsFollowAChangeOfLanguage() {
         forecast.ask();
         port.answers.getLast().complete(outage(1, 6_000_000));
         forecast.timeoutMillis().set(2_000);

@@ -60,7 +60,7 @@ class WhatIfViewModelTest {
     }
 
     @Test
-    void aClassMayGuessBeforeItIsTold() {
+    void aClassMayGuessBeforeTheAnswerIsShown() {
         watch();
         assertThat(whatIf.showsHostDamage().get())
                 .as("of servers of others")

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class FormPaneTest {
     @Test
-    void whatIsWrongWithABoxMovesNoOtherBox() {
+    void anErrorAtOneFieldMovesNoOtherField() {
         FormPane form =
                 FxStage.onFx(() -> WizardForms.of(new MaintenanceViewModel(Optional.empty(), Locale.ENGLISH), 0));
         FxStage.show(new StackPane(form), Theme.DARK, 400, 600);

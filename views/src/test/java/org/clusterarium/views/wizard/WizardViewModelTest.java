@@ -32,7 +32,7 @@ class WizardViewModelTest {
     }
 
     @Test
-    void aLookThatFailsIsToldAndTriedAgain() {
+    void aFailedSurveyIsReportedAndRepeated() {
         bench.operations().refusing("host02 does not answer");
         bench.open(make(WizardKind.REBALANCE, Optional.empty(), RebalanceViewModel.class));
         assertThat(bench.frame().failure().get()).isEqualTo("host02 does not answer");

@@ -22,7 +22,7 @@ class FaultWordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh-CN"})
-    void everyKindOfFaultHasItsWords(String language) {
+    void everyKindOfFaultHasItsText(String language) {
         Messages messages = Messages.of(FaultWords.class, "Fault", Locale.forLanguageTag(language));
         WireNames.kinds(Fault.class).forEach((name, kind) -> {
             // what heals leaves no mark, and the weather is about no host

@@ -41,7 +41,7 @@ class FindingWordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh-CN"})
-    void everyKindOfFindingHasWordsOfItsOwnInBothLanguages(String language) throws ReflectiveOperationException {
+    void everyKindOfFindingHasItsOwnTextInBothLanguages(String language) throws ReflectiveOperationException {
         FindingWords words = new FindingWords(Locale.forLanguageTag(language), id -> "01:6381", 3);
         List<String> all = new ArrayList<>();
         for (Class<?> kind : WireNames.kinds(Finding.class).values()) {
@@ -56,7 +56,8 @@ class FindingWordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh-CN"})
-    void everyFactOfAnIncidentIsKeptInAFileAndTold(String language) throws ReflectiveOperationException, IOException {
+    void everyFactOfAnIncidentIsKeptInAFileAndReported(String language)
+            throws ReflectiveOperationException, IOException {
         List<IncidentFact> facts = new ArrayList<>();
         for (Class<?> kind : WireNames.kinds(Finding.class).values()) {
             facts.add(new IncidentFact.NewFinding(0, (Finding) sample(kind), OptionalLong.empty()));
@@ -101,7 +102,7 @@ class FindingWordsTest {
     }
 
     @Test
-    void whatIsSoForEveryMasterIsToldOnce() {
+    void aFindingOfAllMastersIsListedOnce() {
         List<Finding> findings = List.of(
                 new PlacementFinding.ReplicasOnHostOfMaster(SampleDeployment.HOST01_6381, "db1"),
                 new PlacementFinding.MasterWithoutReplica(SampleDeployment.HOST01_6381),
@@ -124,7 +125,7 @@ class FindingWordsTest {
     }
 
     @Test
-    void longListsAreCutInTheWindowAndWholeOnATerminal() {
+    void longListsAreCutInTheWindowAndCompleteInATerminal() {
         SlotSet odd = SlotSet.of(new SlotRange(1, 1), new SlotRange(3, 3), new SlotRange(5, 9), new SlotRange(20, 20));
         Finding finding = new SlotFinding.SlotsWithoutOwner(odd);
 

@@ -37,7 +37,7 @@ class MessagesTest {
     }
 
     @Test
-    void aLanguageWithoutTextsOfItsOwnGetsEnglishWhateverTheSystemSpeaks() {
+    void aLanguageWithoutTextsGetsEnglishOnAnySystemLocale() {
         Locale.setDefault(Locale.SIMPLIFIED_CHINESE);
 
         assertThat(live(Locale.GERMAN)).isEqualTo("Back to live");

@@ -23,7 +23,7 @@ class NodeNamesTest {
     private static final NodeId OTHER = new NodeId("b".repeat(40));
 
     @Test
-    void hostsWithNumbersAreShortAndAddressesAreWhole() {
+    void hostsWithNumbersAreShortAndAddressesAreComplete() {
         assertThat(names("host01", "host02")).containsExactly("01:7000", "02:7001");
         assertThat(names("10.0.0.11", "10.0.0.12")).containsExactly("10.0.0.11:7000", "10.0.0.12:7001");
         assertThat(names("alpha", "::1")).containsExactly("alpha:7000", "[::1]:7001");

@@ -29,7 +29,7 @@ class PlanWordsTest {
 
     @ParameterizedTest
     @EnumSource(PlanObstacle.class)
-    void everyObstacleHasWordsInBothLanguagesAndNoId(PlanObstacle obstacle) {
+    void everyObstacleHasATextInBothLanguagesAndNoId(PlanObstacle obstacle) {
         RefusedException impossible = new RefusedException(obstacle, NODE, NODE, NODE, NODE, NODE);
         for (Locale language : new Locale[] {Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE}) {
             String words = new PlanWords(language, id -> "01:6381").reason(impossible.reason());
@@ -56,7 +56,7 @@ class PlanWordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh-CN"})
-    void everyReasonForAMoveHasWordsWithItsFigures(String language) {
+    void everyReasonForAMoveHasATextWithItsFigures(String language) {
         NodeId other = SampleDeployment.HOST02_6381;
         SlotMove move = new SlotMove(NODE, other, SlotSet.of(new SlotRange(0, 999)));
         List<Balance.Load> loads = List.of(new Balance.Load(NODE, 52, 34, 33), new Balance.Load(other, 48, 66, 67));

@@ -108,7 +108,7 @@ class AllNodesTest {
     }
 
     @Test
-    void whoMayNotReadSomethingIsToldWhatGrantsIt() {
+    void aDeniedCommandIsReportedWithTheAclRuleThatGrantsIt() {
         cluster.everywhere("ACL", "SETUSER", "eve", "reset", "on", ">pw", "+cluster|nodes", "+cluster|info", "+info");
         cluster.send(0, "ACL", "SETUSER", "eve", "+slowlog|get");
         commands.set("REDISCLI_AUTH", "pw");

@@ -95,7 +95,7 @@ class ClusterCommandTest {
 
     /** Addresses, slots, keys and the verdicts, in the words that both use. */
     @Test
-    void aCheckTellsWhatRedisCliTells() throws IOException {
+    void checkReportsTheSameAsRedisCli() throws IOException {
         Pattern facts = Pattern.compile(
                 "127\\.0\\.0\\.1:\\d+|(?<=\\[)\\d+-\\d+(?=])|\\d+ keys \\| \\d+ slots|\\d+ keys in \\d+ masters"
                         + "|[\\d.]+ keys per slot on average|All nodes agree|All 16384 slots covered");
@@ -203,7 +203,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void passwordsAreNoArgumentsAndMistakesHaveWords() {
+    void passwordArgumentsAreRefusedAndMistakesAreExplained() {
         assertThat(execute("cluster", "check", "127.0.0.1:1", "-a", "hunter2")).isEqualTo(2);
         assertThat(err.toString()).contains("REDISCLI_AUTH");
         assertThat(execute("cluster", "check", "redis://u:hunter2@127.0.0.1:1")).isEqualTo(2);

@@ -89,7 +89,7 @@ class CommandCasesTest {
     }
 
     @Test
-    void whoMayNotReadInfoSeesNoWrongFigures() {
+    void aUserWithoutInfoSeesNoWrongFigures() {
         cluster.everywhere("ACL", "SETUSER", "blind", "reset", "on", ">pw", "+cluster");
         commands.set("REDISCLI_AUTH", "pw");
         assertThat(commands.execute("cluster", "info", seed, "--user", "blind")).isZero();
@@ -110,7 +110,7 @@ class CommandCasesTest {
     }
 
     @Test
-    void aBackupNeedsNobodyAtATerminal() {
+    void aBackupNeedsNoTerminal() {
         Path saved = folder.resolve("saved");
         assertThat(commands.execute("cluster", "backup", seed, saved.toString()))
                 .as(commands.said())

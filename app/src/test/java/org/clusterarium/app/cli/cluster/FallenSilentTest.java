@@ -29,7 +29,7 @@ class FallenSilentTest {
     }
 
     @Test
-    void aReplicaThatAnswersOnlyAtFirstIsTold() {
+    void aReplicaThatAnswersOnlyAtFirstIsReported() {
         AtomicReference<NodeAddress> replicas = new AtomicReference<>();
         AtomicInteger looks = new AtomicInteger();
         try (RespServer master = new RespServer(() -> words -> answer(

@@ -20,7 +20,7 @@ class FullTargetTest {
     private Path folder;
 
     @Test
-    void theWayBackNeedsNoMemoryThere() {
+    void aRollbackNeedsNoMemoryAtTheFullTarget() {
         try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8, 3, 0)) {
             Commands commands = new Commands(folder);
             DamagedCluster filled = new DamagedCluster(cluster);

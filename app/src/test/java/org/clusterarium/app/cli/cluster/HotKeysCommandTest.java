@@ -71,7 +71,7 @@ class HotKeysCommandTest {
     }
 
     @Test
-    void whatAnotherUserMeasuresGoesOn() throws IOException {
+    void aMeasurementOfAnotherUserIsNotStopped() throws IOException {
         try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8_6, 1, 0)) {
             cluster.everywhere("HOTKEYS", "START", "METRICS", "1", "CPU");
 

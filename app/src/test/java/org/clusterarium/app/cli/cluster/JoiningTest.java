@@ -81,7 +81,7 @@ class JoiningTest {
     }
 
     @Test
-    void aClusterThatWasBegunAndNotMadeIsNotInTheWay() throws IOException {
+    void aHalfCreatedClusterDoesNotBlockANewCreate() throws IOException {
         List<NodeAddress> nodes = List.of(fresh(), fresh(), fresh());
         List<String> words = new ArrayList<>(List.of("create", "--yes"));
         nodes.forEach(node -> words.add(node.hostAndPort()));
@@ -125,7 +125,7 @@ class JoiningTest {
     }
 
     @Test
-    void whatIsNotOneClusterIsRefusedBeforeAnythingChanges() {
+    void nodesOfSeveralClustersAreRefusedBeforeAnythingChanges() {
         String ours = cluster().addresses().get(0).hostAndPort();
         String theirs = cluster().addresses().get(0).hostAndPort();
         String alone = fresh().hostAndPort();

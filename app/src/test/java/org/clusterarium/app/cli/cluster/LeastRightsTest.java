@@ -94,7 +94,7 @@ class LeastRightsTest {
 
     /** All is well only if one could look. */
     @Test
-    void whoMayNotCountKeysIsToldSo() {
+    void aUserWhoMayNotCountKeysIsInformed() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
             DamagedCluster filled = new DamagedCluster(cluster);
             assertThat(filled.id(0)).isNotEmpty();
@@ -169,7 +169,7 @@ class LeastRightsTest {
     }
 
     @Test
-    void whoMayNotAskTheAclIsStoppedBeforeAnySlotIsOpened() {
+    void aUserWithoutAclCommandsIsStoppedBeforeAnySlotIsOpened() {
         try (TestDeployment cluster = TestDeployment.cluster(2, 0)) {
             cluster.everywhere("ACL", "SETUSER", "ann", "reset", "on", ">pw", "~*", "+@read", "+cluster", "+info");
             List<String> before = views(cluster);

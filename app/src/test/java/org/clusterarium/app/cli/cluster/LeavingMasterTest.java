@@ -32,7 +32,7 @@ class LeavingMasterTest {
     @EnumSource(
             value = TestServer.class,
             names = {"REDIS_7", "REDIS_8", "VALKEY_9"})
-    void clientsWithAnOldSlotMapAreToldTheNewOwners(TestServer server) {
+    void clientsWithAnOldSlotMapAreRedirectedToTheNewOwners(TestServer server) {
         try (TestDeployment cluster = TestDeployment.cluster(server, 4, 0)) {
             AtomicBoolean ends = new AtomicBoolean();
             Client client = new Client(cluster);

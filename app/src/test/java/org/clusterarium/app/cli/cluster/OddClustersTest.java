@@ -76,7 +76,7 @@ class OddClustersTest {
     }
 
     @Test
-    void aDeadReplicaIsInNobodysWayAndReplicasTakeOverFromALostMajority() {
+    void aDeadReplicaBlocksNothingAndReplicasTakeOverFromALostMajority() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 4)) {
             String seed = name(cluster, 2);
             for (int i = 0; i < KEYS; i++) {
@@ -110,7 +110,7 @@ class OddClustersTest {
 
     /** The replica takes over by hand only, and one of the two masters that could vote for it does not know it. */
     @Test
-    void whatCanBeRepairedIsRepairedBesideADeadMaster() {
+    void aDeadMasterDoesNotBlockOtherRepairs() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 1, "--cluster-replica-no-failover", "yes")) {
             String seed = name(cluster, 2);
             cluster.server(0).kill();

@@ -29,7 +29,7 @@ class PreviewLoadTest {
     @EnumSource(
             value = TestServer.class,
             names = {"REDIS_7", "VALKEY_9"})
-    void onlyTheSlotsThatMoveAreLookedAt(TestServer server) {
+    void onlyTheSlotsThatMoveAreQueried(TestServer server) {
         try (TestDeployment cluster = TestDeployment.cluster(server, 3, 0)) {
             for (int master = 0; master < 3; master++) {
                 assertThat(cluster.send(master, "EVAL", FILL, "0")).isEqualTo(new NodeReply.Int(1));

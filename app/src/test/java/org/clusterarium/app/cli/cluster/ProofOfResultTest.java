@@ -122,7 +122,7 @@ class ProofOfResultTest {
     }
 
     @Test
-    void aSettingThatStopsWritesNeedsItsOwnOptionAndAFailedRewriteIsTold() throws Exception {
+    void aSettingThatStopsWritesNeedsItsOwnOptionAndAFailedRewriteIsReported() throws Exception {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
             List<NodeAddress> servers = cluster.addresses();
 

@@ -186,7 +186,7 @@ class ReplicationLifeTest {
     }
 
     @Test
-    void whatNeedsSlotsIsRefusedInWords() {
+    void slotCommandsAreRefusedOutsideACluster() {
         for (String[] words : new String[][] {
             {"cluster", "reshard", name(master), "--to", name(near), "--slots", "10"},
             {"cluster", "rebalance", name(master)},

@@ -20,7 +20,7 @@ class ReshardCommandTest {
     private Path folder;
 
     @Test
-    void namedSlotsComeFromWhoeverHasThemAndWhatCannotComeIsSaid() {
+    void namedSlotsComeFromTheirOwnersAndImpossibleMovesAreReported() {
         Commands commands = new Commands(folder);
         try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
             String seed = cluster.server(0).address().hostAndPort();

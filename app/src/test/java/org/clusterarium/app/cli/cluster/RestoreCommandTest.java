@@ -234,7 +234,7 @@ class RestoreCommandTest {
     }
 
     @Test
-    void appendOnlyAndCompressedFilesAreRefusedWithTheWayOut() throws IOException {
+    void appendOnlyAndCompressedFilesAreRefusedWithAdvice() throws IOException {
         try (TestDeployment source = TestDeployment.cluster(1, 0, "--appendonly", "yes", "--appendfsync", "always");
                 TestDeployment target = TestDeployment.cluster(1, 0)) {
             must(source, "SET", "key", "only in a command");

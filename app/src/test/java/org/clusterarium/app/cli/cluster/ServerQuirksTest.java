@@ -113,7 +113,7 @@ class ServerQuirksTest {
 
     @Test
     @Tag("nightly")
-    void aSentinelThatCannotReadItsOwnFileGetsTheWayOut() throws IOException {
+    void aSentinelThatCannotReadItsOwnFileIsReportedWithAdvice() throws IOException {
         String password = "two words";
         commands.set("REDISCLI_AUTH", password);
         try (RedisProcess master = RedisProcess.start("--requirepass", password, "--masterauth", password);

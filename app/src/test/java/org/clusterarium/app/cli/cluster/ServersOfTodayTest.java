@@ -138,7 +138,7 @@ class ServersOfTodayTest {
 
     /** Whoever says {@code --yes} looks at no preview, but has asked for a pace. */
     @Test
-    void whereServersMoveSlotsThemselvesAPaceIsNeitherPromisedNorCounted() {
+    void atomicMigrationNeitherPromisesNorCountsAPace() {
         try (TestDeployment cluster = TestDeployment.cluster(TestServer.VALKEY_9, 2, 0)) {
             for (int i = 0; i < 100; i++) {
                 cluster.send(1, "SET", "{key}" + i, "value");

@@ -54,7 +54,7 @@ class UnconfirmedMembersTest {
     }
 
     @Test
-    void aMemberThatListsAStrangerDoesNotGiveThePasswordAway() {
+    void anAddressThatOnlyOneMemberListsGetsNoPassword() {
         RecordedNode stranger = stranger();
         int code = commands.execute("cluster", "check", nodes.get(0).address().hostAndPort());
         assertThat(nodes.subList(0, 5)).as(commands.said()).allMatch(RecordedNode::hasPassword);
@@ -75,7 +75,7 @@ class UnconfirmedMembersTest {
     }
 
     @Test
-    void oneServerThatNamesAddressesWhichNobodyElseKnowsReachesOneAtMost() {
+    void atMostOneOfTheAddressesThatOnlyOneServerListsGetsThePassword() {
         nodes.get(0).lists(nodes);
         nodes.subList(1, 6).forEach(node -> node.lists(List.of()));
         commands.execute("cluster", "check", nodes.get(0).address().hostAndPort());
@@ -84,7 +84,7 @@ class UnconfirmedMembersTest {
     }
 
     @Test
-    void theWindowAsksNoStrangerEither() {
+    void theWindowContactsNoUnconfirmedMemberEither() {
         RecordedNode stranger = stranger();
         ConnectionSettings settings =
                 ConnectionSettings.to("shop", List.of(nodes.get(0).address()));

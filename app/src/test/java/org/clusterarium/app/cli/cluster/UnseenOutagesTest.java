@@ -123,7 +123,7 @@ class UnseenOutagesTest {
     }
 
     @Test
-    void whoMayNotSeeWhetherWritesAreRefusedIsToldSo() {
+    void aUserWhoCannotSeeRefusedWritesIsInformed() {
         for (RedisProcess server : List.of(master, replica)) {
             said(server, "ACL", "SETUSER", "ann", "on", ">secret", "+ping", "+cluster|nodes", "+cluster|info", "+role");
         }

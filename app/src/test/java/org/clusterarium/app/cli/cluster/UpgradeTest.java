@@ -156,7 +156,7 @@ class UpgradeTest {
     }
 
     @Test
-    void thePlanSaysUntilWhenTheOldVersionCanComeBackAndWhatRunsAfterTheWayBack() {
+    void thePlanNamesTheLastPointOfRollbackAndTheVersionAfterIt() {
         String seed = servers.get(0).address().hostAndPort();
         commands.execute("cluster", "maintenance", "--node-by-node", "--dry-run", "--to-version", "8.0", seed);
         assertThat(commands.out())

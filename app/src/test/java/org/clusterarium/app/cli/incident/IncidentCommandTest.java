@@ -118,7 +118,7 @@ class IncidentCommandTest {
     }
 
     @Test
-    void whatIsNoLogIsNamed() throws IOException {
+    void aFileThatIsNoLogIsNamed() throws IOException {
         Path letter = Files.writeString(folder.resolve("letter.txt"), "Dear Sir or Madam,\n");
         assertThat(commands.execute("incident", "read", letter.toString(), "missing.log"))
                 .isEqualTo(1);

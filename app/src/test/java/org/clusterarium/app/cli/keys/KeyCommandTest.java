@@ -181,7 +181,7 @@ class KeyCommandTest {
     }
 
     @Test
-    void whatWouldHarmIsRefused() {
+    void harmfulEditsAreRefused() {
         start(TestServer.REDIS_7);
         send("SET", "a", "1");
         send("SET", "large", "x".repeat(2_000_000));

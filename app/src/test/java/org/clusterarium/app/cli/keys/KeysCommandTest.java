@@ -167,7 +167,7 @@ class KeysCommandTest {
     }
 
     @Test
-    void anEarlierFileOrReportTellsWhatHasGrown() throws IOException {
+    void anEarlierFileOrReportReportsWhatHasGrown() throws IOException {
         Path before = saved(100);
         Path now = saved(300);
         commands.execute("keys", "report", before.toString(), "--json");

@@ -91,7 +91,7 @@ class OperationCommandTest {
     }
 
     @Test
-    void serversThatCanMoveSlotsByThemselvesAreToldToAndThePreviewSaysSo() {
+    void serversWithAtomicMigrationUseItAndThePreviewSaysSo() {
         try (MigratingCluster cluster = new MigratingCluster(MigratingCluster.Kind.REDIS, 3)) {
             String seed = cluster.addresses().get(0).hostAndPort();
             String[] reshard = {

@@ -166,7 +166,7 @@ class WatchCommandTest {
     }
 
     @Test
-    void whatDoesNotArriveIsToldWithoutTheAddressOfTheWebhook() {
+    void aFailedNotificationIsReportedWithoutTheAddressOfTheWebhook() {
         assertThat(commands.execute(
                         "watch", "--test-notification", "--webhook", hook("/token"), "--notify-command", "exit 3"))
                 .isOne();
@@ -174,7 +174,7 @@ class WatchCommandTest {
     }
 
     @Test
-    void whatIsMissingOrInUseIsNamedWithTheWayOut() {
+    void missingFilesAndUsedPortsAreReportedWithAdvice() {
         assertThat(commands.execute("watch")).isOne();
         assertThat(commands.err()).contains("No connection is saved");
         assertThat(commands.execute(

@@ -36,7 +36,7 @@ class ConnectLimiterTest {
     }
 
     @Test
-    void whoWaitsWhenAllEndsIsTold() {
+    void waitingCallersAreNotifiedOnClose() {
         take("a", false);
         take("b", false);
         CompletableFuture<String> third = take("c", false);

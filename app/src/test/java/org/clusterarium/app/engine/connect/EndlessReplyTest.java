@@ -86,7 +86,7 @@ class EndlessReplyTest {
         "true, '*2000000000\r\n', '$20\r\n12345678901234567890\r\n'",
         "false, '*2000000000\r\n', '$20\r\n12345678901234567890\r\n'"
     })
-    void whoNeverEndsAnAnswerIsHungUpOn(boolean isBrief, String begin, String part) throws IOException {
+    void anEndlessReplyClosesTheConnection(boolean isBrief, String begin, String part) throws IOException {
         assertHungUpOn(isBrief, begin, part, false);
         assertHungUpOn(isBrief, begin, part, true);
     }
@@ -106,7 +106,7 @@ class EndlessReplyTest {
 
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
-    void whoSendsByteByByteDoesNotAnswer(boolean isBrief, boolean greets) throws IOException {
+    void aReplyThatTricklesCountsAsATimeout(boolean isBrief, boolean greets) throws IOException {
         GatewayLimits impatient = LIMITS.withCommandTimeout(Duration.ofMillis(200));
         try (Server server = Server.start("$1000000\r\n", "x", 10_000_000, greets);
                 ServerGateway gateway = gateway(isBrief, impatient)) {

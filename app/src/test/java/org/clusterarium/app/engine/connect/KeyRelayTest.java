@@ -139,14 +139,14 @@ class KeyRelayTest {
     }
 
     @Test
-    void keysThatNobodyListedStayAndAreTold() {
+    void unlistedKeysStayAndAreReported() {
         cluster.send(0, "MSET", "{c}1", "x", "{c}new", "y");
         assertThat(relay(load("{c}1"))).containsExactly(SlotRelay.KEYS_LEFT);
         assertThat(cluster.send(0, "GET", "{c}new")).isEqualTo(NodeReply.Text.of("y"));
     }
 
     @Test
-    void whatCannotGoStaysAndLeavesNothingBehind() {
+    void keysThatCannotMoveStayAndLeaveNoCopies() {
         cluster.send(0, "MSET", "{f}1", "x", "{f}2", "y");
         cluster.send(0, "MSET", "{g}small", "x", "{g}big", incompressible());
         SlotRelay.Load doubled = load("{f}1", "{f}2");
@@ -194,7 +194,7 @@ class KeyRelayTest {
     }
 
     @Test
-    void whoeverLosesTheSourceKnowsNothingOfWhatWasUnderWayAndBeginsNothingMore() {
+    void afterLosingTheSourcePendingKeysAreUnknownAndNoMoreAreSent() {
         SlotRelay.Load[] loads = loads("n", 100);
         try (TcpProxy proxy = TcpProxy.to(source())) {
             proxy.when("EXEC", proxy::close);
@@ -205,7 +205,7 @@ class KeyRelayTest {
     }
 
     @Test
-    void whoeverOnlyObservesOrIsNoStepOfAPlanRelaysNothing() {
+    void onlyAStepOfAPlanInOperateModeMayRelayKeys() {
         try (ServerGateway observer =
                 new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
             ClusterGateway steps = observer.forSteps();

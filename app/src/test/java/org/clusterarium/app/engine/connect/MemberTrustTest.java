@@ -45,7 +45,7 @@ class MemberTrustTest {
     }
 
     @Test
-    void whomMostMembersListGetsThePasswordAndWhomOneListsDoesNot() {
+    void aMemberGetsThePasswordOnlyIfMostMembersListIt() {
         trust.trustSeeds(List.of(node(1)));
         says(1, 2, 3, 4, 5);
         CompletableFuture<Void> second = ask(2);
@@ -109,7 +109,7 @@ class MemberTrustTest {
     }
 
     @Test
-    void aMasterThatNamesStrangersGivesThePasswordToOneAtMost() {
+    void atMostOneUnconfirmedReplicaOfAMasterGetsThePassword() {
         trust.trustSeeds(List.of(node(1)));
         servesAs(1, "data", 2, 3);
         assertThat(ask(2)).isCompleted();
@@ -155,7 +155,7 @@ class MemberTrustTest {
     }
 
     @Test
-    void whatOneMemberOfManyListsIsNotTakenForNamedByAPersonLater() {
+    void anAddressThatOneMemberListsNeverBecomesASeed() {
         trust.trustSeeds(List.of(node(1)));
         int[] all = IntStream.rangeClosed(1, 40).toArray();
         says(1, 2, 99);

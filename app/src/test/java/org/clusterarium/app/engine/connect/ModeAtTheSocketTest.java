@@ -157,7 +157,7 @@ class ModeAtTheSocketTest {
             "wait");
 
     @Test
-    void nothingButHarmlessCommandsLeaveAnObservingConnectionWhateverIsTried() {
+    void anObservingConnectionSendsOnlyHarmlessCommands() {
         Set<String> left = whatLeaves(ConnectionMode.OBSERVE);
         assertThat(left).isEqualTo(new TreeSet<>(HARMLESS));
     }

@@ -65,7 +65,7 @@ class RelayCommandsTest {
     }
 
     @Test
-    void slotsAreReleasedTogetherAndEachIsToldOf() throws IOException {
+    void slotsAreReleasedTogetherAndEachIsReported() throws IOException {
         CommandBuffer buffer = new CommandBuffer();
         RelayCommands.release(
                         new NodeId("0123456789".repeat(4)),
@@ -80,7 +80,7 @@ class RelayCommandsTest {
     }
 
     @Test
-    void onlyAWholeTransactionReleasesSlots() {
+    void onlyACompleteTransactionReleasesSlots() {
         assertThat(List.of(
                         new NodeReply.Nil(),
                         list(),
@@ -91,7 +91,7 @@ class RelayCommandsTest {
     }
 
     @Test
-    void recordsTellWhatTheServersCarryOut() {
+    void recordsReportWhatTheServersCarryOut() {
         NodeId owner = new NodeId("0123456789".repeat(4));
         NodeAddress node = NodeAddress.of("h", 7_000);
         SlotRelay relay = new SlotRelay(node, node, owner, List.of(LOAD, new SlotRelay.Load(8, bytes("x"))));

@@ -87,7 +87,7 @@ class SocketTransportTest {
     }
 
     @Test
-    void whatHoldsANodeUpComesOneByOneAndNothingAfterAnError() throws IOException {
+    void blockingCommandsAreSentOneByOneAndStopAtAnError() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
                 SocketTransport transport = transport()) {
             NodeAddress node = NodeAddress.of("127.0.0.1", server.getLocalPort());

@@ -71,7 +71,7 @@ public class SshTunnelTest {
     }
 
     @Test
-    void whoeverIsNotKnownGetsNoPasswordAndAWrongPasswordIsNamed(@TempDir Path folder) throws Exception {
+    void anUnknownHostGetsNoPasswordAndAWrongPasswordIsNamed(@TempDir Path folder) throws Exception {
         KeyPair hostKey = keyPair();
         try (SshServer server = server(0, hostKey, keyPair())) {
             Path known = knownHosts(folder, server.getPort(), hostKey);

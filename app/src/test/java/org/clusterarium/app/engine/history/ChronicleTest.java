@@ -66,7 +66,7 @@ class ChronicleTest {
     }
 
     @Test
-    void aFailoverDuringAGapIsToldWithTheGap() throws IOException {
+    void aFailoverDuringAGapIsReportedWithTheGap() throws IOException {
         store.put("shop", state(START, FIRST, SECOND));
         store.put("shop", state(START + 90 * MINUTE, SECOND, FIRST));
 
@@ -77,7 +77,7 @@ class ChronicleTest {
     }
 
     @Test
-    void serversThatCameBackWithoutKeysDuringAGapAreTold() throws IOException {
+    void serversThatCameBackWithoutKeysDuringAGapAreReported() throws IOException {
         long later = START + 90 * MINUTE;
         store.put("shop", polled(START, false, 5_000, Set.of()));
         store.put("shop", polled(later, false, 0, Set.of()));

@@ -112,7 +112,7 @@ class ForeignHistoryTest {
     }
 
     @Test
-    void aCollectorTellsThroughSshWhatItsFileHoldsUnderAnyName() throws Exception {
+    void aCollectorServesItsHistoryThroughSshUnderAnyName() throws Exception {
         KeyPair hostKey = SshTunnelTest.keyPair();
         try (CollectorServer collector = collector();
                 SshServer ssh = SshTunnelTest.server(0, hostKey, hostKey)) {
@@ -151,7 +151,7 @@ class ForeignHistoryTest {
     }
 
     @Test
-    void prometheusTellsFiguresOfTheCollectorAndOfExporters() throws Exception {
+    void figuresOfTheCollectorAndOfExportersAreReadFromPrometheus() throws Exception {
         int port = FreePorts.next(1);
         Process prometheus = prometheus(port);
         try {

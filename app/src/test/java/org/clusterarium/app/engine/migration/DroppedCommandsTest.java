@@ -134,7 +134,7 @@ class DroppedCommandsTest {
         "ACL DELUSER clusterarium-migration:, migrate OLD NEW --finish --reopen, still has clusterarium-migration:default",
         "ACL DELUSER clusterarium-migration$, migrate NEW OLD --resume --switch, still has clusterarium-migration."
     })
-    void whatFollowsASwitchIsCheckedToo(String dropped, String line, String reason) throws Exception {
+    void writesAfterASwitchAreCheckedToo(String dropped, String line, String reason) throws Exception {
         runDropping(dropped, SWITCH, line);
 
         assertThat(commands.said()).doesNotContain("[OK]").contains(reason);

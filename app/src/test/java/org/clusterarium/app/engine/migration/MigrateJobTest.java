@@ -214,7 +214,7 @@ class MigrateJobTest {
 
     @Test
     @DisabledOnOs(OS.WINDOWS)
-    void aRedirectThatFailsLeavesAWayBack() throws Exception {
+    void aSwitchCanBeUndoneAfterAFailedRedirect() throws Exception {
         try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
                 MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
             refused(

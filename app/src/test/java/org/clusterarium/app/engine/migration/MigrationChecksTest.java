@@ -164,7 +164,7 @@ class MigrationChecksTest {
 
     @ParameterizedTest
     @EnumSource(names = {"VALKEY_9", "REDIS_8_6"})
-    void fieldsThatExpireInTheTargetWhileWritesAreOnTheWayComeBackWhole(TestServer version) throws Exception {
+    void fieldsThatExpireInTheTargetWhileWritesArePendingAreRestored(TestServer version) throws Exception {
         try (MigrationServers source = MigrationServers.single(version);
                 MigrationServers target = MigrationServers.single(version);
                 Running running = new Running(migrations, source, target)) {

@@ -184,7 +184,7 @@ class MigrationRunTest {
 
     @Test
     @Tag("slow")
-    void aKeyThatExpiresInTheTargetWhileItsExtensionIsOnTheWayComesBackWhole() throws Exception {
+    void aKeyThatExpiresInTheTargetBeforeItsExtensionArrivesIsRestored() throws Exception {
         try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
                 MigrationServers target = MigrationServers.single(TestServer.REDIS_7);
                 Running running = new Running(folder, source, target)) {

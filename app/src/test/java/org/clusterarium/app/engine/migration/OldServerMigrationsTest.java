@@ -93,7 +93,7 @@ class OldServerMigrationsTest {
     }
 
     @Test
-    void scriptsThatComeAsTextNeedTheUsersWord() throws Exception {
+    void scriptsThatComeAsTextNeedTheUsersConsent() throws Exception {
         try (MigrationServers old = MigrationServers.single(TestServer.REDIS_6, "--lua-replicate-commands", "no");
                 MigrationServers young = MigrationServers.single(TestServer.REDIS_7)) {
             try (Running running = new Running(folder, old, young)) {

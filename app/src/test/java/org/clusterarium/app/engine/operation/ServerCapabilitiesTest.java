@@ -140,7 +140,7 @@ class ServerCapabilitiesTest {
     }
 
     @Test
-    void whoeverKeepsSilentIsNamedBeforeAnythingIsMoved() {
+    void aSilentServerIsNamedBeforeAnythingIsMoved() {
         assertThatThrownBy(() -> ask(TroubleKind.NO_ANSWER, 99))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining(TARGET.toString())

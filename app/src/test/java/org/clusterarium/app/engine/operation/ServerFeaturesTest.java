@@ -42,7 +42,7 @@ class ServerFeaturesTest {
     }
 
     @Test
-    void valkeyWithSeveralDatabasesMovesKeysOneByOneWhateverIsInThem() {
+    void valkeyWithSeveralDatabasesAlwaysMovesKeysOneByOne() {
         ServerFeatures one = asked(VALKEY + KEYS, "1");
         assertThat(driver(one, one)).isEqualTo(MoveDriver.MIGRATESLOTS);
         ServerFeatures several = asked(VALKEY + KEYS, "16");
@@ -96,7 +96,7 @@ class ServerFeaturesTest {
     }
 
     @Test
-    void whatIsNotToldIsTakenForHarmless() {
+    void unreportedFeaturesGetHarmlessDefaults() {
         NodeReply refused = new NodeReply.Error("NOPERM no permissions");
         ServerFeatures server = ServerFeatures.of(Collections.nCopies(ServerFeatures.QUESTIONS.size(), refused));
         assertThat(server).isEqualTo(ServerFeatures.UNKNOWN);

@@ -42,7 +42,7 @@ class ThrottleTest {
     }
 
     @Test
-    void whoIsWokenLateKeepsThePace() {
+    void aLateWakeUpDoesNotLowerThePace() {
         Throttle throttle = new Throttle();
         throttle.pace(new OperationPace(1_000), 0);
         long now = 0;

@@ -130,7 +130,7 @@ class LabBorderTest {
                 "redis-cli --cluster rebalance OWN --plan=FILE --cluster-simulate",
                 "redis-cli --cluster backup OWN FILE"
             })
-    void noCommandNamesFilesOrOtherWays(String line) {
+    void noCommandMayNameFilesOrOtherRoutes(String line) {
         assertThat(type(line)).contains(NOT_POSSIBLE);
         assertThat(folder.resolve("file")).doesNotExist();
         assertThat(other.visitors()).isZero();

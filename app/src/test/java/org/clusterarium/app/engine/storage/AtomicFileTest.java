@@ -21,7 +21,7 @@ class AtomicFileTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need special rights")
-    void whatALinkLeadsToIsReplacedAndNotTheLink() throws IOException {
+    void theTargetOfALinkIsReplacedAndNotTheLink() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "old");
         Path link = Files.createSymbolicLink(folder.resolve("link"), file);
         AtomicFile.write(link, TEXT);

@@ -38,7 +38,7 @@ class EventLogTest {
     }
 
     @Test
-    void whatHappenedIsThereForTheNextConnectionWhateverBecameOfTheFile() throws Exception {
+    void eventsReachTheNextConnectionEvenIfTheFileWasDamaged() throws Exception {
         TraceEvent silent = new TraceEvent.Answering(20 * SECOND, NODE, false);
         TraceEvent promoted = new TraceEvent.Promoted(28 * SECOND, NODE, NODE, 7);
         timeline.append(new TraceEvent.Answering(5 * SECOND, NODE, true));

@@ -31,7 +31,7 @@ class KnownServersTest {
     }
 
     @Test
-    void onlyARecentLookVouchesForAnAddress() {
+    void onlyARecentSurveyConfirmsAnAddress() {
         Path file = folder.resolve("servers.txt");
         Clock clock = Clock.fixed(Instant.ofEpochSecond(1_000_000), ZoneOffset.UTC);
         KnownServers known = new KnownServers(file, clock);

@@ -34,7 +34,7 @@ class ProcessLockTest {
     }
 
     @Test
-    void whoeverReadsTheJournalLeavesItLocked() throws IOException {
+    void readingTheJournalKeepsItsLock() throws IOException {
         Path journal = Files.writeString(folder.resolve("1.journal"), "a line\n");
         assertThat(JournalFile.isInUse(journal)).isFalse();
         try (JournalFile mine = JournalFile.reopen(journal)) {

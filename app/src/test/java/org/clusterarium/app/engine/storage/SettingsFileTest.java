@@ -54,7 +54,7 @@ class SettingsFileTest {
     Path folder;
 
     @Test
-    void whatWasSavedIsLoaded() throws IOException {
+    void savedSettingsAreLoaded() throws IOException {
         Path file = folder.resolve("deeper/settings.json");
         new SettingsFile(file).save(CHOSEN);
         assertThat(new SettingsFile(file).load()).isEqualTo(new SettingsFile.Loaded(CHOSEN, Optional.empty()));
@@ -89,7 +89,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void aMissingFileGivesTheDefaultsWithoutAWord() {
+    void aMissingFileGivesTheDefaultsWithoutAWarning() {
         assertThat(new SettingsFile(folder.resolve("none")).load())
                 .isEqualTo(new SettingsFile.Loaded(Settings.DEFAULT, Optional.empty()));
     }

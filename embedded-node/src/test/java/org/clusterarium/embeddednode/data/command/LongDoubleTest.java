@@ -26,7 +26,7 @@ class LongDoubleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "abc", "nan", "1e99999", "1 ", " 1", "1e999999999999"})
-    void whatIsNoNumberIsRefused(String text) {
+    void textThatIsNoNumberIsRefused(String text) {
         assertThatThrownBy(() -> LongDouble.parse(text)).hasMessage("ERR value is not a valid float");
     }
 }

@@ -29,7 +29,7 @@ class KeyspaceSnapshotTest {
     }
 
     @Test
-    void itTellsEveryKeyOnceAsItWasWhateverHappensMeanwhile() {
+    void everyKeyIsReturnedOnceWithItsOldValueDespiteLaterChanges() {
         NodeRandom random = new NodeRandom(7);
         for (int round = 0; round < 300; round++) {
             Databases keyspace = new Databases(DATABASES, round % 2 == 0, random::nextLong, new ConfigStore());
@@ -105,7 +105,7 @@ class KeyspaceSnapshotTest {
     }
 
     @Test
-    void keysWhoseTimeIsOverAreToldToo() {
+    void expiredKeysAreReturnedToo() {
         Databases keyspace = new Databases(1, false, new NodeRandom(1)::nextLong, new ConfigStore());
         keyspace.now(1000);
         Database db = keyspace.db(0);

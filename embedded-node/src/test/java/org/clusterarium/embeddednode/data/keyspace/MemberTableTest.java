@@ -56,7 +56,7 @@ class MemberTableTest {
     }
 
     @Test
-    void aScanReturnsEveryKeyThatIsThereAllTheTimeWhateverHappensBetween() {
+    void aScanReturnsEveryLastingKeyDespiteChangesBetweenCalls() {
         for (int round = 0; round < 50; round++) {
             db.clear();
             int stable = 1 + random.nextInt(500);
@@ -102,7 +102,7 @@ class MemberTableTest {
     }
 
     @Test
-    void expiredKeysGoInOrderOfTimeAndAreToldOnce() {
+    void expiredKeysGoInOrderOfTimeAndAreReportedOnce() {
         databases.now(1000);
         List<String> told = new ArrayList<>();
         databases.onExpired((number, name) -> told.add(new String(name, StandardCharsets.UTF_8)));

@@ -59,7 +59,7 @@ class AofFuzzTest {
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void damagedFilesAreReplayedAsFarAsTheyAreWholeOrRefused() throws IOException {
+    void damagedFilesAreReplayedUpToTheDamageOrRefused() throws IOException {
         Mutations mutations = new Mutations(29, files());
         Databases keyspace = new Databases(16, false, new NodeRandom(1)::nextLong, new ConfigStore());
         int[] refused = {0};

@@ -38,7 +38,7 @@ class DumpPayloadTest {
 
     @ParameterizedTest
     @MethodSource("collections")
-    void whatServersDumpIsReadAndSurvivesBeingWrittenHere(Vector vector) {
+    void dumpsOfRealServersAreReadAndWrittenAgain(Vector vector) {
         if (vector.key().startsWith("h:ttl")) {
             assertThatThrownBy(() -> value(vector.payload())).hasMessageContaining("whose fields expire");
             return;

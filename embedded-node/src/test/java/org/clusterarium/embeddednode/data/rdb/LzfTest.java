@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class LzfTest {
     @Test
-    void whatIsCompressedIsTheSameAfterDecompression() {
+    void compressedDataIsTheSameAfterDecompression() {
         NodeRandom random = new NodeRandom(3);
         LzfCompressor compressor = new LzfCompressor();
         int compressed = 0;

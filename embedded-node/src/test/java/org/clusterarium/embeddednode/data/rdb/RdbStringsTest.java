@@ -97,7 +97,7 @@ class RdbStringsTest {
     }
 
     @Test
-    void whatIsWrittenIsReadBackWithItsDatabasesAndExpiries() {
+    void writtenKeysAreReadBackWithTheirDatabasesAndExpiries() {
         NodeRandom random = new NodeRandom(11);
         RdbWriter writer = new RdbWriter(true);
         writer.aux("repl-id", "a".repeat(40));

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BusFrameDecoderTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 8, 9, 2256, 4096, 1_000_000})
-    void packetsComeOutWholeHoweverTheStreamIsSliced(int slice) {
+    void packetsAreDecodedFromAnySlicingOfTheStream(int slice) {
         Collection<byte[]> packets = CapturedPackets.all().values();
         ByteArrayOutputStream stream = new ByteArrayOutputStream();
         packets.forEach(stream::writeBytes);

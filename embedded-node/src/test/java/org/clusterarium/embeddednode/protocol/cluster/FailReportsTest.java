@@ -38,7 +38,7 @@ class FailReportsTest {
     }
 
     @Test
-    void reportsAreKeptAsLongAsTheyCountWhateverTheNodeTimeout() {
+    void reportsAreKeptWhileTheyCountWithAnyNodeTimeout() {
         for (long valid : new long[] {2_000, VALID, 200_000, 3_600_000}) {
             reports.add(1, NOW, valid);
             long now = NOW;

@@ -33,7 +33,7 @@ class FailoverTest {
     }
 
     @Test
-    void withANodeTimeoutOfHoursEveryNodeIsLookedAfter() {
+    void everyNodeIsStillPingedWithANodeTimeoutOfHours() {
         TestCluster cluster = TestCluster.formed(3, 0);
         TestMember member = cluster.get(0);
         QuietNodes quiet = member.core.state().quiet();
@@ -165,7 +165,7 @@ class FailoverTest {
     }
 
     @Test
-    void ofTwoReplicasTheOneWithMoreDataWins() {
+    void theReplicaWithMoreDataWins() {
         TestCluster cluster = TestCluster.formed(3, 6);
         TestMember behind = cluster.get(3);
         TestMember ahead = cluster.get(6);

@@ -23,7 +23,7 @@ class FormationTest {
     }
 
     @Test
-    void aHandshakeThatNobodyAnswersIsGivenUpAfterTheNodeTimeout() {
+    void anUnansweredHandshakeEndsAfterTheNodeTimeout() {
         TestCluster cluster = new TestCluster(1);
         TestMember lonely = cluster.get(0);
         lonely.cluster("MEET 127.0.0.99 7000");

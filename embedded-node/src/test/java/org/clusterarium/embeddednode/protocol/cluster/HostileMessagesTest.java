@@ -44,7 +44,7 @@ class HostileMessagesTest {
 
     @Test
     @Timeout(value = 60, unit = TimeUnit.SECONDS)
-    void nothingThatIsSaidBreaksTheTables() {
+    void noMessageCorruptsTheTables() {
         for (int i = 0; i < INPUTS; i++) {
             long link = -5000 - random.nextInt(LINKS);
             if (victim.core.links().link(link) == null) {

@@ -48,7 +48,7 @@ class ManualFailoverTest {
     }
 
     @Test
-    void theMasterTellsNoOffsetBeforeItsMigrateIsOver() {
+    void theMasterSendsNoOffsetBeforeItsMigrateIsOver() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember master = cluster.get(0);
         TestMember replica = cluster.get(3);
@@ -79,7 +79,7 @@ class ManualFailoverTest {
     }
 
     @Test
-    void takeoverNeedsNobody() {
+    void takeoverNeedsNoVotes() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember replica = cluster.get(3);
         List.of(0, 1, 2).forEach(i -> cluster.kill(cluster.get(i)));

@@ -57,7 +57,7 @@ class NodesConfTest {
     }
 
     @Test
-    void whoeverReadsItLaterFindsTheVotesThatWereSavedAndNoOthers() {
+    void aLaterReadFindsExactlyTheSavedVotes() {
         TestMember member = TestCluster.formed(3, 0).get(0);
         ClusterState state = member.core.state();
         state.lastVoteEpoch = 7;

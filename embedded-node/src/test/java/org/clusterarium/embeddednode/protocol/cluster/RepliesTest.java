@@ -75,7 +75,7 @@ class RepliesTest {
     }
 
     @Test
-    void slotsTellHostNames() {
+    void slotsReportHostNames() {
         TestMember member = like("hostname announced", "127.0.0.33", 14);
         assertThat(plain(member.cluster("SLOTS")))
                 .isEqualTo(captured("hostname announced", "127.0.0.33", "CLUSTER SLOTS")
@@ -209,7 +209,7 @@ class RepliesTest {
     }
 
     @Test
-    void aSlotWithoutOwnerAndAClusterThatIsDownAreToldApart() {
+    void aSlotWithoutOwnerAndAClusterThatIsDownAreDistinguished() {
         TestCluster cluster = new TestCluster(1);
         TestMember only = cluster.get(0);
         assertThat(only.ask("GET", "foo")).isEqualTo("-CLUSTERDOWN Hash slot not served\r\n");
@@ -222,7 +222,7 @@ class RepliesTest {
     }
 
     @Test
-    void resetHardLeavesAStrangerWithoutEpochs() {
+    void resetHardLeavesANewNodeWithoutEpochs() {
         TestCluster cluster = TestCluster.formed(3, 3);
         TestMember replica = cluster.get(3);
         String id = replica.id();

@@ -40,7 +40,7 @@ class ValkeyElectionTest {
     }
 
     @Test
-    void ofSeveralReplicasTheBestAsksAsSoonAsAllKnowOfTheFailure() {
+    void theBestReplicaAsksForVotesAsSoonAsAllKnowOfTheFailure() {
         TestCluster cluster = formed(3, 6);
         TestMember behind = cluster.get(3);
         TestMember ahead = cluster.get(6);
@@ -72,7 +72,7 @@ class ValkeyElectionTest {
     }
 
     @Test
-    void whoLosesAnEpochToAnotherShardAsksAgainAtOnce() {
+    void aReplicaThatLosesAnEpochToAnotherShardAsksAgainAtOnce() {
         TestCluster cluster = formed(5, 5);
         cluster.kill(cluster.get(0));
         cluster.kill(cluster.get(1));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class BacklogTest {
     @Test
-    void holdsTheLastBytesWhateverTheSlicing() {
+    void holdsTheLastBytesWithAnySlicing() {
         NodeRandom random = new NodeRandom(3);
         for (int round = 0; round < 200; round++) {
             int size = 1 + random.nextInt(20_000);

@@ -97,7 +97,7 @@ class MasterFollowerTest {
     }
 
     @Test
-    void aTransactionIsAppliedAsAWholeAndCountsOnlyThen() {
+    void aTransactionIsAppliedAtomicallyAndCountsOnlyThen() {
         FollowedMaster master = synchronised();
         byte[] begin = join(command("MULTI"), command("SET", "a", "1"));
         master.say(begin, 5);

@@ -65,7 +65,7 @@ class MasterSideTest {
     }
 
     @Test
-    void whatTheBacklogForgotNeedsAFullSynchronisation() {
+    void anOffsetBeforeTheBacklogNeedsAFullSynchronisation() {
         master.config.set(Directives.REPL_BACKLOG_SIZE, 16_384L);
         String id = attachFully();
         master.call(CLIENT, "SET", "k", "x".repeat(20_000));
@@ -147,7 +147,7 @@ class MasterSideTest {
     }
 
     @Test
-    void malformedReplconfIsRefusedInTheWordsOfRedis() {
+    void malformedReplconfGetsTheErrorsOfRedis() {
         master.connect(REPLICA);
         assertThat(master.call(REPLICA, "REPLCONF", "foo", "1"))
                 .isEqualTo("-ERR Unrecognized REPLCONF option: foo\r\n");

@@ -43,7 +43,7 @@ class BrowserPageTest {
     }
 
     @Test
-    void eachStepOfAFailoverIsToldAndExplained() {
+    void eachStepOfAFailoverIsReportedAndExplained() {
         open(CLUSTER);
         press("power-host01");
 
@@ -61,7 +61,7 @@ class BrowserPageTest {
     }
 
     @Test
-    void whereSentinelsDecideTheyAreDrawnAndVote() {
+    void sentinelsAreDrawnAndVote() {
         open(new LabOptions(3, 1, 2, 6379, 2_000, "redis-7.0", 3));
         assertThat(BrowserPage.still(900, 450, "en", true, true)).contains(">S1<", ">S3<");
         press("power-host01");

@@ -98,7 +98,7 @@ class StandInsTest {
     }
 
     @Test
-    void listenersOfFuturesAreToldInTheSameOrder() {
+    void listenersOfFuturesAreCalledInTheSameOrder() {
         List<Integer> told = new ArrayList<>();
         List<Integer> original = new ArrayList<>();
         CompletableFuture<String> mine = new CompletableFuture<>();

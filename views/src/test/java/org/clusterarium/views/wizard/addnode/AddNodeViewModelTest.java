@@ -43,7 +43,7 @@ class AddNodeViewModelTest {
     }
 
     @Test
-    void aLabProposesAJavaNodeAndTellsWhyItCannotStartOne() {
+    void aLabProposesAJavaNodeAndReportsWhyItCannotStartOne() {
         AddNodeViewModel request = bench.open(new AddNodeViewModel(Optional.empty(), Locale.ENGLISH));
         assertThat(request.source().get()).isEqualTo(AddNodeViewModel.Source.JAVA_NODE);
         assertThat(request.hosts().get())
@@ -69,7 +69,7 @@ class AddNodeViewModelTest {
     }
 
     @Test
-    void anAddressWhereNobodyAnswersIsToldBesideTheFieldAndThePageStays() {
+    void aSilentAddressIsReportedBesideTheFieldAndThePageStays() {
         AddNodeViewModel request = bench.open(make(WizardKind.ADD_NODE, Optional.empty(), AddNodeViewModel.class));
         request.source().set(AddNodeViewModel.Source.OWN_SERVER);
         bench.frame().next();

@@ -96,7 +96,7 @@ class ConnectViewModelTest {
     }
 
     @Test
-    void aFailureHasWordsAndNothingIsOpened() {
+    void aFailureIsExplainedAndNothingIsOpened() {
         dialog.openNew();
         dialog.seeds().set("localhost:6380");
         dialog.password().set("wrong");
@@ -115,7 +115,7 @@ class ConnectViewModelTest {
     }
 
     @Test
-    void whatCannotBeReadIsSaidAtOnce() {
+    void invalidInputIsReportedAtOnce() {
         dialog.openNew();
         dialog.test();
         assertThat(dialog.lines().get().get(0).text()).contains("at least one node");

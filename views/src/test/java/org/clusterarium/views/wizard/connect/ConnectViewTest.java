@@ -39,7 +39,7 @@ class ConnectViewTest {
 
     /** With TLS and a tunnel the form is higher than the window. */
     @Test
-    void whatATrialSaidIsInSightBelowALongForm() {
+    void theResultOfATestIsVisibleBelowALongForm() {
         ConnectView view =
                 FxStage.onFx(() -> new ConnectView(dialog, Messages.of(ConnectView.class, "Connect", Locale.ENGLISH)));
         Stage stage = FxStage.show(view, Theme.DARK, 1280, 660);

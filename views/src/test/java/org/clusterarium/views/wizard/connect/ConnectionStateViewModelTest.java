@@ -18,7 +18,7 @@ class ConnectionStateViewModelTest {
             moment, Messages.of(ConnectView.class, "Connect", Locale.ENGLISH), ZoneOffset.UTC);
 
     @Test
-    void whatIsStaleAndSinceWhenAndWhatTheUserLacksIsTold() {
+    void staleDataItsAgeAndMissingRightsAreShown() {
         moment.deployment().set(Optional.of(new SampleRemote(ConnectionLabel.PROD)));
         ConnectionStateViewModel.State state = model.state().get();
         assertThat(state.title()).isEqualTo("1 node of shop gives no usable answer.");

@@ -29,7 +29,7 @@ class ModeSwitchViewModelTest {
     }
 
     @Test
-    void othersAreSwitchedAtOnceAndAFailureIsTold() {
+    void othersAreSwitchedAtOnceAndAFailureIsReported() {
         SampleRemote test = new SampleRemote(ConnectionLabel.DEV);
         modeSwitch.request(test, ConnectionMode.OPERATE);
         assertThat(test.mode()).isEqualTo(ConnectionMode.OPERATE);

@@ -91,7 +91,7 @@ class CreateViewModelTest {
     }
 
     @Test
-    void tooFewServersAndThoseThatAreNotEmptyAreToldBesideTheField() {
+    void tooFewServersAndThoseThatAreNotEmptyAreReportedBesideTheField() {
         CreateViewModel request =
                 bench.open(new CreateViewModel(List.of(server(0).address()), Locale.ENGLISH));
         bench.frame().next();

@@ -24,7 +24,7 @@ class NewLabViewModelTest {
     }
 
     @Test
-    void whatWasChosenIsStartedAndKeptForTheNextTime() {
+    void theChosenLabIsStartedAndRemembered() {
         lab.kind().set(NewLab.Kind.SENTINELS);
         lab.simulated().set(true);
         lab.seed().set(7);
@@ -38,7 +38,7 @@ class NewLabViewModelTest {
     }
 
     @Test
-    void whoCancelsStartsNothing() {
+    void cancellingStartsNothing() {
         lab.open();
         lab.cancel();
 

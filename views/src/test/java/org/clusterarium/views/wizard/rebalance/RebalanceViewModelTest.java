@@ -14,7 +14,7 @@ class RebalanceViewModelTest {
     private final WizardBench bench = new WizardBench();
 
     @Test
-    void whatIsInBalanceNeedsNoPlanAndAWeightOfZeroDrains() {
+    void aBalancedClusterNeedsNoPlanAndAWeightOfZeroDrains() {
         RebalanceViewModel request = bench.open(make(WizardKind.REBALANCE, Optional.empty(), RebalanceViewModel.class));
         assertThat(bench.frame().currentPreview().get().draft()).isInstanceOf(WizardDraft.NoChange.class);
         request.shares().get().get(0).weight().set("0");

@@ -34,7 +34,7 @@ class RemoveNodeViewModelTest {
     }
 
     @Test
-    void whatIsChosenLastTimeIsChosenAgainAndBytesAreMeasuredOnlyThen() {
+    void theLastChoiceIsRememberedAndBytesAreMeasuredOnlyThen() {
         RemoveNodeViewModel request = bench.open(
                 make(WizardKind.REMOVE_NODE, Optional.of(SampleDeployment.HOST02_6381), RemoveNodeViewModel.class));
         assertThat(bench.operations().asked()).containsExactly("survey [SLOTS]");

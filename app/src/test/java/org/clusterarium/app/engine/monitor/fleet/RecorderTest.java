@@ -121,7 +121,7 @@ class RecorderTest {
     }
 
     @Test
-    void whatCannotBeWrittenIsToldOnceAndWrittenLater() throws IOException {
+    void aFailedWriteIsReportedOnceAndRepeatedLater() throws IOException {
         Path inTheWay = Files.createFile(folder.resolve("history"));
         try (Recorder recorder = recorder(open(start))) {
             Await.until("it complains", () -> !complaints.isEmpty());

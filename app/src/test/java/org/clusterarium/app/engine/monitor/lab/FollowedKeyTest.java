@@ -126,7 +126,7 @@ class FollowedKeyTest {
     }
 
     @Test
-    void theSentinelsFailoverOfAMasterThatIsCutOffIsTold() {
+    void theSentinelsFailoverOfAMasterThatIsCutOffIsReported() {
         lab = form(Scenario.of(new LabOptions(3, 1, 2, 6_379, 2_000, "redis-7.0", 3), 3));
         lab.inject(new Fault.Partition(List.of("host01")));
 
@@ -224,7 +224,7 @@ class FollowedKeyTest {
     }
 
     @Test
-    void theScenarioRepeatsTheWayOfTheKey() {
+    void theScenarioRepeatsThePathOfTheKey() {
         lab.runFor(1);
         KeyClient.send(lab, "SET hello 3");
         List<String> first = watch(6);

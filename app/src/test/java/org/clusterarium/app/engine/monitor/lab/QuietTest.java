@@ -12,7 +12,7 @@ class QuietTest {
     private final Quiet quiet = new Quiet(START);
 
     @Test
-    void aLabRestsOnlyIfNobodyTouchesItAndNothingHappens() {
+    void aLabRestsOnlyWithoutInputAndEvents() {
         assertThat(quiet.isAt(LATER)).as("somebody is there").isFalse();
         quiet.untouched(true);
         assertThat(quiet.isAt(LATER - 1)).as("just started").isFalse();

@@ -26,7 +26,7 @@ class StandbyRunTest {
     private final AtomicReference<Scenario> scenario = new AtomicReference<>(QUIET);
 
     @Test
-    void theRunIsWhereOneLooksAndHasSeenWhatHappened() {
+    void theStandbyRunFollowsTheMomentShownWithAllItsEvents() {
         try (StandbyRun standby = new StandbyRun(() -> CompletableFuture.completedFuture(scenario.get()))) {
             assertThat(awaitedAt(standby, QUIET, 7 * SECOND)).isEqualTo(7 * SECOND);
 
@@ -36,7 +36,7 @@ class StandbyRunTest {
     }
 
     @Test
-    void whoeverGoesBackInTimeGetsARunFromThere() {
+    void goingBackInTimeStartsARunFromThatMoment() {
         try (StandbyRun standby = new StandbyRun(() -> CompletableFuture.completedFuture(scenario.get()))) {
             await(standby, 12 * SECOND);
             assertThat(standby.take(QUIET, 9 * SECOND)).as("it is too old").isEmpty();
@@ -63,7 +63,7 @@ class StandbyRunTest {
 
     /** The window asks with every frame. */
     @Test
-    void whatFailedIsNotTriedAgain() {
+    void aFailedRunIsNotRepeated() {
         AtomicInteger asked = new AtomicInteger();
         try (StandbyRun standby = new StandbyRun(() -> {
             asked.incrementAndGet();

@@ -57,7 +57,7 @@ class TrueAvailabilityTest {
     private record Sample(long micros, String said, Set<String> written) {}
 
     @Test
-    void whatTheWindowSaysIsWhatAClientFinds() {
+    void sentencesAboutAvailabilityMatchTheWritesOfAClient() {
         Set<String> tried = new HashSet<>();
         for (long seed = 1; seed <= SEEDS; seed++) {
             List<Sample> samples = run(seed);

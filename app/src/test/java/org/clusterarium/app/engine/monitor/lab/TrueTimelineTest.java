@@ -47,7 +47,7 @@ class TrueTimelineTest {
 
     @ParameterizedTest(name = "{index}: seed {1}")
     @MethodSource("runs")
-    void theBarNeverLooksWellWhileNoNodeTakesAWrite(LabOptions options, long seed) {
+    void theBarIsNeverHealthyWhileNoNodeTakesAWrite(LabOptions options, long seed) {
         VirtualLab lab = VirtualLab.form(
                 new VirtualLab.Options("test", Scenario.of(options, seed).withWrites(50)));
         List<Sample> samples = play(lab, options, seed);

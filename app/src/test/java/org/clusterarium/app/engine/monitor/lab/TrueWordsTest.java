@@ -62,7 +62,7 @@ class TrueWordsTest {
     }
 
     @Test
-    void whileSentinelsWatchNobodyIsToldToPromoteByHand() {
+    void manualPromotionIsNotAdvisedWhileSentinelsWatch() {
         VirtualLab lab = form(LabOptions.SENTINELS);
         play(lab, new Fault.KillNode(lab.nodes().getFirst().id()), 1);
 

@@ -30,7 +30,7 @@ class HeartbeatTest {
     private final List<DeploymentSnapshot> polls = new CopyOnWriteArrayList<>();
 
     @Test
-    void heartbeatsReplacePollsAndStillTellWhenAServerStopped() {
+    void heartbeatsReplacePollsAndStillReportWhenAServerStopped() {
         try (TestDeployment cluster = TestDeployment.cluster(2, 0, "--cluster-node-timeout", "60000");
                 ServerGateway gateway = new ServerGateway(
                         ConnectionMode.OBSERVE,

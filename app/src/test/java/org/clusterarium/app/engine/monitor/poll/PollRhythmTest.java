@@ -10,7 +10,7 @@ class PollRhythmTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     @Test
-    void whatHappensInALabIsKnownWithoutAskingSoThatItMayRest() {
+    void aLabIsNotPolledWhileItRestsBecauseItReportsItsEvents() {
         assertThat(PollRhythm.LAB.interval(false, true, 6)).isGreaterThan(SECOND);
         assertThat(PollRhythm.LAB.interval(false, false, 6)).isEqualTo(SECOND);
         assertThat(PollRhythm.REMOTE.interval(false, true, 6)).isEqualTo(SECOND);

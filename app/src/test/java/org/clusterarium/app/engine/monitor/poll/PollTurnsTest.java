@@ -21,7 +21,7 @@ class PollTurnsTest {
     private final PollTurns turns = new PollTurns();
 
     @Test
-    void fewNodesTellEverythingInEveryRound() {
+    void aSmallClusterIsPolledCompletelyInEveryRound() {
         List<NodeAddress> nodes = nodes(PollRhythm.NODES_AT_FULL_PACE);
         for (int round = 1; round < 5; round++) {
             assertThat(turns.next(nodes, Set.copyOf(nodes), round * SECOND / 4))
@@ -66,7 +66,7 @@ class PollTurnsTest {
     }
 
     @Test
-    void whoDidNotAnswerIsAskedInEveryRoundAndAWitnessIsReplaced() {
+    void aSilentNodeIsAskedInEveryRoundAndAWitnessIsReplaced() {
         List<NodeAddress> nodes = nodes(CROWD);
         Set<NodeAddress> alive = new HashSet<>(nodes);
         List<NodeAddress> before = witnesses(alive, nodes);

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ConnectionTesterTest {
     @Test
-    void passwordsAndRightsAreToldApart() {
+    void passwordsAndRightsAreDistinguished() {
         try (RedisProcess open = RedisProcess.start();
                 RedisProcess closed = RedisProcess.start("--requirepass", "sesame")) {
             closedUser(closed);
@@ -54,7 +54,7 @@ class ConnectionTesterTest {
     }
 
     @Test
-    void ofASentinelWhoseServersRefuseTheLoginTheirReasonIsTold(@TempDir Path folder) throws IOException {
+    void aLoginThatTheServersOfASentinelRefuseIsReportedWithItsReason(@TempDir Path folder) throws IOException {
         try (RedisProcess open = RedisProcess.start()) {
             Path configuration = Files.writeString(
                     folder.resolve("sentinel.conf"),
@@ -68,7 +68,7 @@ class ConnectionTesterTest {
     }
 
     @Test
-    void whatIsNoServerIsNamed() throws IOException {
+    void anAddressThatIsNoServerIsNamed() throws IOException {
         NodeAddress nowhere = new NodeAddress("127.0.0.1", FreePorts.next(1), 0);
         assertThat(trouble(ConnectionSettings.to("t", List.of(nowhere)), SecretSupplier.NONE))
                 .contains(TroubleKind.REFUSED);

@@ -66,7 +66,7 @@ class RemoteSessionTest {
     }
 
     @Test
-    void aRestrictedUserSeesWhatItMayAndIsToldWhatIsMissing() {
+    void aRestrictedUserSeesAllowedDataAndItsMissingRights() {
         try (TestDeployment cluster = TestDeployment.cluster(2, 0)) {
             cluster.everywhere("ACL", "SETUSER", "looker", "on", ">sesame", "+cluster|slots", "+cluster|myid", "+ping");
             cluster.everywhere(

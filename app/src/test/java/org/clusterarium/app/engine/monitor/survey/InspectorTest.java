@@ -89,7 +89,7 @@ class InspectorTest {
     }
 
     @Test
-    void whereKeysOfOpenAndUnownedSlotsLieIsFoundAndWhoIsSilent() {
+    void keysOfOpenAndUnownedSlotsAndSilentNodesAreFound() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--cluster-require-full-coverage", "no");
                 ServerGateway gateway = observer()) {
             int slot = (int) ((NodeReply.Int) cluster.send(0, "CLUSTER", "KEYSLOT", "{3560}a")).value();
@@ -133,7 +133,7 @@ class InspectorTest {
 
     /** The server notes each refusal in its ACL log, and others watch how many there are. */
     @Test
-    void whoMayNotAskIsRefusedOnlyAFewTimes() {
+    void aDeniedCommandIsSentOnlyAFewTimes() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0);
                 ServerGateway gateway = observer()) {
             for (int server = 0; server < 3; server++) {
@@ -175,7 +175,7 @@ class InspectorTest {
     }
 
     @Test
-    void whatAServerKeepsAccountOfIsReadFromItsSlotStats() {
+    void slotFiguresAreReadFromSlotStatsIfTheServerHasThem() {
         NodeReply reply = new NodeReply.Array(List.of(new NodeReply.Array(List.of(
                 new NodeReply.Int(7),
                 new NodeReply.Array(Stream.of(

@@ -81,7 +81,7 @@ class SentinelSurveyTest {
 
     /** Anybody who may publish at a server can announce a Sentinel there. */
     @Test
-    void whoOnlyAnnouncesItselfAsASentinelGetsNoPassword() {
+    void anUnconfirmedSentinelGetsNoPassword() {
         gateway.trustOnly(List.of(NodeAddress.of("127.0.0.1", 1)));
         List<String> heard = Collections.synchronizedList(new ArrayList<>());
         RespServer.Failure closed = new RespServer.Failure("NOAUTH Authentication required.");

@@ -150,7 +150,7 @@ class SlotRoundTest {
     }
 
     @Test
-    void whoFallsSilentIsNotAskedForTheRest() {
+    void aNodeThatFallsSilentIsNotAskedForTheRemainingSlots() {
         AtomicLong asked = new AtomicLong();
         ClusterGateway silent = new ClusterGateway() {
             @Override
@@ -178,14 +178,14 @@ class SlotRoundTest {
     }
 
     @Test
-    void aServerThatKeepsNoAccountOfTrafficIsTold() {
+    void aServerThatKeepsNoAccountOfTrafficIsReported() {
         SlotReadings readings = round(new Accountant(false), Measure.TRAFFIC, List.of(new SlotRound.Owner(A, half(0))));
 
         assertThat(readings.gap()).contains(Gap.SWITCHED_OFF);
     }
 
     @Test
-    void mastersAreAskedInTurnsAndNobodyAfterTheLastLook() {
+    void mastersAreAskedInTurnsAndNoneAfterTheLastRound() {
         Accountant server = new Accountant(true);
         List<SlotRound.Owner> owners = List.of(new SlotRound.Owner(A, half(0)), new SlotRound.Owner(B, half(1)));
         SlotRound round = new SlotRound(new SlotBoard(Measure.KEYS), server, RequestPace.FREE, nowMicros::get);

@@ -122,7 +122,7 @@ class BackupFilesTest {
     }
 
     @Test
-    void oneFileIsAWholeBackupOnlyOutsideAClusterOrUnderAnotherName() throws IOException {
+    void oneFileIsACompleteBackupOnlyOutsideAClusterOrUnderAnotherName() throws IOException {
         save(FORMER, 7000);
         assertThatThrownBy(() -> new BackupFiles(folder).shards())
                 .as("the first of several shards")

@@ -151,7 +151,7 @@ class DataRestoreTest {
     }
 
     @Test
-    void whatWasStoppedCanBeRepeated() throws IOException {
+    void aStoppedRestoreCanBeRepeated() throws IOException {
         try (TestDeployment cluster = TestDeployment.cluster(MASTERS, 0)) {
             List<DataRestore> running = new ArrayList<>();
             DataSource data = disturbed((node, writer) -> running.getFirst().stop());

@@ -72,7 +72,7 @@ class NodeRightsTest {
     }
 
     @Test
-    void whoIsLimitedToADatabaseLacksAllRightsOnDataInTheOthers() {
+    void aUserLimitedToOneDatabaseLacksAllRightsOnDataInTheOthers() {
         NodeRights.Answer answer = ask(
                 List.of("cluster|setslot", "migrate", "select"),
                 List.of(0, 1),
@@ -82,7 +82,7 @@ class NodeRightsTest {
     }
 
     @Test
-    void whoMayChooseADatabaseMayStillDoNothingThere() {
+    void theRightToSelectADatabaseProvesNoRightsInIt() {
         NodeRights.Answer answer = ask(
                 List.of("cluster|setslot", "dump", "migrate", "select"),
                 List.of(0, 1, 2),
@@ -93,7 +93,7 @@ class NodeRightsTest {
     }
 
     @Test
-    void whoMayNotAskLearnsItFromAScriptInEachDatabase() {
+    void withoutAclDryrunAScriptChecksEachDatabase() {
         NodeRights.Answer answer = ask(
                 List.of("cluster|setslot", "migrate", "select"),
                 List.of(0, 1),
@@ -123,7 +123,7 @@ class NodeRightsTest {
     }
 
     @Test
-    void whoMayNotAskIsTriedByWhatDoesNoHarm() {
+    void withoutAclDryrunHarmlessCommandsTestTheRights() {
         NodeRights.Answer answer = ask(
                 List.of("cluster|setslot", "cluster|reset", "migrate"),
                 List.of(0),
@@ -149,7 +149,7 @@ class NodeRightsTest {
     }
 
     @Test
-    void whoMayNotAskLearnsThatAFailoverIsDenied() {
+    void withoutAclDryrunADeniedFailoverIsFound() {
         NodeRights.Answer answer = ask(
                 List.of("cluster|failover", "cluster|reset"),
                 List.of(0),

@@ -22,7 +22,7 @@ class PreflightTest {
     private static final String SLOTS = "0-16383";
 
     @Test
-    void slotsGoToNobodyWhomAnotherNodeStillRefuses() {
+    void slotsDoNotMoveToANodeThatAnotherStillBans() {
         NodeView owner = view(1, line(1, SLOTS), line(2, ""), line(3, ""));
         NodeView other = view(2, line(1, SLOTS), line(2, ""), line(3, ""));
         NodeView joined = view(3, line(1, SLOTS), line(2, ""), line(3, ""));

@@ -88,7 +88,7 @@ class RightsTest {
     }
 
     @Test
-    void whereServersMoveSlotsNobodyNeedsToMoveKeys() {
+    void atomicMigrationNeedsNoRightToMoveKeys() {
         PlanStep move = new PlanStep.MoveSlots(new SlotMove(SOURCE, TARGET, SLOTS));
         Set<String> byHand = Set.of("setslot", "migrate", "restore-asking");
         assertThatThrownBy(() -> require(new Server(false, byHand), "", move))
@@ -116,7 +116,7 @@ class RightsTest {
     }
 
     @Test
-    void serversThatDoNotTellAreTrusted() {
+    void serversThatDoNotReportRightsAreNotRefused() {
         assertThatCode(() -> require(
                         new Server(false, Set.of("WHOAMI", "DRYRUN", "shutdown")), "", new PlanStep.Shutdown(SOURCE)))
                 .doesNotThrowAnyException();

@@ -38,7 +38,7 @@ class JournalFileTest {
     }
 
     @Test
-    void whatAFullDiskDidNotTakeComesBeforeTheNextLine() throws IOException {
+    void aLineThatAFullDiskRefusedIsWrittenBeforeTheNext() throws IOException {
         try (JournalFile journal = journal()) {
             journal.append(new OperationEvent.Begun(0), 1);
             journal.appendLater(new OperationEvent.Stopped(0), 2);

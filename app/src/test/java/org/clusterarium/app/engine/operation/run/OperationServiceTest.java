@@ -61,7 +61,7 @@ class OperationServiceTest {
     private Path folder;
 
     @Test
-    void slotsMoveWithPauseAndResumeAndTheWayBackIsKnown() {
+    void slotsMoveWithPauseAndResumeAndCanBeMovedBack() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0);
                 RemoteSession session = open(cluster.addresses().subList(0, 1))) {
             fill(cluster);
@@ -112,7 +112,7 @@ class OperationServiceTest {
     }
 
     @Test
-    void aNodeJoinsAndLeavesAReplicaTakesOverAndStrangersAreRefused() {
+    void aNodeJoinsAndLeavesAReplicaTakesOverAndUnknownNodesAreRefused() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 1, "--repl-diskless-sync-delay", "0");
                 RedisProcess empty = RedisProcess.start("--cluster-enabled", "yes");
                 RedisProcess plain = RedisProcess.start();
@@ -168,7 +168,7 @@ class OperationServiceTest {
     }
 
     @Test
-    void whatADeadApplicationLeftIsFoundAndResumedRolledBackOrLeft() throws IOException {
+    void theOperationOfAKilledProgramIsFoundAndResumedRolledBackOrLeft() throws IOException {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0);
                 RemoteSession session = open(cluster.addresses())) {
             session.switchMode(ConnectionMode.OPERATE, "");

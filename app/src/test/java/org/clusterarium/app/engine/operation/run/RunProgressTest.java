@@ -27,7 +27,7 @@ class RunProgressTest {
     private final RunProgress progress = new RunProgress(() -> state, told::add);
 
     @Test
-    void legsThatFollowEachOtherByThemselvesAreToldAsOne() {
+    void legsThatFollowEachOtherByThemselvesAreReportedAsOne() {
         attempt(4, 0, 100);
         progress.carryOver();
         attempt(6, 4, 50);
@@ -38,7 +38,7 @@ class RunProgressTest {
     }
 
     @Test
-    void aLegThatAPersonAskedForIsToldByItself() {
+    void aLegThatAPersonAskedForIsReportedByItself() {
         attempt(4, 0, 100);
         progress.carryOver();
         progress.resetCarryOver();
@@ -48,7 +48,7 @@ class RunProgressTest {
     }
 
     @Test
-    void keysOfALegBeforeAreNotCountedAgainForOneThatToldNothing() {
+    void keysOfAnEarlierLegAreNotCountedAgainForALegWithoutProgress() {
         attempt(4, 0, 100);
         progress.attemptStarted();
         progress.attemptEnded();
@@ -56,7 +56,7 @@ class RunProgressTest {
     }
 
     @Test
-    void whatIsWaitedForIsToldOnce() {
+    void theReasonForWaitingIsReportedOnce() {
         Optional<Reason> successor = Optional.of(Reason.of(PlanObstacle.HEIR_MISSING, id(1)));
         progress.awaits(successor);
         assertThat(told).as("nothing has begun").isEmpty();

@@ -99,7 +99,7 @@ class ServerMoveTest {
 
     @ParameterizedTest
     @EnumSource
-    void whoComesBackAfterACrashFindsTheTaskAgain(Kind kind) throws IOException {
+    void theServersTaskIsFoundAgainAfterACrash(Kind kind) throws IOException {
         try (MigratingCluster cluster = new MigratingCluster(kind, 3);
                 RemoteSession session = open(cluster)) {
             Operations operations = operations(session);
@@ -143,7 +143,7 @@ class ServerMoveTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatTheServersGiveUpIsToldWithTheirReasonAndNoSlotHasMoved(Kind kind) {
+    void aTaskThatTheServersGiveUpIsReportedWithTheirReasonAndNoSlotHasMoved(Kind kind) {
         try (MigratingCluster cluster = new MigratingCluster(kind, 3);
                 RemoteSession session = open(cluster)) {
             Operations operations = operations(session);
@@ -179,7 +179,7 @@ class ServerMoveTest {
     }
 
     @Test
-    void aPauseDoesNotCancelWhatSomebodyElseBeganAtTheSource() {
+    void aPauseDoesNotCancelAnotherUsersTaskAtTheSource() {
         try (MigratingCluster cluster = new MigratingCluster(Kind.VALKEY, 3);
                 RemoteSession session = open(cluster)) {
             Operations operations = operations(session);

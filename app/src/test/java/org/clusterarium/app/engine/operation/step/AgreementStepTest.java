@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 class AgreementStepTest {
     @Test
-    void aMovedSlotThatNobodyClaimsGoesToItsNewOwnerAgain() {
+    void anUnclaimedMovedSlotIsAssignedToItsNewOwnerAgain() {
         try (TestDeployment cluster = TestDeployment.cluster(2, 0);
                 ServerGateway gateway =
                         new ServerGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {
@@ -58,7 +58,7 @@ class AgreementStepTest {
 
     /** The one MEET of a repair is lost on nodes that were told to forget the stranger a moment ago. */
     @Test
-    void membersMeetAStrangerUntilTheyKnowIt() {
+    void membersMeetANewNodeUntilTheyKnowIt() {
         try (TestDeployment cluster = TestDeployment.cluster(2, 0);
                 RedisProcess stranger = RedisProcess.start("--cluster-enabled", "yes");
                 ServerGateway gateway =
@@ -85,7 +85,7 @@ class AgreementStepTest {
 
     /** Gossip brings a dead node back to whoever had forgotten it long before the others. */
     @Test
-    void whoLearnsOfADepartedNodeAgainForgetsItAgain() {
+    void aNodeThatLearnsOfARemovedNodeForgetsItAgain() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 1);
                 ServerGateway gateway =
                         new ServerGateway(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.OPERATION)) {

@@ -52,7 +52,7 @@ class RequiredRightsTest {
     @EnumSource(
             value = Shape.class,
             names = {"CLUSTER", "REPLICATION"})
-    void whatStepsAskOfServersMayBeSentAndCanBeAskedFor(Shape shape) {
+    void everyCommandOfAStepIsAllowedAndItsRightCanBeChecked(Shape shape) {
         List<PlanStep> steps = WireNames.kinds(PlanStep.class).values().stream()
                 .map(kind -> (PlanStep) value(kind, 0))
                 .toList();

@@ -62,7 +62,7 @@ class WaitingStepsTest {
     }
 
     @Test
-    void afterSecondsItIsToldWhichNodeIsWaitedFor() {
+    void aLongWaitNamesTheAwaitedNode() {
         RunningStep step =
                 start(context(command -> new CompletableFuture<>(), NODES), new PlanStep.AwaitReturn(List.of(AWAY)));
         clock.pass(1);
