@@ -91,7 +91,7 @@ final class Caller {
     /** Guesses which replica sent a bare PING, which the application may also send. A waiting replica shows {@code handshake} in ROLE; its next command settles it. */
     private Optional<Server> replicaInHandshake() {
         return servers.stream()
-                .filter(one -> one.state() == Server.State.RUNNING && !one.equals(target))
+                .filter(one -> !one.equals(target) && one.isRunning())
                 .filter(one -> waitsForTarget(one.ask("ROLE").items()))
                 .filter(one -> handshakes.putIfAbsent(one, this) == null)
                 .findFirst();

@@ -83,6 +83,11 @@ final class Server {
         return state;
     }
 
+    /** Whether it runs. Waits for a {@link #start} that is under way, because a new replica can call its master before that returns. */
+    synchronized boolean isRunning() {
+        return state == State.RUNNING;
+    }
+
     /** Returns a test for whether the current process is still running at a later time. */
     BooleanSupplier sameProcessCheck() {
         ServerProcess now = process;
