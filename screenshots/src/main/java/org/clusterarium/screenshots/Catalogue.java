@@ -22,7 +22,7 @@ public final class Catalogue {
 
     private Catalogue() {}
 
-    /** In the order in which they are drawn. */
+    /** Returns all pictures, in the order in which they are drawn. */
     public static List<Picture> pictures() {
         FleetScene fleet = new FleetScene();
         return Stream.of(

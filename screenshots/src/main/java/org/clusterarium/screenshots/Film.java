@@ -58,7 +58,7 @@ final class Film {
     private final VirtualLab lab;
     private final Painter painter;
     private final Robot mouse;
-    /** As PNG: hundreds of whole pictures would not fit into memory. */
+    /** The frames as PNG, because hundreds of uncompressed pictures would not fit into memory. */
     private final List<byte[]> frames = new ArrayList<>();
 
     private Point2D pointer = new Point2D(640, 110);

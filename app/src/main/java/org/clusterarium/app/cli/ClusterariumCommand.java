@@ -165,7 +165,7 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
         return spec;
     }
 
-    /** Not a switch expression: Java would load the classes of all commands to verify that they have its type. */
+    /** Creates the command with this name. It is no switch expression, because Java would load the classes of all commands to verify their type. */
     private static Object command(String name) {
         Object command;
         switch (name) {

@@ -79,7 +79,7 @@ public record LessonPage(String name, Lesson english, Lesson chinese) {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Its lab right after the first experiment, as the gallery shows it. */
+    /** Returns the lesson's lab right after the first experiment, as the gallery shows it. */
     Moment preview() {
         VirtualLab lab = VirtualLab.form(new VirtualLab.Options(name, scenario().withWrites(FEW_WRITES)));
         english.pages().stream()

@@ -18,7 +18,7 @@ public final class Display {
 
     private Display() {}
 
-    /** On Linux a display is what X11 or Wayland announce; macOS and Windows are taken to have one. */
+    /** Whether a display exists. On Linux, X11 or Wayland must announce one; macOS and Windows are taken to have one. */
     public static boolean isPresent(Properties properties, Map<String, String> environment) {
         if ("1".equals(environment.get(HEADLESS_VARIABLE))
                 || Boolean.parseBoolean(properties.getProperty("java.awt.headless"))) {

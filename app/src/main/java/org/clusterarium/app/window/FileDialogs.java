@@ -12,7 +12,7 @@ interface FileDialogs {
 
     Optional<Path> toOpen(FileKind kind);
 
-    /** As {@link #toOpen}, for files that belong together. */
+    /** Asks the user to choose several files that belong together. */
     default List<Path> toOpenSeveral(FileKind kind) {
         return toOpen(kind).stream().toList();
     }

@@ -48,7 +48,7 @@ final class FilmFiles extends WindowFiles {
      * @param startMicros the first one
      */
     record Span(long startMicros, long endMicros) {
-        /** From a second before the last fault until now, but at most one minute. */
+        /** Returns the span from a second before the last fault until now, but at most one minute. */
         static Span of(Timeline timeline, long nowMicros) {
             Optional<FailoverStory> story = FailoverStory.latest(timeline, nowMicros);
             long start = story.map(known -> known.startMicros() - SECOND).orElse(nowMicros - TYPICAL_MICROS);

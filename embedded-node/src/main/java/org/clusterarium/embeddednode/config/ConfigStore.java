@@ -50,7 +50,7 @@ public final class ConfigStore implements NodeConfig {
         fileText = text;
     }
 
-    /** As {@link #rewritten(String, List, List)} for a server that is not a Sentinel. */
+    /** Returns the text for CONFIG REWRITE of a server that is no Sentinel; see {@link #rewritten(String, List, List)}. */
     public @Nullable String rewritten(String masterAddress, @Nullable List<String> userLines) {
         return rewritten(masterAddress, userLines, List.of());
     }

@@ -8,7 +8,7 @@ abstract class DirectiveType<T> {
     /** Parses the arguments. {@code earlier} is the value from earlier lines of the same file; null for the first line. */
     abstract T parse(List<String> arguments, @Nullable T earlier) throws ConfigException;
 
-    /** As CONFIG GET shows it. */
+    /** Formats a value as CONFIG GET shows it. */
     String show(T value) {
         return value.toString();
     }

@@ -22,7 +22,7 @@ public enum ServerVersion {
         this.redisVersion = redisVersion;
     }
 
-    /** As the configuration names it, e.g. {@code valkey-9.1}. */
+    /** Returns the name of this version in the configuration, such as {@code valkey-9.1}. */
     public String label() {
         return label;
     }

@@ -43,7 +43,7 @@ public final class Client {
     /** Unblocks the client from outside: with the given error, or as if timed out for null. Null if the block cannot be ended. */
     public @Nullable Consumer<@Nullable String> endBlock;
 
-    /** It sent MONITOR. */
+    /** Whether the client has sent MONITOR. */
     public boolean isMonitor;
 
     /** The commands queued since MULTI; null outside a transaction. */
@@ -97,7 +97,7 @@ public final class Client {
     /** Messages that follow the reply of the running command. */
     public final List<byte[]> pushes = new ArrayList<>();
 
-    /** Null unless it sent CLIENT TRACKING ON. */
+    /** The client's options of CLIENT TRACKING; null while tracking is off. */
     public @Nullable TrackingMode tracking;
 
     /** Whether the driver was asked to stop reading from this connection. */

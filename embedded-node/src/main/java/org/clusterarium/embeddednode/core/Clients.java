@@ -13,7 +13,7 @@ public interface Clients {
     /** Emits what is in the client's reply buffer; for replies written outside of the client's own command (WAIT, replication stream). */
     void flush(Client client);
 
-    /** As {@link #flush}, but at the end of the step, so that several messages leave together after the replies written before them. */
+    /** Sends a client's output at the end of the step, so that several messages leave together after the replies written before them. */
     void flushLater(Client client);
 
     /** Sends a message that no command has asked for. While a command of that client runs, the message waits for its reply. */

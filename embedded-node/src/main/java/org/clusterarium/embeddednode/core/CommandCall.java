@@ -44,7 +44,7 @@ public interface CommandCall {
     /** Keeps this call's changes from breaking WATCH, as for changes to stream consumer groups (no signalModifiedKey, t_stream.c). */
     void keepWatchers();
 
-    /** As {@link #keepWatchers()}, for one of its keys. */
+    /** Applies {@link #keepWatchers()} to one key of the command only. */
     void keepWatchers(byte[] key);
 
     /** Declares that the node will sleep this long for this call, which counts as its duration. */

@@ -68,14 +68,14 @@ public sealed interface Effect {
      */
     record BeginRdb(long image) implements Effect {}
 
-    /** As {@link BeginRdb} for an image that will be the base of the AOF: an RDB image or commands. */
+    /** Begins the image that will be the base of the AOF: an RDB image or commands. See {@link BeginRdb}. */
     record BeginAof(long image, boolean asRdb, AofIncrement increment) implements Effect {}
 
     /** Where {@link AppendAof} writes once a new AOF base has been started. */
     enum AofIncrement {
-        /** To a new increment of the current AOF, which stays valid whether or not the new base is completed. */
+        /** Writes go to a new increment of the current AOF, which stays valid whether or not the new base is completed. */
         CONTINUED,
-        /** To an increment that replaces the current AOF together with the new base, and is discarded if the base is not completed. */
+        /** Writes go to an increment that replaces the current AOF together with the new base. It is discarded if the base is not completed. */
         AFTERWARDS,
         /** Nothing is appended: only the base changes. */
         NONE

@@ -66,7 +66,7 @@ public interface NodeEnvironment extends ServerEnvironment {
         return new NodeNumbers();
     }
 
-    /** Null when {@code cluster-enabled no}. */
+    /** Returns the cluster part of the node; null with {@code cluster-enabled no}. */
     @Nullable
     ClusterService cluster();
 }

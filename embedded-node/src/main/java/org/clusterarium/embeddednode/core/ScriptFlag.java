@@ -13,7 +13,7 @@ public enum ScriptFlag {
 
     private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-    /** As scripts write it, e.g. {@code no-writes}. */
+    /** Returns the flag as scripts write it, such as {@code no-writes}. */
     public String word() {
         return word;
     }

@@ -17,12 +17,12 @@ public final class TrackingMode {
     public boolean optIn;
     public boolean optOut;
 
-    /** It wants no messages about its own changes. */
+    /** Whether the client wants no messages about its own changes. */
     public boolean noLoop;
 
     /** CLIENT CACHING was sent: the next command is the exception of OPTIN or OPTOUT. */
     public boolean exception;
 
-    /** Its prefixes in broadcast mode, each with the keys that have changed in this step. */
+    /** The client's prefixes in broadcast mode, each with the keys that have changed in this step. */
     public final Map<byte[], Set<byte[]>> prefixes = new TreeMap<>(Arrays::compareUnsigned);
 }

@@ -93,7 +93,7 @@ public final class EmbeddedNode implements AutoCloseable {
         return ThreadLocalRandom.current().nextLong() ^ ProcessHandle.current().pid() << 32;
     }
 
-    /** As {@link #start(ConfigStore, NodeTap)}, with all start parameters. */
+    /** Starts a node with all start parameters. See {@link #start(ConfigStore, NodeTap)}. */
     public static EmbeddedNode start(Start start) throws NodeStartException {
         String name = "node-" + Directives.TLS.anyPort(start.config());
         IoEventLoopGroup group =

@@ -22,7 +22,7 @@ final class Coroutine extends Numbered {
 
     final Closure body;
 
-    /** Its own innermost frame while it is suspended, that of its resumer while it runs. */
+    /** The coroutine's innermost frame while it is suspended, and that of its resumer while it runs. */
     @Nullable
     Frame savedFrame;
 

@@ -13,7 +13,7 @@ record Printf(String flags, int width, int precision) {
     private static final int DEFAULT_PRECISION = 6;
     private static final int LOWEST_PLAIN_EXPONENT = -4;
 
-    /** As {@code %.Ng}; with {@code keepZeros} as {@code %#.Ng}. */
+    /** Formats a number as C's {@code %.Ng} does, or with {@code keepZeros} as {@code %#.Ng}. */
     static String general(double number, int digits, boolean keepZeros) {
         if (!Double.isFinite(number)) {
             return Double.isNaN(number) ? "-nan" : number > 0 ? "inf" : "-inf";

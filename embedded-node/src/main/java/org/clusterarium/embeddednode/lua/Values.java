@@ -44,7 +44,7 @@ final class Values {
         return value instanceof LuaNumber ? string(text(value.todouble())) : null;
     }
 
-    /** As {@code %.14g}. */
+    /** Formats a number as C's {@code %.14g} does. */
     static String text(double number) {
         return Printf.general(number, DIGITS, false);
     }
@@ -63,7 +63,7 @@ final class Values {
                 : parse(text(string).strip());
     }
 
-    /** As strtod, for the whole text. */
+    /** Parses the whole text as C's strtod does; null if it is no number. */
     static @Nullable LuaNumber parse(String text) {
         if (DECIMAL.matcher(text).matches()) {
             return LuaValue.valueOf(Double.parseDouble(text));

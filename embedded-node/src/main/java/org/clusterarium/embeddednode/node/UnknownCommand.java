@@ -43,7 +43,7 @@ final class UnknownCommand {
         return text.toByteArray();
     }
 
-    /** As C's {@code %.*s}: ends at a NUL byte. */
+    /** Appends at most so many bytes, and stops at a NUL byte, as C's {@code %.*s} does. */
     private static void shorten(ByteArrayOutputStream text, byte[] bytes, int maxBytes) {
         for (int i = 0; i < bytes.length && i < maxBytes && bytes[i] != 0; i++) {
             text.write(bytes[i]);

@@ -99,7 +99,7 @@ public final class DoubleText {
         return number.length == 0 ? 0 : parse(lowerCase(number));
     }
 
-    /** Like {@link #lenient} from offset 0, but also returns NaN on overflow or underflow. */
+    /** Parses a number as {@link #lenient} does from offset 0, but also returns NaN on overflow or underflow. */
     public static double lenientInRange(byte[] text) {
         byte[] number = cText(text, 0);
         return number.length == 0 ? 0 : exact(number);
@@ -139,7 +139,7 @@ public final class DoubleText {
         return Double.NaN;
     }
 
-    /** As {@code %.Nf}; not for NaN. */
+    /** Formats a number as C's {@code %.Nf} does. The value must not be NaN. */
     public static String fixed(double value, int decimals) {
         return Double.isInfinite(value)
                 ? of(value)

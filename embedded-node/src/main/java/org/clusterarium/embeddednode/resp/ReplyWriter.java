@@ -99,7 +99,7 @@ public final class ReplyWriter {
         line('-', text.replace('\r', ' ').replace('\n', ' '));
     }
 
-    /** As {@link #error(String)}, for texts with bytes of the client in them. */
+    /** Writes an error reply whose text contains bytes of the client. */
     public void error(byte[] text) {
         ensure(text.length + 3);
         buffer[length++] = '-';
@@ -147,7 +147,7 @@ public final class ReplyWriter {
         bulk(value);
     }
 
-    /** As {@link #field(String, String)}, for a value that may be any bytes. */
+    /** Writes a field of a map whose value may be any bytes. */
     public void field(String name, byte[] value) {
         bulk(name);
         bulk(value);

@@ -30,7 +30,7 @@ public final class RequestDecoder {
     private static final int KEPT_BUFFER = 64 * 1024;
     private static final int NONE = -1;
     private static final long UNREADABLE = Long.MIN_VALUE;
-    /** So many digits always fit into an int. */
+    /** A number with at most this many digits always fits into an int. */
     private static final int SHORT_NUMBER = 9;
 
     private static final byte[] NOTHING = {};

@@ -63,7 +63,7 @@ public sealed interface Finding
         ERROR,
         /** Clients can work, but the next failure may end that. */
         WARNING,
-        /** It could be better. */
+        /** The deployment works, but could be better. */
         NOTE
     }
 
@@ -83,7 +83,7 @@ public sealed interface Finding
         CONFIGURE,
         /** A person must look at the node or the network. */
         REPAIR,
-        /** It resolves itself; investigate only if it persists. */
+        /** The finding resolves itself; investigate only if it persists. */
         WAIT
     }
 }

@@ -80,7 +80,7 @@ public final class Membership {
         return members.contains(node);
     }
 
-    /** In order of id. */
+    /** Returns the members, in order of id. */
     public List<NodeId> members() {
         return List.copyOf(members);
     }

@@ -43,7 +43,7 @@ public final class ReplicaSettingCheck {
         return check.findings;
     }
 
-    /** After failovers, each server of a shard may have to follow each other one. */
+    /** Checks that each server of a shard could log in to each other one. After failovers, any of them may be the master. */
     private void checkLogins(List<NodeId> shard) {
         for (NodeId node : shard) {
             List<NodeId> refusing = shard.stream()

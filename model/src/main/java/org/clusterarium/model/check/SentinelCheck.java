@@ -417,7 +417,7 @@ public final class SentinelCheck {
         return AddressId.of(server.address());
     }
 
-    /** As {@link SentinelReport#key}. Before Redis 6.2, a Sentinel does not tell its own id, though the others list it. */
+    /** Returns the Sentinel's {@link SentinelReport#key}. Before Redis 6.2, a Sentinel does not report its own id, though the others list it. */
     private NodeId sentinelId(InstanceReport sentinel) {
         boolean isNameless = answering.containsKey(AddressId.of(sentinel.address()));
         return !isNameless && NodeId.isValid(sentinel.id())

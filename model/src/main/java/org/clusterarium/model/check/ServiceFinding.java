@@ -72,7 +72,7 @@ public sealed interface ServiceFinding extends Finding {
         }
     }
 
-    /** As {@link ReadOnly}, but these masters have refused a write within the last minute. */
+    /** These masters are {@link ReadOnly}, and have refused a write within the last minute. */
     @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
     @WireName("WritesDenied")
     record WritesDenied(List<NodeId> masters) implements ServiceFinding {

@@ -23,9 +23,9 @@ public sealed interface Situation {
     record Split(NodeId older, NodeId newer, SlotSet slots, Writes writes) implements Situation {
         /** What is known about the writes that the older master gets. */
         public enum Writes {
-            /** It accepts them. */
+            /** The older master accepts writes. */
             ACCEPTED,
-            /** It has noticed that it reaches no majority, and refuses them. */
+            /** The older master has noticed that it reaches no majority, and refuses writes. */
             REFUSED,
             /** Some node refuses commands, as a master does for two seconds after its start. */
             UNKNOWN

@@ -20,7 +20,7 @@ public final class CommandTable {
     public static final List<NodeCommand> QUERIES =
             List.of(NodeCommand.of("COMMAND"), NodeCommand.of("COMMAND", "DOCS"));
 
-    /** Before the server has answered. */
+    /** The table to use before the server has answered COMMAND. */
     public static final CommandTable EMPTY = new CommandTable(Map.of(), KeyPositions.NONE);
 
     private static final int FLAGS = 2;

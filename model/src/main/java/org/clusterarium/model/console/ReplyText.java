@@ -19,7 +19,7 @@ public final class ReplyText {
         return text(reply, NodeReply.Text::utf8);
     }
 
-    /** Like {@link #of}, but leaves the text unchanged, for use in JSON. */
+    /** Formats a reply as {@link #of} does, but leaves its text unchanged, for use in JSON. */
     public static String exact(NodeReply reply) {
         return text(reply, NodeReply.Text::exact);
     }

@@ -240,7 +240,7 @@ public final class CommandPolicy {
         return isShort || isGreeting(command) ? ReplyBound.QUESTION : ReplyBound.DATA;
     }
 
-    /** These commands begin each connection, so any program that listens on the port can answer them. */
+    /** Whether a command is one of those that begin each connection. Any program that listens on the port can answer them. */
     private static boolean isGreeting(NodeCommand command) {
         return command.name().equals("AUTH")
                 || command.name().equals("HELLO")

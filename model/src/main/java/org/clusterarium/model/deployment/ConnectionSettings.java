@@ -41,7 +41,7 @@ public record ConnectionSettings(
         lastKnown = lastKnown.stream().distinct().limit(LAST_KNOWN).toList();
     }
 
-    /** Without an allowance, and in no group. */
+    /** Creates settings without accepted risks or announced maintenance, and in no group. */
     public ConnectionSettings(
             String name,
             ConnectionLabel label,
@@ -132,7 +132,7 @@ public record ConnectionSettings(
         public enum Verification {
             /** The certificate chain and the host name. */
             FULL,
-            /** Only the certificate chain, as redis-cli does. */
+            /** Verifies only the certificate chain, as redis-cli does. */
             CHAIN,
             /** Nothing: any server would be accepted. */
             NOTHING

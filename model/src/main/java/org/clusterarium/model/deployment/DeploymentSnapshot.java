@@ -50,7 +50,7 @@ public record DeploymentSnapshot(
         links = Map.copyOf(links);
     }
 
-    /** Without bus connections. */
+    /** Creates a snapshot without bus connections. */
     public DeploymentSnapshot(
             long timeMicros,
             ClusterTopology topology,
@@ -62,7 +62,7 @@ public record DeploymentSnapshot(
         this(timeMicros, topology, hosts, nodes, health, probe, views, Map.of(), SentinelReports.EMPTY);
     }
 
-    /** Without the views of single nodes. */
+    /** Creates a snapshot without the views of single nodes. */
     public DeploymentSnapshot(
             long timeMicros,
             ClusterTopology topology,

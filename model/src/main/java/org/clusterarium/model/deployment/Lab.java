@@ -31,7 +31,7 @@ public interface Lab {
         return CompletableFuture.failedFuture(new IllegalStateException("This lab starts no further nodes"));
     }
 
-    /** As {@link #startNode}, for a Sentinel that watches nothing yet. Only a lab with Sentinels starts one. */
+    /** Starts a Sentinel that watches nothing yet, as {@link #startNode} starts a server. Only a lab with Sentinels can do that. */
     default CompletionStage<NodeAddress> startSentinel(String host) {
         return CompletableFuture.failedFuture(new IllegalStateException("This lab starts no further Sentinels"));
     }

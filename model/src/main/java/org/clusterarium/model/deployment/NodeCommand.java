@@ -299,7 +299,7 @@ public final class NodeCommand {
             return (type + Long.toString(number) + "\r\n").getBytes(StandardCharsets.US_ASCII);
         }
 
-        /** All that was added. */
+        /** Returns all bytes that were added. */
         byte[] toBytes() {
             return Arrays.copyOf(bytes, length);
         }

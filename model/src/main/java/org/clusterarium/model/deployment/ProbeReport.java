@@ -31,7 +31,7 @@ public record ProbeReport(
         targets = List.copyOf(targets);
     }
 
-    /** Without the servers that the writes went to. */
+    /** Creates a report that does not name the servers that the writes went to. */
     public ProbeReport(long acknowledged, long refused, OptionalLong lost, List<Outage> outages) {
         this(acknowledged, refused, lost, outages, List.of());
     }
@@ -72,7 +72,7 @@ public record ProbeReport(
      * @param toMicros the first acknowledged write after it; empty while it lasts
      */
     public record Interruption(SlotSet slots, long fromMicros, OptionalLong toMicros) {
-        /** Its length in microseconds, up to {@code nowMicros} if it lasts. Never negative. */
+        /** Returns the length in microseconds, up to {@code nowMicros} if the outage lasts. Never negative. */
         public long micros(long nowMicros) {
             return Math.max(0, toMicros.orElse(nowMicros) - fromMicros);
         }

@@ -243,7 +243,7 @@ public final class RespReader {
         QUESTION(16, 1, 256 << 10),
         /** The bound for replies that may hold keys and values: servers accept values of 512 MiB (proto-max-bulk-len). */
         DATA(640, 16, 16 << 10),
-        /** For commands of a replication stream, which the master has carried out already. */
+        /** The limits for commands of a replication stream, which the master has carried out already. */
         STREAM(Integer.MAX_VALUE, Integer.MAX_VALUE >> 20, 1);
 
         private final int mebibytes;

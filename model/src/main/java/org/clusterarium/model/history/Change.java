@@ -49,7 +49,7 @@ public sealed interface Change {
     @WireName("ShardEmptied")
     record ShardEmptied(long fromMicros, long toMicros, NodeAddress master, long keys) implements Change {}
 
-    /** So many slots went to other shards. */
+    /** This number of slots went to other shards. */
     @WireName("SlotsMoved")
     record SlotsMoved(long fromMicros, long toMicros, int slots) implements Change {}
 }

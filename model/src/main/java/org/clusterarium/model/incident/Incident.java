@@ -81,7 +81,7 @@ public record Incident(
                 .map(IncidentFact.Lasting.class::cast);
     }
 
-    /** Not every outage does: two masters of one data set both accept writes. */
+    /** Whether a finding means that writes are refused. That is not so in every outage: two masters of one data set both accept writes. */
     private static boolean refusesWrites(Finding finding) {
         return switch (finding) {
             case SlotFinding.SlotsOfFailedOwner slots -> true;

@@ -97,7 +97,7 @@ final class NodeSymptoms {
         }
     }
 
-    /** Only replicas of a lost master count: a planned failover is no incident. */
+    /** Records the replicas that have replaced a lost master. A planned failover is no incident, and is left out. */
     private void noteTakeovers(PollResult now, long changeMicros) {
         successors.values().removeIf(master -> !lost.containsKey(master));
         for (ClusterNode node : now.topology().masters()) {

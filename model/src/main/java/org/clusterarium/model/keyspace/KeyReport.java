@@ -40,7 +40,7 @@ public record KeyReport(
                 KeyGroup.folded(prefixes, names(before.prefixes), before.minListedBytes()));
     }
 
-    /** Those of the largest keys that are in a slot. */
+    /** Returns those of the largest keys that are in this slot. */
     public List<LargeKey> largestIn(String slot) {
         return largest.stream()
                 .filter(key -> Integer.toString(key.slot()).equals(slot))

@@ -19,7 +19,7 @@ public final class KeyTally {
     private static final int LIFETIMES = Lifetime.values().length;
     private static final int SIZES = Long.SIZE;
 
-    /** By type, lifetime and the number of bits that the size has. */
+    /** The sums by type, lifetime and the number of bits of the size. */
     private final Sums kinds = new Sums(TYPES * LIFETIMES * SIZES);
 
     private final Sums slots = new Sums(HashSlot.COUNT);

@@ -8,7 +8,7 @@ public enum KeyType {
     SORTED_SET,
     HASH,
     STREAM,
-    /** Since Redis 8.8. */
+    /** The array type, since Redis 8.8. */
     ARRAY,
     /** A type of a module, or one that is newer than this program. */
     MODULE;

@@ -81,7 +81,7 @@ public record Inventory(
         return memory.stream().mapToLong(Memory::dataBytes).sum();
     }
 
-    /** Such as {@code Valkey 9.1.2}; several are separated by commas. */
+    /** Returns the products and versions, such as {@code Valkey 9.1.2}; several are separated by commas. */
     public String products() {
         return versions.stream().map(ReportedVersion::toString).distinct().collect(Collectors.joining(", "));
     }

@@ -275,7 +275,7 @@ public final class MemberViews {
                     .count();
         }
 
-        /** In one view a slot has one owner at most. */
+        /** Counts the slots that have an owner in a node's view. In one view a slot has one owner at most. */
         private static int slotsWithOwner(NodeObservation observation) {
             return observation.view().nodes().stream()
                     .mapToInt(node -> node.slots().size())

@@ -60,7 +60,7 @@ public final class ProviderReplicas {
                 .toCompletableFuture();
     }
 
-    /** Their announced addresses. */
+    /** Returns the announced addresses of the replicas that were found. */
     public List<NodeAddress> all() {
         return List.copyOf(found);
     }

@@ -45,7 +45,7 @@ public final class SnapshotAssembler {
         return assemble(previous, answered, around, timeMicros, new OwnViews(previous.views()));
     }
 
-    /** With a cache of parsed views, for pollers. */
+    /** Assembles a snapshot with a cache of parsed views, as pollers need it. */
     public static DeploymentSnapshot assemble(
             DeploymentSnapshot previous,
             List<NodeObservation> answered,

@@ -18,7 +18,7 @@ public record OperationPace(long keysPerSecond, int slotsPerSecond) {
     /** How often per second the slot map changes while the slot rate is limited. */
     private static final int STEPS_PER_SECOND = 5;
 
-    /** Without a limit of slots. */
+    /** Creates a pace that limits keys, but not slots. */
     public OperationPace(long keysPerSecond) {
         this(keysPerSecond, 0);
     }

@@ -156,7 +156,7 @@ public final class OperationState {
                 .toList();
     }
 
-    /** Those {@link #checks} which say that a new value is not in the configuration file of some nodes. */
+    /** Returns those {@link #checks} which say that a new value is not in the configuration file of some nodes. */
     public List<Reason> unsaved() {
         return checks().stream()
                 .filter(check -> check.what() == PlanObstacle.CHECKED_NO_REWRITE
@@ -371,7 +371,7 @@ public final class OperationState {
 
     /** How far a step is. */
     public enum StepStatus {
-        /** Not begun, or stopped at a safe point. */
+        /** The step has not begun, or has stopped at a safe point. */
         PENDING,
         /** Under way. */
         BEGUN,

@@ -175,7 +175,7 @@ public final class ClusterNodesParser {
         private final Map<String, ClusterNode> known = new HashMap<>();
         private int characters;
 
-        /** As {@link ClusterNodesParser#parse(String)}. */
+        /** Parses a reply to CLUSTER NODES, as {@link ClusterNodesParser#parse(String)} does. */
         public synchronized ClusterTopology parse(String reply) {
             return ClusterNodesParser.parse(reply, this::line);
         }

@@ -34,7 +34,7 @@ public record InfoReply(Map<String, String> fields) {
         return Optional.ofNullable(fields.get(name));
     }
 
-    /** Empty if the field is missing or is no whole number. */
+    /** Returns a field as an integer; empty if it is missing or is no whole number. */
     public OptionalLong number(String name) {
         return parseWhole(fields.getOrDefault(name, ""));
     }
@@ -47,7 +47,7 @@ public record InfoReply(Map<String, String> fields) {
         }
     }
 
-    /** Empty if the field is missing or is no number. */
+    /** Returns a field as a decimal number; empty if it is missing or is no number. */
     public OptionalDouble decimal(String name) {
         try {
             String value = fields.get(name);

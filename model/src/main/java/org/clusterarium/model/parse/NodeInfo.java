@@ -168,7 +168,7 @@ public record NodeInfo(
             return all;
         }
 
-        /** As getMaxmemoryState in {@code evict.c}: buffers for replicas and the append-only file do not count. */
+        /** Whether {@code maxmemory} is used up. Buffers for replicas and the append-only file do not count ({@code evict.c}, getMaxmemoryState). */
         private static boolean isFull(InfoReply info) {
             long maximum = info.number("maxmemory").orElse(0);
             long counted = info.number("used_memory").orElse(0)

@@ -70,7 +70,7 @@ public record ReportedVersion(Product product, int major, int minor, int patch) 
         return major > otherMajor || major == otherMajor && minor >= otherMinor;
     }
 
-    /** As people write it: {@code Valkey 9.1.2}. */
+    /** Returns product and version as people write them, such as {@code Valkey 9.1.2}. */
     @Override
     public String toString() {
         String name = product.name();

@@ -4,9 +4,9 @@ package org.clusterarium.model.plan;
 public enum FailoverMode {
     /** Coordinated with the running master: no write is lost. */
     ORDERLY(""),
-    /** Without the master, which is dead, but with the votes of the other masters. */
+    /** The replica takes over without its master, which is dead, but with the votes of the other masters. */
     FORCE("FORCE"),
-    /** Without a vote, for when no majority of masters is left. */
+    /** The replica takes over without a vote. Use it if no majority of masters is left. */
     TAKEOVER("TAKEOVER");
 
     private final String wireText;

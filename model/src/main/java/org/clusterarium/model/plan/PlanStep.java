@@ -283,7 +283,7 @@ public sealed interface PlanStep {
             ConfigurationPlanner.requireNoSecret(parameter);
         }
 
-        /** With CONFIG REWRITE, and without a trial. */
+        /** Creates a step that saves the value with CONFIG REWRITE, and makes no trial. */
         public Configure(NodeId node, String parameter, String value, String before) {
             this(node, parameter, value, before, true, false);
         }

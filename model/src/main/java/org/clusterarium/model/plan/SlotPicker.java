@@ -71,7 +71,7 @@ final class SlotPicker {
         return ranges.stream().filter(range -> load.sum(range) <= left);
     }
 
-    /** At how many ends, 0 to 2, the range continues one of the target's. */
+    /** Returns at how many ends, 0 to 2, this range continues a range of the target. */
     private int touches(SlotRange range) {
         return (touchesBelow(range) ? 1 : 0) + (touchesAbove(range) ? 1 : 0);
     }

@@ -47,7 +47,7 @@ public final class UndoPlanner {
         return undo(plan, before, plan.steps());
     }
 
-    /** Like {@link #undo(Plan, ClusterTopology)}, but only for the steps that were done. */
+    /** Plans the undo of only those steps that were done. See {@link #undo(Plan, ClusterTopology)}. */
     public static Undo undo(Plan plan, ClusterTopology before, List<PlanStep> done) {
         UndoPlanner undo = new UndoPlanner(before);
         for (int i = done.size() - 1; i >= 0; i--) {

@@ -197,7 +197,7 @@ final class MaintenanceRisks {
                         new Risk.RollbackEnds(step, ReportedVersion.displayText(now), capitalized(futureVersion)));
     }
 
-    /** In the middle of an upgrade, the version of the plan is unknown. */
+    /** Whether the servers have different versions. In the middle of an upgrade, the version of the plan is unknown. */
     private static boolean isMixed(ClusterPicture picture) {
         return picture.facts().values().stream()
                         .map(ServerState::version)

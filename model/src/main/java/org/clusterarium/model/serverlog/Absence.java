@@ -19,11 +19,11 @@ final class Absence {
 
     boolean isOfMaster;
 
-    /** Its own last words: a shutdown or a crash. */
+    /** The server's own last line: a shutdown or a crash. */
     @Nullable
     Entry exit;
 
-    /** Its master or a replica lost the link to it, shortly before. */
+    /** The line in which its master or a replica lost the link to the server, shortly before. */
     @Nullable
     Entry lostLink;
 
@@ -35,11 +35,11 @@ final class Absence {
     @Nullable
     Entry report;
 
-    /** Its own first line after a new start. */
+    /** The server's own first line after a new start. */
     @Nullable
     Entry restart;
 
-    /** It answered again. */
+    /** The line that shows that the server answered again. */
     @Nullable
     Entry end;
 

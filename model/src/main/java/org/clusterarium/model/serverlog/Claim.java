@@ -27,7 +27,7 @@ public record Claim(Kind kind, String server, String other, long number) {
         STEPPED_DOWN,
         /** The node refused commands for {@code number} microseconds. */
         CLUSTER_WAS_DOWN,
-        /** As {@link #MASTER_LOST}, but it returned. */
+        /** A master went down as in {@link #MASTER_LOST}, but returned. */
         MASTER_WAS_DOWN,
         CANNOT_WRITE,
         /** The server began {@code number} full syncs. */
@@ -37,7 +37,7 @@ public record Claim(Kind kind, String server, String other, long number) {
         REPLICA_DROPPED,
         /** A replica, or a Sentinel, tried to fail over and did not succeed. */
         NO_TAKEOVER,
-        /** As {@link #MASTER_LOST}, of a server that is not known to be a master. */
+        /** A server that is not known to be a master went down, and did not return. */
         SERVER_LOST,
         /** The candidate got the vote of {@code other}; the result is in no log. */
         ELECTION_SEEN,
@@ -51,11 +51,11 @@ public record Claim(Kind kind, String server, String other, long number) {
         GAVE_UP,
         /** The process ended, and its log shows no shutdown. */
         KILLED,
-        /** It shut down in order; {@code other} is the signal, if the log has one. */
+        /** The server shut down in order; {@code other} is the signal, if the log has one. */
         SHUT_DOWN,
         /** The process ended or did not run; its own log of that time is missing. */
         NOT_RUNNING,
-        /** Its log ends without a shutdown, before others lost it. */
+        /** The server's log ends without a shutdown, before others lost it. */
         VANISHED,
         HUNG,
         CUT_OFF,

@@ -51,7 +51,7 @@ final class ClockComparison {
         static final Mark NONE = new Mark("", false);
     }
 
-    /** By how many microseconds each clock is ahead of most others. Servers that share no message with others are missing. */
+    /** Returns by how many microseconds each clock is ahead of most others. Servers that share no message with others are missing. */
     static Map<LoggedServer, Long> of(List<LoggedServer> servers, Function<LoggedServer, NodeId> ids) {
         Map<String, Map<LoggedServer, List<Long>>> sent = new HashMap<>();
         Map<String, Map<LoggedServer, List<Long>>> received = new HashMap<>();

@@ -90,7 +90,7 @@ final class DataLoss {
         return copies;
     }
 
-    /** Without the master's log, only a replica of Redis 7.0 or newer tells how many keys its copy had. */
+    /** Finds a replica that got an empty copy. Without the master's log, only a replica of Redis 7.0 or newer logs how many keys its copy had. */
     private Optional<Draft> emptyCopy(Absence absence, Entry back) {
         if (absence.lostLink == null || !absence.hasProcessEnded()) {
             return Optional.empty();

@@ -14,14 +14,14 @@ final class Identity {
     @Nullable
     String id;
 
-    /** Null if its log was not read, or was not recognised as its own. */
+    /** The server's log; null if it was not read, or was not recognised as belonging to this server. */
     @Nullable
     LoggedServer log;
 
     /** Tells it from other servers whose logs have the same name. */
     String suffix = "";
 
-    /** Its address; or else the name of its log; or else the beginning of its id. All of these come from the input. */
+    /** Returns the server's address, or else the name of its log, or else the beginning of its id. All of these come from the input. */
     String name() {
         if (!addresses.isEmpty()) {
             return addresses.getFirst().hostAndPort();
@@ -29,12 +29,12 @@ final class Identity {
         return log != null ? log.name() + suffix : "node " + nodeId().shortForm();
     }
 
-    /** Its id in a recording. A server outside a cluster has none of its own, and gets one from its address. */
+    /** Returns the server's id in a recording. A server outside a cluster has none of its own, and gets one from its address. */
     NodeId nodeId() {
         return id != null ? new NodeId(id) : AddressId.of(address());
     }
 
-    /** Its first address. If that is unknown, the name of its log stands in for the host; without a log the host is empty. */
+    /** Returns the server's first address. If that is unknown, the name of its log stands in for the host; without a log the host is empty. */
     NodeAddress address() {
         if (!addresses.isEmpty()) {
             return addresses.getFirst();

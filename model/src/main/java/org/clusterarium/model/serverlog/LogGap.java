@@ -11,7 +11,7 @@ public sealed interface LogGap {
         }
     }
 
-    /** So many warnings have no known meaning, and may show more than the story tells. */
+    /** This number of warnings have no known meaning, and may show more than the story tells. */
     record NotUnderstood(long count, LogQuote first) implements LogGap {}
 
     /** Some lines have no year. They got the year of their file. */

@@ -17,14 +17,14 @@ final class LogLineReader {
 
     private static final int MAX_PREFIX = 400;
 
-    /** Before the fields of Valkey's structured formats: the process id, the role, the time, the level of a warning, and the message. */
+    /** The names of the fields in one of Valkey's structured formats: the process id, the role, the time, the level of a warning, and the message. */
     private record Fields(String process, String role, String time, String warning, String message) {}
 
     private static final List<Fields> STRUCTURED = List.of(
             new Fields("pid=", " role=", " timestamp=\"", " level=warning", " message=\""),
             new Fields("{\"pid\":", ",\"role\":\"", ",\"timestamp\":\"", ",\"level\":\"warning", ",\"message\":\""));
 
-    /** After the time of a syslog line: host, program, process id and message, as RFC 3164 or RFC 5424 orders them. */
+    /** Matches what follows the time in a syslog line: host, program, process id and message, as RFC 3164 or RFC 5424 orders them. */
     private static final Pattern SYSLOG = Pattern.compile(
             " (\\S+) ([^\\s\\[]*(?i:redis|valkey|sentinel)[^\\s\\[]*)(?:\\[(\\d{1,9})]:| (\\d{1,9}) - -) +(.*)");
 

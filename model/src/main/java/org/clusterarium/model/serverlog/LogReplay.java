@@ -132,7 +132,7 @@ final class LogReplay {
         }
     }
 
-    /** Only replicas of a failed master are elected. */
+    /** Returns the failed master if there is exactly one. Only replicas of a failed master are elected. */
     private Optional<Member> onlyFailedMaster() {
         List<Member> failed = members.values().stream()
                 .filter(member -> member.hasFailed && !member.isReplica)

@@ -16,7 +16,7 @@ final class LoggedServer {
 
     final Set<String> files = new TreeSet<>();
     final List<Run> runs = new ArrayList<>();
-    /** Its own id from the log; null if no line has it. */
+    /** The server's own id from its log; null if no line has it. */
     @Nullable
     String id;
 

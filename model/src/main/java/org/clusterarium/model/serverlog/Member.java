@@ -88,7 +88,7 @@ final class Member {
         return hasSlots || successor.isEmpty() ? node : node.asReplicaOf(successor.get());
     }
 
-    /** Its status, without metrics: logs contain none. */
+    /** Returns the member's status, without metrics: logs contain none. */
     NodeStatus status() {
         return new NodeStatus(
                 id,

@@ -17,7 +17,7 @@ final class Promotion {
     final Identity successor;
     final List<Entry> evidence = new ArrayList<>();
 
-    /** Null if no line names it. */
+    /** The former master; null if no line names it. */
     @Nullable
     Identity former;
 

@@ -14,16 +14,16 @@ import java.util.regex.Pattern;
 enum RemarkKind {
     /** The process starts. */
     STARTING("oO0OoO0OoO0Oo ", "\\w+ is starting.*"),
-    /** Its version: {@code subject}. */
+    /** The server's version: {@code subject}. */
     VERSION("Redis|Valkey|Redict|KeyDB", " version=(?<subject>[0-9.]+), .*"),
-    /** Its port {@code number} and mode {@code subject}. */
+    /** The server's port {@code number} and mode {@code subject}. */
     MODE("Running mode=", "(?<subject>\\w+), port=(?<number>\\d{1,5})\\."),
-    /** Its own id: {@code subject}. */
+    /** The server's own id: {@code subject}. */
     ID("No cluster configuration found, I'm |Node configuration loaded, I'm ", "ID1"),
     SENTINEL_ID("Sentinel ID is ", "ID1"),
-    /** Its own IP address: {@code subject}. */
+    /** The server's own IP address: {@code subject}. */
     OWN_IP("IP address for this node updated to ", "(?<subject>\\S+)"),
-    /** It has read {@code number} keys from a file, or from its master. Since Redis 7.0. */
+    /** The server has read {@code number} keys from a file, or from its master. Since Redis 7.0. */
     KEYS_LOADED("Done loading RDB, keys loaded: ", "(?<number>\\d{1,18}),.*"),
     SNAPSHOT_LOADED("DB loaded from disk", ".*"),
     AOF_LOADED("DB loaded from append only file", ".*"),
@@ -31,7 +31,7 @@ enum RemarkKind {
 
     /** The process got the signal {@code subject}. */
     SIGNALLED("Received ", "(?<subject>SIGTERM|SIGINT),? scheduling shutdown.*"),
-    /** It begins to shut down, after a signal or the command SHUTDOWN. */
+    /** The server begins to shut down, after a signal or the command SHUTDOWN. */
     SHUTTING_DOWN("User requested shutdown", ".*"),
     FINAL_SAVE("Saving the final RDB snapshot", ".*"),
     /** The last line of an orderly end. */
@@ -40,7 +40,7 @@ enum RemarkKind {
             "Redis|Valkey|valkey|Redict|KeyDB|=== ASSERTION FAILED|Guru Meditation",
             "(?: \\S+ crashed by signal| ===|: ).*"),
     OUT_OF_MEMORY("Out Of Memory allocating ", ".*"),
-    /** It ends because it cannot write or read one of its files. */
+    /** The server ends because it cannot write or read one of its files. */
     GIVES_UP(
             "Fatal: can't update cluster config|Can't recover from AOF|Can't persist AOF|Fatal error loading the DB|Bad file format reading",
             ".*"),
@@ -55,18 +55,18 @@ enum RemarkKind {
     /** The node received a FAIL message about {@code subject} from {@code other}. */
     TOLD("FAIL message received from ", "ID2 about ID1"),
     CLEARED("Clear FAIL state for node ", "ID1 ?:.*"),
-    /** It will ask for votes in {@code number} ms; its rank is {@code subject}. */
+    /** The server will ask for votes in {@code number} ms; its rank is {@code subject}. */
     DELAYED("Start of election delayed for ", "(?<number>\\d{1,9}) milliseconds \\(rank #(?<subject>\\d{1,9}),.*"),
-    /** It asks for votes in epoch {@code number}. */
+    /** The server asks for votes in epoch {@code number}. */
     ELECTION("Starting a failover election for epoch ", "(?<number>\\d{1,18}).*"),
-    /** It votes for {@code subject} in epoch {@code number}. */
+    /** The server votes for {@code subject} in epoch {@code number}. */
     VOTED("Failover auth granted to ", "ID1 for epoch (?<number>\\d{1,18})"),
-    /** It refuses its vote to {@code subject}. */
+    /** The server refuses its vote to {@code subject}. */
     DENIED("Failover auth denied to ", "ID1.*"),
     TOO_OLD("Currently unable to failover: Disconnected from ", ".*"),
     ELECTION_EXPIRED("Currently unable to failover: Failover attempt expired", ".*"),
     WON("Failover election won: ", ".*"),
-    /** It has epoch {@code number} after a failover. */
+    /** The server has epoch {@code number} after a failover. */
     EPOCH("configEpoch set to ", "(?<number>\\d{1,18}) after successful failover"),
     /** The node becomes a replica of {@code subject} because it detected a configuration change. */
     FOLLOWS("Configuration change detected. Reconfiguring myself as a replica of ", "(?:node )?ID1.*"),
@@ -96,7 +96,7 @@ enum RemarkKind {
     MASTER_LOST("Connection with ", "(?:master|primary) lost\\."),
     /** No server listens at the address of its master. */
     REFUSED("Error condition on socket for SYNC: Connection refused", ".*"),
-    /** Its master does not answer. */
+    /** The server's master does not answer. */
     MASTER_SILENT(
             "MASTER timeout|PRIMARY timeout|Timeout connecting to the |Error condition on socket for SYNC: No route to host"
                     + "|Error condition on socket for SYNC: Connection timed out|Error condition on socket for SYNC: Host is unreachable"
@@ -106,9 +106,9 @@ enum RemarkKind {
             "Unable to AUTH to |MASTER aborted replication with an error: NOAUTH|Unexpected reply to PSYNC from master: -NOAUTH"
                     + "|Unexpected reply to PSYNC from primary: -NOAUTH",
             ".*"),
-    /** It lost its replica at {@code subject}. */
+    /** The server lost its replica at {@code subject}. */
     REPLICA_LOST("Connection with replica |Connection with slave ", "(?<subject>\\S+:\\d+) lost\\."),
-    /** Its replica at {@code subject} does not answer. */
+    /** The server's replica at {@code subject} does not answer. */
     REPLICA_SILENT("Disconnecting timedout ", "(?:replica|slave)(?: \\([^)]*\\))?: (?<subject>\\S+:\\d+)"),
     SYNC_BEGINS("MASTER <-> |PRIMARY <-> ", "(?:REPLICA|SLAVE) sync started"),
     MASTER_ANSWERS("Master replied to PING|Primary replied to PING", ".*"),
@@ -116,9 +116,9 @@ enum RemarkKind {
     FULL_SYNC(
             "Full resync from |PSYNC is not possible, initialize RDB|<Dual Channel> PSYNC is not possible",
             "(?:(?:master|primary): ID1:)?.*"),
-    /** Its master has the replication id {@code subject} now. */
+    /** The server's master has the replication id {@code subject} now. */
     MASTER_ID("Master replication ID changed to |Primary replication ID changed to ", "ID1"),
-    /** Its own replication id as a master: {@code subject}. */
+    /** The server's own replication id as a master: {@code subject}. */
     OWN_REPLICATION_ID(
             "Replication backlog created|Setting secondary replication ID|Partial resynchronization not accepted: Replication ID",
             ".*(?:replication IDs are '|New replication ID is )ID1.*"),
@@ -128,7 +128,7 @@ enum RemarkKind {
     COPY_TIMED_OUT("Timeout receiving bulk data from ", ".*"),
     /** The master gives up a copy, because it has lost the replica. */
     COPY_ABORTED("Diskless rdb transfer, last replica dropped", ".*"),
-    /** It cannot read the format {@code number} of a copy. */
+    /** The server cannot read the format {@code number} of a copy. */
     FORMAT_UNKNOWN("Can't handle RDB format version ", "(?<number>\\d{1,9})"),
     /** A replica at {@code subject} asks for synchronization. */
     ASKED("Replica |Slave ", "(?<subject>\\S+:\\d+) asks for synchronization"),

@@ -45,7 +45,7 @@ public final class KeyName {
         return unquoted(name).orElseGet(() -> name.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Empty unless it is a single word in double quotes. */
+    /** Decodes a quoted key name; empty unless the name is a single word in double quotes. */
     private static Optional<byte[]> unquoted(String name) {
         if (name.length() < 2 || !name.startsWith("\"") || !name.endsWith("\"")) {
             return Optional.empty();

@@ -4,7 +4,7 @@ import java.util.Properties;
 
 /** The operating systems whose conventions the program follows: folders, keys, and quotes in commands. */
 public enum OperatingSystem {
-    /** Also every other Unix except macOS. */
+    /** Linux, and every other Unix except macOS. */
     LINUX,
     MACOS,
     WINDOWS;

@@ -26,7 +26,7 @@ public enum BusMessageType {
         return wireNumber;
     }
 
-    /** As in {@code cluster_stats_messages_<name>_sent}. */
+    /** Returns the name of this type in {@code cluster_stats_messages_<name>_sent}. */
     public String counterName() {
         return counterName;
     }

@@ -29,7 +29,7 @@ public record ClusterNode(
         boolean linkConnected,
         SlotSet slots,
         List<OpenSlot> openSlots) {
-    /** In the order of the first slot of each; nodes without slots last. */
+    /** Orders nodes by their first slot; nodes without slots come last. */
     public static final Comparator<ClusterNode> BY_LOWEST_SLOT =
             Comparator.comparingInt(node -> node.slots().lowest());
 

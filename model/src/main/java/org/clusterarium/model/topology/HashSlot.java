@@ -46,7 +46,7 @@ public final class HashSlot {
         return (found | zeros((long) LONG.get(bytes, to - WORD_BYTES) ^ ONE_IN_EACH_BYTE * wanted)) != 0;
     }
 
-    /** Not 0 if one of the eight bytes is 0. */
+    /** Returns a value other than 0 if one of the eight bytes is 0. */
     private static long zeros(long word) {
         return word - ONE_IN_EACH_BYTE & ~word & ONE_IN_EACH_BYTE << 7;
     }

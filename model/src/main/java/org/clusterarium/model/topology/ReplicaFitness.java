@@ -13,13 +13,13 @@ public enum ReplicaFitness {
     FIT,
     DOWN,
     DISCONNECTED,
-    /** It has given no good answer for five seconds. */
+    /** The replica has given no good answer for five seconds. */
     SILENT,
-    /** Its {@code replica-priority} is 0: it shall never take over. */
+    /** The replica's {@code replica-priority} is 0, so it never takes over. */
     NEVER,
     /** The Sentinel's last INFO from it is too old. */
     UNREAD,
-    /** It lost its master long ago, so that too much would be missing. */
+    /** The replica lost its master long ago, so too much data would be missing. */
     OLD_DATA;
 
     private static final long PING_MILLIS = 1_000;
@@ -56,7 +56,7 @@ public enum ReplicaFitness {
         return isOld ? OLD_DATA : FIT;
     }
 
-    /** All that could take over, the first choice first. */
+    /** Returns the replicas that could take over, the first choice first. */
     static List<ReplicaReport> promotableReplicas(MasterReport master) {
         return master.replicas().stream()
                 .filter(replica -> of(replica, master) == FIT)
@@ -77,11 +77,11 @@ public enum ReplicaFitness {
 
     /** Why a Sentinel chose one replica and not another that could have taken over as well. */
     public enum ReplicaComparison {
-        /** Its {@code replica-priority} is a larger number. */
+        /** The replica's {@code replica-priority} is a larger number. */
         PRIORITY,
-        /** It has less of its master's data. */
+        /** The replica has less of its master's data. */
         DATA,
-        /** It is as good, and its run id comes later in the alphabet. */
+        /** The replica is as good, and its run id comes later in the alphabet. */
         RUN_ID;
 
         /** Compares two replicas that are both fit. */

@@ -275,7 +275,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
             return new SentinelReport(address, id, runId, false, asOfMicros, inTilt, version, masters);
         }
 
-        /** Its id, or one made of its address while that is unknown. */
+        /** Returns the Sentinel's id, or one made of its address while the id is unknown. */
         public NodeId key() {
             return id.orElseGet(() -> AddressId.of(address));
         }

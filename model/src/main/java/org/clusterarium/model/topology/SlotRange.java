@@ -13,7 +13,7 @@ public record SlotRange(int first, int last) {
         return last - first + 1;
     }
 
-    /** As CLUSTER NODES prints it: {@code 5} or {@code 0-5460}. */
+    /** Returns the range as CLUSTER NODES prints it: {@code 5} or {@code 0-5460}. */
     @Override
     public String toString() {
         return first == last ? Integer.toString(first) : first + "-" + last;

@@ -27,7 +27,7 @@ public record BusContent(
         List<NodeId> named,
         List<NodeId> suspected,
         List<NodeId> failed) {
-    /** As many as a heartbeat has in a cluster of fewer than 40 nodes. */
+    /** The maximum number of gossip entries that are kept: as many as a heartbeat has in a cluster of fewer than 40 nodes. */
     public static final int MAX_NAMED = 3;
 
     public BusContent {

@@ -54,7 +54,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         }
     }
 
-    /** As {@link #latest}, from the first of several faults that came while a lab was still broken. */
+    /** Returns the {@linkplain #latest latest story}, from the first of several faults that came while a lab was still broken. */
     public static Optional<FailoverStory> whole(Timeline timeline, long nowMicros) {
         return latest(timeline, nowMicros).map(story -> {
             long start = wholeStartMicros(timeline, story.startMicros());

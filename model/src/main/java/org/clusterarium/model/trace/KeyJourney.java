@@ -18,7 +18,7 @@ public record KeyJourney(List<Leg> legs, boolean isCutShort) {
 
     /** The direction of a leg. */
     public enum Direction {
-        /** From the client to the slot of the key. */
+        /** The key travels from the client to its slot. */
         TO_SLOT,
         TO_NODE,
         TO_CLIENT

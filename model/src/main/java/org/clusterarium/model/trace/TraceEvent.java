@@ -162,7 +162,7 @@ public sealed interface TraceEvent {
 
     /** What has become of a {@link KeyCommand}. */
     enum KeyReply {
-        /** It was sent, and has no answer yet. */
+        /** The message was sent, and has no answer yet. */
         PENDING,
         /** The node has acknowledged a write. */
         DONE,

@@ -54,7 +54,7 @@ public interface Deployment {
         return PastEvents.NONE;
     }
 
-    /** Its recorded history of the last year, stored under its {@link #name}; for external servers only. */
+    /** Returns the recorded history of the last year, stored under the deployment's {@link #name}. Only external servers have one. */
     default Optional<History> history() {
         return Optional.empty();
     }

@@ -24,7 +24,7 @@ public record NodeVitals(
         boolean failsToSave,
         OptionalLong slowCommands) {
 
-    /** From all sections of INFO, and SLOWLOG LEN. */
+    /** Reads the figures from all sections of INFO, and from SLOWLOG LEN. */
     public static NodeVitals of(InfoReply info, OptionalLong slowCommands) {
         long hits = info.number("keyspace_hits").orElse(0);
         long reads = hits + info.number("keyspace_misses").orElse(0);

@@ -20,7 +20,7 @@ public final class SharedSurveys {
      */
     public record Run(DeploymentSnapshot startSnapshot, boolean countsKeys, CompletableFuture<ClusterSurvey> result) {}
 
-    /** Empty before the first survey has begun. */
+    /** Returns the latest survey; empty before the first one has begun. */
     public Optional<Run> latest() {
         return latest;
     }

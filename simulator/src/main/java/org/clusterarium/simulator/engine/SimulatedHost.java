@@ -52,12 +52,12 @@ public final class SimulatedHost {
         clockAheadMicros = ahead;
     }
 
-    /** Its name and current address. */
+    /** Returns the host's name and current address. */
     public Host describe() {
         return new Host(name, address);
     }
 
-    /** In port order. */
+    /** Returns the host's nodes, in the order of their ports. */
     public List<SimulatedNode> nodes() {
         return List.copyOf(nodes);
     }

@@ -78,7 +78,7 @@ public final class Simulation {
                 .orElseThrow(() -> new IllegalArgumentException("No host of this lab: " + name));
     }
 
-    /** In the order in which they were added. */
+    /** Returns all nodes, in the order in which they were added. */
     public List<SimulatedNode> nodes() {
         return nodes;
     }

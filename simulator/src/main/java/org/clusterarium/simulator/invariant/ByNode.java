@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A map from simulated node to value, backed by a list. It is read for every message, so it avoids hashing. */
 final class ByNode<T> {
-    /** By {@link SimulatedNode#index()}. */
+    /** The values, by {@link SimulatedNode#index()}. */
     private final List<@Nullable T> values = new ArrayList<>();
 
-    /** Null if there is nothing for the node. */
+    /** Returns the value of a node; null if it has none. */
     @Nullable
     T get(SimulatedNode node) {
         return node.index() < values.size() ? values.get(node.index()) : null;
@@ -39,7 +39,7 @@ final class ByNode<T> {
         values.set(node.index(), value);
     }
 
-    /** In the order of the nodes, with null where there is nothing. */
+    /** Returns the values in the order of the nodes, with null for a node that has none. */
     List<@Nullable T> values() {
         return values;
     }

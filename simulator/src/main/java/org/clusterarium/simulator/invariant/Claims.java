@@ -10,7 +10,7 @@ import org.clusterarium.simulator.engine.SimulatedNode;
 
 /** The latest bus header that each running node has sent, with its role, slots and epochs. */
 final class Claims {
-    /** Null for nodes that do not run or have sent nothing yet. */
+    /** The latest header that each node has sent; null for nodes that do not run or have sent nothing yet. */
     private final ByNode<BusHeader> headers = new ByNode<>();
 
     void effect(SimulatedNode node, Effect effect) {

@@ -127,7 +127,7 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
     private static final class ReceivedReports {
         private static final int NONE = Integer.MIN_VALUE;
 
-        /** By subject, then by reporter. */
+        /** The times of failure reports in milliseconds, by the reported node and then by the reporter. */
         private int[][] millis = new int[0][];
 
         private final BitSet reporters = new BitSet();

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.clusterarium.simulator.engine.SimulatedNode;
 
-/** In which epoch each Sentinel last tried to lead a failover of each master. */
+/** Records in which epoch each Sentinel last tried to lead a failover of each master. */
 final class SentinelAttempts {
     private final Map<Integer, Long> epochs = new TreeMap<>();
     private final Map<String, Long> attempts = new TreeMap<>();

@@ -67,7 +67,7 @@ public final class FaultLab implements BeforeAllCallback, AfterAllCallback {
     }
 
     /**
-     * As {@link #play}.
+     * Plays the faults as {@link #play} does, and checks the result.
      *
      * @throws AssertionError with the reasons, if the work does not recover from a fault or exceeds a limit
      */

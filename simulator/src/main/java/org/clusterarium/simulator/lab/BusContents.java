@@ -14,7 +14,7 @@ import org.clusterarium.model.trace.BusContent;
 public final class BusContents {
     private BusContents() {}
 
-    /** Empty for a message with the short header, which has none of these fields. */
+    /** Reads the fields of a bus message; empty for a message with the short header, which has none of them. */
     public static Optional<BusContent> of(BusMessage message) {
         if (!(message instanceof BusMessage.Identified identified)) {
             return Optional.empty();

@@ -91,7 +91,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         return start(options, LabTransport.PLAIN);
     }
 
-    /** As {@link #start(LabOptions)}, also with TLS. */
+    /** Starts a lab that may use TLS. See {@link #start(LabOptions)}. */
     public static EmbeddedLab start(LabOptions options, LabTransport transport) throws LabStartException {
         LabAddresses addresses = LabAddresses.choose(options);
         EmbeddedLab lab = create(options, addresses, transport);

@@ -34,7 +34,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     private final LabCore core;
     private final LabContext lab;
 
-    /** Only its ports count: the IP address is the host's. */
+    /** The ports of this process. Ignore the IP address: the host's address counts. */
     private volatile NodeAddress ports;
 
     private volatile @Nullable NodeId id;

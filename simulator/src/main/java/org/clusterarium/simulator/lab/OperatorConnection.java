@@ -24,7 +24,7 @@ public final class OperatorConnection implements Closeable {
         this(node, LabTransport.PLAIN);
     }
 
-    /** As {@link #OperatorConnection(NodeAddress)}, for a lab that may use TLS. */
+    /** Connects to a node of a lab that may use TLS. */
     public OperatorConnection(NodeAddress node, LabTransport transport) throws IOException {
         socket = transport.newSocket();
         socket.setTcpNoDelay(true);

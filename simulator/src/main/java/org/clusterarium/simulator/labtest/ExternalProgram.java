@@ -64,7 +64,7 @@ public final class ExternalProgram implements Application {
         }
     }
 
-    /** Also ends the processes that it has started, as {@code npm start} and {@code mvn} do. */
+    /** Ends the program, and the processes that it has started, as {@code npm start} and {@code mvn} start some. */
     @Override
     public void stop() {
         Process process = running.getAndSet(null);

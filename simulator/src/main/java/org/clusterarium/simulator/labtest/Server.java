@@ -16,9 +16,9 @@ final class Server {
     enum State {
         RUNNING,
         SUSPENDED,
-        /** Its host resets connections. */
+        /** The server is dead, and its host resets connections. */
         DEAD,
-        /** Its host is silent. */
+        /** The server's host is off, and answers nothing. */
         WITHOUT_POWER
     }
 
@@ -57,7 +57,7 @@ final class Server {
         return host;
     }
 
-    /** Its id in the cluster; null before {@link #identified}, and with Sentinels. */
+    /** Returns the server's id in the cluster; null before {@link #identified}, and with Sentinels. */
     @Nullable
     String nodeId() {
         return nodeId;

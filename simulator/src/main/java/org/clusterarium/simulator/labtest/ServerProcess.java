@@ -7,10 +7,10 @@ import org.clusterarium.embeddednode.driver.EmbeddedNode;
 
 /** A running server process: a Java node in this JVM, or a real server. */
 interface ServerProcess {
-    /** As SIGKILL. Returns when the server is gone. */
+    /** Kills the server as SIGKILL does. Returns when it is gone. */
     void kill();
 
-    /** As SIGSTOP, or as SIGCONT. */
+    /** Suspends the server as SIGSTOP does, or resumes it as SIGCONT does. */
     void suspend(boolean isSuspended);
 
     /** Starts a server from its files. */

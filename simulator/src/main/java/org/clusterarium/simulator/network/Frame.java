@@ -26,7 +26,7 @@ record Frame(
         CLOSE
     }
 
-    /** Its approximate size on the wire. */
+    /** Returns the approximate size on the wire, in bytes. */
     int bytes() {
         return switch (payload) {
             case BusMessage message -> BusCodec.encodedLength(message);

@@ -27,7 +27,7 @@ public final class SimulatedConnection {
         @Nullable
         Endpoint end;
 
-        /** Its process was killed: what it sent last does not arrive any more. */
+        /** Whether the process at this end was killed. Its last data does not arrive any more. */
         boolean isReset;
 
         long lastArrivalMicros;

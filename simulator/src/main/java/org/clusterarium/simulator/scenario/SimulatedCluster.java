@@ -83,7 +83,7 @@ public final class SimulatedCluster {
         return formed;
     }
 
-    /** As {@link OperatorPolls#awaitHealthy}, of all nodes. */
+    /** Waits until all nodes are healthy; see {@link OperatorPolls#awaitHealthy}. */
     public boolean awaitHealthy(long limitMicros) {
         return OperatorPolls.awaitHealthy(
                 simulation, simulation.nodes(), layout.members().size(), limitMicros);

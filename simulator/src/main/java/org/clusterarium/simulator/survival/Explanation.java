@@ -30,12 +30,12 @@ public final class Explanation {
         this.seen = seen;
     }
 
-    /** Such as {@code 3.2 s}. */
+    /** Formats a duration, such as {@code 3.2 s}. */
     public static String seconds(long millis) {
         return millis == 0 ? "0 s" : String.format(Locale.ROOT, "%.1f s", millis / 1e3);
     }
 
-    /** Such as {@code 1,200 writes}. */
+    /** Formats a number with its noun, such as {@code 1,200 writes}. */
     public static String counted(long number, String thing) {
         return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
     }

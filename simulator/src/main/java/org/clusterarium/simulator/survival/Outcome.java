@@ -24,15 +24,15 @@ public record Outcome(
 
     /** Whether the application recovered. */
     public enum Verdict {
-        /** It recovered on its own, within the timeout of the test. */
+        /** The application recovered on its own, within the timeout of the test. */
         RECOVERED("recovered"),
-        /** It recovered only after the timeout, or when the old master was back. */
+        /** The application recovered only after the timeout, or when the old master was back. */
         LATE("recovered late"),
         /** Some commands that it had sent regularly never succeeded again. */
         PARTLY("recovered only in part"),
-        /** It did not recover during the test, although all servers were back. */
+        /** The application did not recover during the test, although all servers were back. */
         STUCK("did not recover"),
-        /** Its process ended. */
+        /** The application's process ended. */
         ENDED("ended");
 
         private final String words;
@@ -73,7 +73,7 @@ public record Outcome(
         return play.times().ready() - play.times().start();
     }
 
-    /** Such as {@code Master killed: failed for 3.2 s, lost 0 writes}. */
+    /** Returns the result in one line, such as {@code Master killed: failed for 3.2 s, lost 0 writes}. */
     public String summary() {
         return play.fault().title() + ": " + (outages.isEmpty() ? "no outage" : "failed for " + outageText())
                 + ", lost " + Explanation.counted(lost.size(), "write");

@@ -47,7 +47,7 @@ public enum TestedFault {
         return description;
     }
 
-    /** Only a cluster has slots, and it has no Sentinels. */
+    /** Whether this fault applies to the deployment. Only a cluster has slots, and it has no Sentinels. */
     public boolean isPossible(boolean hasSentinels) {
         return this != (hasSentinels ? SLOTS_MOVED : LAGGING_SENTINEL);
     }

@@ -34,7 +34,7 @@ final class ReplicationCopier {
     private final DeploymentSnapshot shown;
     private final Map<NodeId, Map<String, String>> configuration;
     private final SentinelReports reports;
-    /** By the names of the hosts. */
+    /** The ports of each host, by the host's name. */
     private final Map<String, HostPorts> places = new LinkedHashMap<>();
     /** Where the copies are, by the addresses of the originals. */
     private final Map<String, NodeAddress> copies = new LinkedHashMap<>();

@@ -48,7 +48,7 @@ public final class ChallengeJudge {
         }
     }
 
-    /** After the steps, the lab gets as much time as a failover may take. */
+    /** Plays the steps, and then gives the lab as much time as a failover may take. */
     private static void play(Experiment steps, VirtualLab lab, long recoveryMicros) {
         String problem = VirtualExperiment.play(steps, lab, (steps.steps().size() + 1) * recoveryMicros)
                 .problem();

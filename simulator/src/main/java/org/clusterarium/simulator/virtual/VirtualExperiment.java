@@ -65,12 +65,12 @@ public final class VirtualExperiment {
         return driver.run();
     }
 
-    /** Empty until it is over. */
+    /** Returns the result; empty until the experiment is over. */
     public Optional<ExperimentRun.Result> result() {
         return result;
     }
 
-    /** As {@link ExperimentDriver#resultAt}. */
+    /** Returns the result as it was known at a moment; see {@link ExperimentDriver#resultAt}. */
     public Optional<ExperimentRun.Result> resultAt(long micros) {
         return driver.resultAt(micros);
     }

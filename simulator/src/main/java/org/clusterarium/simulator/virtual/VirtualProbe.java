@@ -80,7 +80,7 @@ final class VirtualProbe {
         return ledger.report();
     }
 
-    /** After a fault: the lost writes are unknown until the next {@link #verify}. */
+    /** Marks the lost writes as unknown until the next {@link #verify}. Call it after a fault. */
     void forgetCheck() {
         ledger.forgetCheck();
     }

@@ -159,7 +159,7 @@ public final class ProbeLedger {
                 .orElse(0);
     }
 
-    /** Like {@link #found}, but ignored if a write was acknowledged since the read was sent: that write already returned the old value. */
+    /** Records a read as {@link #found} does. It is ignored if a write was acknowledged since it was sent: that write already returned the old value. */
     synchronized void foundAfter(int slot, long newestWhenAsked, long number) {
         if (newest(slot) == newestWhenAsked) {
             found(slot, number);
@@ -176,7 +176,7 @@ public final class ProbeLedger {
         return disturbances;
     }
 
-    /** As {@link #checkFinished}; false, and without effect, if an outage or a fault began during the check. */
+    /** Ends a check as {@link #checkFinished} does. Returns false, without effect, if an outage or a fault began during the check. */
     synchronized boolean checkFinishedAfter(long disturbancesBefore) {
         boolean isValid = disturbances == disturbancesBefore;
         checked |= isValid;

@@ -124,7 +124,7 @@ public final class ProbeWorkload implements AutoCloseable {
         }
     }
 
-    /** After a fault: {@link ProbeReport#lost()} is unknown until the next {@link #verify}. Any thread. */
+    /** Marks {@link ProbeReport#lost()} as unknown until the next {@link #verify}. Call it after a fault, from any thread. */
     public void forgetCheck() {
         ledger.forgetCheck();
     }

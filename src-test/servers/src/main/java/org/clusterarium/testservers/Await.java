@@ -40,7 +40,7 @@ public final class Await {
         until(what, seconds, condition, () -> "");
     }
 
-    /** As {@link #until(String, int, BooleanSupplier)}; the failure message includes the evidence. */
+    /** Waits for a condition as {@link #until(String, int, BooleanSupplier)} does, and adds the evidence to the failure message. */
     public static void until(String what, int seconds, BooleanSupplier condition, Supplier<String> evidence) {
         LockSupport.parkNanos(SLOW_INTERVAL.toNanos());
         pollWatchingThreads(() -> what + "\n" + evidence.get(), seconds, SLOW_INTERVAL, condition);

@@ -69,7 +69,7 @@ public final class RedisProcess implements AutoCloseable {
         return startAt(TestServer.REDIS_7, host, port, options);
     }
 
-    /** As {@link #startAt(String, int, String...)}, of any version. */
+    /** Starts a server of any version at this address. */
     public static RedisProcess startAt(TestServer version, String host, int port, String... options) {
         Needed.address(host);
         return startProgram(ServerSetup.withoutSyncDelay(version), NodeAddress.of(host, port), options);
@@ -99,7 +99,7 @@ public final class RedisProcess implements AutoCloseable {
         return startSentinel(TestServer.REDIS_7, configuration);
     }
 
-    /** As {@link #startSentinel(Path)}, of any version. */
+    /** Starts a Sentinel of any version from its configuration file. */
     public static RedisProcess startSentinel(TestServer version, Path configuration) {
         return startProgram(List.of(version.server(), configuration.toString(), "--sentinel"), freeAddress());
     }
@@ -238,12 +238,12 @@ public final class RedisProcess implements AutoCloseable {
         startAgainWith();
     }
 
-    /** As {@link #startAgain()}, with another version and more options for this run only. */
+    /** Starts the server again, with another version and more options for this run only. */
     public void startAgain(TestServer version, String... options) {
         startAgainAs(version.server(), options);
     }
 
-    /** As {@link #startAgain()}, with more options for this run only. */
+    /** Starts the server again, with more options for this run only. */
     public void startAgainWith(String... options) {
         startAgainAs(setup.command().get(0), options);
     }

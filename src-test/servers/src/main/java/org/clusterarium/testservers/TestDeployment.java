@@ -23,7 +23,7 @@ public final class TestDeployment implements AutoCloseable {
 
     private TestDeployment() {}
 
-    /** As {@link #cluster(TestServer, int, int, String...)}, of Redis 7.0. */
+    /** Starts a cluster of Redis 7.0; see {@link #cluster(TestServer, int, int, String...)}. */
     public static TestDeployment cluster(int masters, int replicas, String... options) {
         return cluster(TestServer.REDIS_7, masters, replicas, options);
     }

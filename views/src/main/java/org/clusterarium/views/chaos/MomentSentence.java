@@ -9,7 +9,7 @@ package org.clusterarium.views.chaos;
 public record MomentSentence(String now, String next) {
     public static final MomentSentence NONE = new MomentSentence("", "");
 
-    /** Both parts. Chinese sentences follow each other without a blank. */
+    /** Returns both parts as one text. Chinese sentences follow each other without a blank. */
     public String whole() {
         return next.isEmpty() || !now.endsWith(".") ? now + next : now + " " + next;
     }

@@ -113,7 +113,7 @@ final class SentinelMomentWriter {
                         .toList());
     }
 
-    /** That a replica or another Sentinel is down says nothing about the state of the failover. */
+    /** Whether an event is about the master or its failover. That a replica or another Sentinel is down says nothing about those. */
     private static boolean concernsMaster(ParsedSentinelEvent news) {
         return !news.event().endsWith("sdown") || news.type().equals("master");
     }

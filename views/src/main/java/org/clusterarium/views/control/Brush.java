@@ -88,7 +88,7 @@ public final class Brush {
         return longestFirst[longestFirst.length - 1];
     }
 
-    /** As much of a text as fits, with an ellipsis if that is not all. */
+    /** Shortens a text to this width, with an ellipsis if it does not fit. */
     public String cut(String text, double width, Lettering lettering) {
         if (width(text, lettering) <= width) {
             return text;

@@ -56,7 +56,7 @@ public final class LabelPlacer {
         return free;
     }
 
-    /** As {@link #free}, or else the place that covers least. */
+    /** Returns the first {@linkplain #free free} place, or else the place that covers least. */
     public Box best(List<Box> wanted) {
         return free(wanted).orElseGet(() -> {
             Box least = wanted.getFirst();

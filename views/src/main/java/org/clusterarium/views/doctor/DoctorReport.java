@@ -48,7 +48,7 @@ public record DoctorReport(
         NOTE("mdi2i-information-outline", Tone.INFO),
         WARNING("mdi2a-alert-outline", Tone.WARN),
         ERROR("mdi2a-alert-octagon-outline", Tone.DANGER),
-        /** Not examined. */
+        /** The area was not examined. */
         UNSEEN("mdi2h-help-circle-outline", Tone.MUTED);
 
         final String icon;

@@ -94,7 +94,7 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, 
                         new FindingAction(Optional.of(WizardKind.REPLICATE), Optional.of(master), "", "action.follow"));
     }
 
-    /** With one master, a replica has no other place: only a further replica helps. */
+    /** Returns the action that moves a replica. With only one master it has no other place, and only a further replica helps. */
     private static Optional<FindingAction> moveReplica(Optional<NodeId> replica, ClusterTopology cluster) {
         return open(cluster.masters().size() > 1 ? WizardKind.REPLICATE : WizardKind.ADD_NODE, replica);
     }

@@ -14,7 +14,7 @@ import org.clusterarium.model.health.DayLog;
 final class DayChart extends Pane {
     private static final double HEIGHT_EM = 1.5;
     private static final double WIDTH_EM = 11;
-    /** Between the line and the marks, in em. */
+    /** The gap between the line and the marks, in em. */
     private static final double GAP_EM = 0.25;
 
     private List<DayLog.Slice> shown = List.of();

@@ -107,7 +107,7 @@ public final class FleetViewModel {
                 .flatMap(FleetRow::state);
     }
 
-    /** Since when a deployment is in this state, in words such as "since 02:47:10"; empty if it is in another one. */
+    /** Returns since when a deployment is in this state, such as "since 02:47:10"; empty if it is in another one. */
     public String since(Deployment deployment, HealthState state, Locale language) {
         return rows.get().stream()
                 .filter(row -> row.deployment().equals(Optional.of(deployment))

@@ -130,7 +130,7 @@ final class FleetWords {
         return row.state().map(health::name).orElseGet(() -> texts.get(row.isWatched() ? "connecting" : "closed"));
     }
 
-    /** Since when the deployment has been in its state, as far as observed. */
+    /** Returns since when the deployment has been in its state, as far as observed. */
     String since(FleetRow row) {
         return row.status()
                 .map(status -> texts.get(

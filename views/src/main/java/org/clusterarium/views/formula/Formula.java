@@ -26,7 +26,7 @@ public sealed interface Formula {
     enum Kind {
         VARIABLE,
         NUMBER,
-        /** With room on both sides. */
+        /** An operator, which is drawn with room on both sides. */
         OPERATOR,
         /** Brackets and punctuation. */
         FENCE,

@@ -30,7 +30,7 @@ import org.clusterarium.views.theme.Token;
 final class ChartView extends VBox {
     private static final int MAX_NAMED = 12;
     private static final int CURSOR_STEPS = 96;
-    /** In pixels: a shorter drag counts as a click, and a click within this distance of an incident opens it. */
+    /** A distance in pixels. A shorter drag counts as a click, and a click this close to an incident opens it. */
     private static final double NEAR = 5;
 
     private final HistoryViewModel viewModel;

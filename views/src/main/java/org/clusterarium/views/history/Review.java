@@ -18,7 +18,7 @@ import org.clusterarium.model.incident.Incident;
  */
 public record Review(
         Optional<Span> span, Chart chart, Chronicle chronicle, Optional<List<SlotSample>> slots, long nowMicros) {
-    /** By state; among equals, the one that refused writes longest comes first. */
+    /** Orders incidents by their worst state; among equals, the one that refused writes longest comes first. */
     public static final Comparator<Incident> WORST_FIRST =
             Comparator.comparing(Incident::worst).thenComparingLong(incident -> -refusedMicros(incident));
 

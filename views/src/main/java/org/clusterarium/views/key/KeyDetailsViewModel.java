@@ -96,7 +96,7 @@ public final class KeyDetailsViewModel {
         updates.unsubscribe();
     }
 
-    /** Empty while no key is shown. */
+    /** The key that is shown; empty while there is none. */
     public ReadOnlyObjectProperty<Optional<Shown>> shown() {
         return shown.getReadOnlyProperty();
     }

@@ -59,7 +59,7 @@ public final class KeySearchViewModel {
         return new KeyDetailsViewModel(moment, windowThread, edits);
     }
 
-    /** Empty before the first search. */
+    /** The state of the latest search; empty before the first one. */
     public ReadOnlyObjectProperty<Optional<State>> state() {
         return state.getReadOnlyProperty();
     }

@@ -75,7 +75,7 @@ public final class LessonViewModel {
         judge = Optional.of(simulator);
     }
 
-    /** Empty while no lesson is given. */
+    /** The open lesson; empty while there is none. */
     public ReadOnlyObjectProperty<Optional<Lesson>> lesson() {
         return lesson.getReadOnlyProperty();
     }

@@ -209,7 +209,7 @@ public final class MomentViewModel {
         return shardsAt(snapshot.get().timeMicros());
     }
 
-    /** As {@link #shards()}, at another moment of the timeline. */
+    /** Returns the numbering of the shards at another moment of the timeline; see {@link #shards()}. */
     public ShardNumbering shardsAt(long timeMicros) {
         return shards.map(history -> history.at(timeMicros)).orElse(ShardNumbering.EMPTY);
     }

@@ -138,7 +138,7 @@ public final class StagedPlanViewModel {
         edit((now, seen) -> Optional.of(merged(now, plan, seen.picture())));
     }
 
-    /** As {@link #stage(Plan)}, with the survey that the plan was made from, so that no new one is needed. */
+    /** Stages a plan together with the survey that it was made from, so that no new survey is needed. */
     public void stage(Plan plan, ClusterSurvey plannedFrom) {
         survey = Optional.of(plannedFrom);
         outdated = false;

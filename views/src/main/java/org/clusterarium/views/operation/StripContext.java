@@ -43,7 +43,7 @@ public record StripContext(
         return new OperationWords(messages, NodeNames.of(moment.snapshot().get())::of);
     }
 
-    /** As {@link #words()}, with the newcomers of a plan by their address. */
+    /** Returns the texts for a plan. They name its new nodes by their address. */
     OperationWords words(Plan plan) {
         return new OperationWords(messages, storyBuilder().names(plan));
     }

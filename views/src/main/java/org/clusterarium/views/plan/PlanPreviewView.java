@@ -72,7 +72,7 @@ public final class PlanPreviewView extends VBox {
         return row;
     }
 
-    /** Only the risks, for a view that lays out the other parts itself. */
+    /** Builds only the risks, for a view that lays out the other parts itself. */
     public Node warnings(PlanStory story) {
         return Parts.column("plan-list", risks(story), reason(story.examined()));
     }
@@ -102,7 +102,7 @@ public final class PlanPreviewView extends VBox {
         return grid;
     }
 
-    /** Only the nodes, for a view that lays out the other parts itself. */
+    /** Builds only the list of nodes, for a view that lays out the other parts itself. */
     public Region nodes(PlanStory story) {
         GridPane grid = new GridPane();
         grid.getStyleClass().add("plan-nodes");

@@ -153,7 +153,7 @@ public sealed interface Figure {
             return sections.getLast().y();
         }
 
-        /** Its edges at a height between {@link #top} and {@link #bottom}. */
+        /** Returns the left and right edge at a height between {@link #top} and {@link #bottom}. */
         public Section at(double y) {
             for (int i = 1; i < sections.size(); i++) {
                 Section above = sections.get(i - 1);

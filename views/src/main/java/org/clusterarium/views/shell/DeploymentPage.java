@@ -33,13 +33,13 @@ record DeploymentPage(String id, Place place, Scope scope, Function<Context, Con
 
     /** Where in the window a page is shown. */
     enum Place {
-        /** In the column at the right of the picture. */
+        /** The page stands in the column at the right of the picture. */
         LIVE,
         PERFORMANCE,
         DATA,
         HISTORY,
         CONFIGURATION,
-        /** In the place of the picture. */
+        /** The page takes the place of the picture. */
         TABLES,
         /** Over every tab. */
         DRAWER;

@@ -44,7 +44,7 @@ final class StartPicture extends VBox {
         setVisible(true);
     }
 
-    /** With reduced motion it shows the first moment only. It does the same while the user is away, so that an idle window costs little. */
+    /** Advances the picture. With reduced motion, or while the user is away, it shows only the first moment, so that an idle window costs little. */
     void pulse(long elapsedWallMicros) {
         boolean plays = isVisible()
                 && !window.reduceMotion().get()

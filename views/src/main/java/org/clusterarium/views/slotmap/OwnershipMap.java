@@ -16,7 +16,7 @@ import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
-/** Who owns each of the 16384 slots, and in what state it is. Immutable; two are equal when they give the same map. */
+/** The owner and the state of each of the 16384 slots. Immutable; two are equal when they give the same map. */
 public final class OwnershipMap {
     private static final byte NO_NODE = -1;
 

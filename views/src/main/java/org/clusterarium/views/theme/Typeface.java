@@ -7,7 +7,7 @@ import javafx.scene.text.FontWeight;
 
 /** The font of the window. It comes with the program, so that texts fit on every system, and all its digits have the same width. */
 public final class Typeface {
-    /** As in {@code base.css}. Chinese letters come from a font of the system. */
+    /** The font family, the same as in {@code base.css}. Chinese letters come from a font of the system. */
     private static final String FAMILY = "Noto Sans";
 
     static {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param shard the shard number from 0, or -1
  */
 public record LaneState(Phase phase, int shard) {
-    /** From the healthiest to the worst. */
+    /** The phases of a node, from the healthiest to the worst. */
     public enum Phase {
         MASTER,
         REPLICA,

@@ -169,7 +169,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 .isPresent();
     }
 
-    /** After a promotion, Sentinels call the former master a replica. */
+    /** Whether a step is about a replica. After a promotion, Sentinels call the former master a replica too. */
     private static boolean isAboutReplica(StoryStep step) {
         return step.news().filter(news -> news.type().equals("slave")).isPresent();
     }

@@ -75,7 +75,7 @@ final class PicturePointer {
         hostMenu = menu;
     }
 
-    /** From the pixels of the screen to those of the scene. */
+    /** Converts pixels of the screen to those of the scene. */
     double inScene(double pixels) {
         return pixels / canvas.palette().zoom();
     }

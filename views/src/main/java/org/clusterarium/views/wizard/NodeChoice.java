@@ -55,7 +55,7 @@ public final class NodeChoice {
         return options.getReadOnlyProperty();
     }
 
-    /** Null while nothing is chosen, as a combo box has it. */
+    /** The chosen node; null while none is chosen, as in a combo box. */
     public ObjectProperty<NodeOption> value() {
         return value;
     }

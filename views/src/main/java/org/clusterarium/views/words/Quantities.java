@@ -92,7 +92,7 @@ public final class Quantities {
         return micros < 1_000_000 ? Math.round(micros / 1_000.0) + " ms" : seconds(micros);
     }
 
-    /** As {@link #millis}, but microseconds below a millisecond, e.g. {@code 85 µs}. */
+    /** Formats a duration as {@link #millis} does, but in microseconds below a millisecond, such as {@code 85 µs}. */
     public String micros(long micros) {
         return micros < 1_000 ? micros + " µs" : millis(micros);
     }

@@ -28,12 +28,12 @@ final class KeyRelay implements AutoCloseable {
         this.second = new RelayWorker(options, source, target);
     }
 
-    /** As {@link org.clusterarium.model.deployment.ClusterGateway#canRelay}. */
+    /** Returns whether keys should be relayed through this program; see {@link org.clusterarium.model.deployment.ClusterGateway#canRelay}. */
     CompletionStage<Boolean> isWorthwhile() {
         return first.isWorthwhile();
     }
 
-    /** As {@link org.clusterarium.model.deployment.ClusterGateway#relay}. */
+    /** Relays the keys of some slots through this program; see {@link org.clusterarium.model.deployment.ClusterGateway#relay}. */
     CompletionStage<List<NodeReply>> send(SlotRelay relay) {
         RelayBatch batch = new RelayBatch(relay);
         return first.sample(batch)

@@ -100,7 +100,7 @@ final class MemberTrust {
                         || allLists.values().stream().anyMatch(listed -> listed.has(address)));
     }
 
-    /** As {@link org.clusterarium.model.deployment.ClusterGateway#markGuessed}. */
+    /** Marks addresses that this program has guessed; see {@link org.clusterarium.model.deployment.ClusterGateway#markGuessed}. */
     synchronized void guessed(Collection<NodeAddress> addresses, boolean areLikely) {
         addresses.forEach(address -> unlisted.merge(address.hostAndPort(), areLikely, Boolean::logicalOr));
     }

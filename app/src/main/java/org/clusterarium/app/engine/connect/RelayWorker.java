@@ -70,7 +70,7 @@ final class RelayWorker implements AutoCloseable {
         thread.allowCoreThreadTimeOut(true);
     }
 
-    /** As {@link org.clusterarium.model.deployment.ClusterGateway#canRelay}. */
+    /** Returns whether keys should be relayed through this program; see {@link org.clusterarium.model.deployment.ClusterGateway#canRelay}. */
     CompletionStage<Boolean> isWorthwhile() {
         return CompletableFuture.supplyAsync(this::canBothRelay, thread);
     }

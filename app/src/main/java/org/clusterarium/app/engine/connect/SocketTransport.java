@@ -55,7 +55,7 @@ final class SocketTransport implements Transport {
                 .send(commands, waitMillis);
     }
 
-    /** As {@link ClusterGateway#sendOnSeparateConnection}. */
+    /** Sends a command on a connection of its own; see {@link ClusterGateway#sendOnSeparateConnection}. */
     CompletionStage<List<NodeReply>> aside(NodeAddress node, NodeCommand question) {
         return new SingleUseTransport(options, Duration.ofSeconds(1))
                 .send(node, List.of(question))
@@ -74,19 +74,19 @@ final class SocketTransport implements Transport {
         }
     }
 
-    /** As {@link ClusterGateway#sendPaced}. */
+    /** Sends groups of commands one after the other; see {@link ClusterGateway#sendPaced}. */
     CompletionStage<List<NodeReply>> sendInTurn(NodeAddress node, List<List<NodeCommand>> groups) {
         return pipelines
                 .computeIfAbsent(node.hostAndPort(), address -> new MigratePipeline(options, node))
                 .send(groups);
     }
 
-    /** As {@link ClusterGateway#canRelay}, with the reachable addresses of the nodes. */
+    /** Returns whether keys can be relayed between these reachable addresses; see {@link ClusterGateway#canRelay}. */
     CompletionStage<Boolean> canRelay(NodeAddress source, NodeAddress target) {
         return relay(source, target).isWorthwhile();
     }
 
-    /** As {@link ClusterGateway#relay}, with the reachable addresses of the nodes. */
+    /** Relays keys between reachable addresses; see {@link ClusterGateway#relay}. */
     CompletionStage<List<NodeReply>> relay(SlotRelay order) {
         return relay(order.source(), order.target()).send(order);
     }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.Point;
 import org.clusterarium.model.topology.ClusterNode;
@@ -51,7 +52,7 @@ final class PrometheusFigures {
         this.base = base;
     }
 
-    /** As {@link History#points}. */
+    /** Reads the values of a metric for each node from Prometheus, in the form of {@link History#points}. */
     Map<NodeId, List<Point>> points(List<ClusterNode> nodes, Metric metric, long fromMicros, long toMicros)
             throws IOException {
         long to = toMicros / MICROS;

@@ -34,7 +34,7 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
     private static final int PORTION_KEYS = 50;
     private static final long PORTION_BYTES = 4 << 20;
 
-    /** From the answer to ROLE; empty if the server is no master. */
+    /** Reads the replication offset from a reply to ROLE; empty if the server is no master. */
     static OptionalLong offset(NodeReply role) {
         List<NodeReply> parts = role.items();
         return parts.size() > 1
@@ -103,7 +103,7 @@ record KeyValue(NodeAddress master, Optional<byte[]> payload, long expireAtMilli
                 : OptionalLong.empty();
     }
 
-    /** Empty if the key cannot be read now. */
+    /** Builds the value of a key from the server's replies; empty if the key cannot be read now. */
     static Optional<KeyValue> of(
             NodeAddress master, Key key, List<NodeReply> replies, boolean hasExpiryTime, boolean isExact) {
         for (int i = 0; i < replies.size(); i++) {

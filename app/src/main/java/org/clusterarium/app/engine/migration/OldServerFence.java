@@ -205,7 +205,7 @@ final class OldServerFence {
                         () -> new MigrationException(Kind.REFUSED, master.hostAndPort(), "INFO", "master_repl_offset"));
     }
 
-    /** After {@link #close}: the streams have all writes up to here. Later ones are among {@link #unsent}. */
+    /** Returns the stream positions that include all writes before {@link #close}. Later writes are among {@link #unsent}. */
     Streams.Goal end() {
         return new Streams.Goal(layout, ends);
     }

@@ -113,7 +113,7 @@ final class Spool {
         save(new StreamHead(head.replicationId(), head.offset(), head.claimed(), bytes));
     }
 
-    /** After a failover, the new master continues the same offsets under its own id. */
+    /** Records the replication id of a new master, which continues the same offsets after a failover. */
     void continuedAs(String replicationId) throws IOException {
         if (!replicationId.equals(head.replicationId())) {
             save(new StreamHead(replicationId, head.offset(), head.claimed(), head.snapshotBytes()));

@@ -19,7 +19,7 @@ import org.clusterarium.model.deployment.ClusterGateway;
  */
 public record OperationContext(
         ClusterGateway gateway, SecretSupplier secrets, DataSource data, Path backups, StepTime time) {
-    /** In real time. */
+    /** Creates a context that runs in real time. */
     public OperationContext(ClusterGateway gateway, SecretSupplier secrets, DataSource data, Path backups) {
         this(gateway, secrets, data, backups, StepTime.REAL);
     }
@@ -51,7 +51,7 @@ public record OperationContext(
             }
         };
 
-        /** As {@link System#nanoTime}. */
+        /** Returns a monotonic time in nanoseconds, as {@link System#nanoTime} does. */
         long nanoTime();
 
         /** Runs a task after a pause, on any thread. */

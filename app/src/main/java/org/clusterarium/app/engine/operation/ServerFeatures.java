@@ -59,7 +59,7 @@ public record ServerFeatures(
     private static final List<String> COPY_COMMANDS = List.of(
             "SET", "RPUSH", "SADD", "ZADD", "HMSET", "HPEXPIREAT", "XADD", "XSETID", "XGROUP", "XCLAIM", "PEXPIREAT");
 
-    /** To be sent together; {@link #of} takes the replies. */
+    /** The commands that ask a server for its features. Send them together, and give the replies to {@link #of}. */
     static final List<NodeCommand> QUESTIONS = Stream.concat(
                     Stream.of(
                             MasterProbes.SLOT_MOVE_QUESTION,

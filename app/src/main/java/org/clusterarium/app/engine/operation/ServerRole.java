@@ -22,7 +22,7 @@ public final class ServerRole {
         return List.of(NodeCommand.of("REPLICAOF", master.host(), Integer.toString(master.port())), CONFIG_REWRITE);
     }
 
-    /** As {@link #follow}, but promotes the server to master. */
+    /** Returns the commands that promote the server to master; the counterpart of {@link #follow}. */
     public static List<NodeCommand> becomeMaster() {
         return List.of(NodeCommand.of("REPLICAOF", "NO", "ONE"), CONFIG_REWRITE);
     }

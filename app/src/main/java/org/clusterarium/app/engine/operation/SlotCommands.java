@@ -11,7 +11,7 @@ import org.clusterarium.model.topology.SlotSet;
 public final class SlotCommands {
     private SlotCommands() {}
 
-    /** Such as {@code CLUSTER ADDSLOTSRANGE 0 99 200 200}. */
+    /** Builds a command that lists ranges of slots, such as {@code CLUSTER ADDSLOTSRANGE 0 99 200 200}. */
     public static NodeCommand ranges(String subcommand, SlotSet slots) {
         List<String> words = new ArrayList<>(List.of(subcommand));
         for (SlotRange range : slots.ranges()) {
@@ -21,14 +21,14 @@ public final class SlotCommands {
         return NodeCommand.of("CLUSTER", words.toArray(String[]::new));
     }
 
-    /** Such as {@code CLUSTER ADDSLOTS 0 1 2}, for servers before 7.0. */
+    /** Builds a command that lists each slot, such as {@code CLUSTER ADDSLOTS 0 1 2}, for servers before 7.0. */
     public static NodeCommand listed(String subcommand, SlotSet slots) {
         List<String> words = new ArrayList<>(List.of(subcommand));
         slots.stream().forEach(slot -> words.add(Integer.toString(slot)));
         return NodeCommand.of("CLUSTER", words.toArray(String[]::new));
     }
 
-    /** Such as {@code CLUSTER SETSLOT 7 STABLE}, for each slot. */
+    /** Builds one command for each slot, such as {@code CLUSTER SETSLOT 7 STABLE}. */
     public static List<NodeCommand> setSlots(SlotSet slots, String... state) {
         return slots.stream()
                 .mapToObj(slot -> Stream.concat(Stream.of("SETSLOT", Integer.toString(slot)), Stream.of(state)))

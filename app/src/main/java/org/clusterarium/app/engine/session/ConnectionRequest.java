@@ -40,7 +40,7 @@ public record ConnectionRequest(
                 new SentinelLogin("", Optional.empty()));
     }
 
-    /** These settings, without a saved connection. */
+    /** Creates a request for settings that belong to no saved connection. */
     static ConnectionRequest unsaved(ConnectionSettings settings) {
         return new ConnectionRequest(
                 Optional.empty(),

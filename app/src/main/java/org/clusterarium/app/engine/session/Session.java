@@ -211,7 +211,7 @@ public record Session(
                 .orElseThrow(() -> new RefusedException(PlanObstacle.NAME_UNKNOWN, text));
     }
 
-    /** Empty if the text is no address with a port. */
+    /** Parses an address; empty if the text is no address with a port. */
     private static Optional<NodeAddress> address(String text) {
         try {
             return text.indexOf(':') < 0

@@ -76,7 +76,7 @@ public final class ProcessLock implements AutoCloseable {
         }
     }
 
-    /** As {@link #take}, but waits up to five seconds while the lock is held. For locks that are only held briefly. */
+    /** Takes the lock, and waits up to five seconds while another process holds it. Use it for locks that are held only briefly. */
     public static ProcessLock await(Path file) throws IOException {
         long end = System.nanoTime() + TIMEOUT_NANOS;
         while (true) {

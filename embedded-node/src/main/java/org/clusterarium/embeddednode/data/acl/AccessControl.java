@@ -256,7 +256,7 @@ public final class AccessControl implements AccessService {
         return inExec ? denial.refusalInExec() : denial.refusal(command.spec().name());
     }
 
-    /** As {@link #refusal}, for a command of the client's script. */
+    /** Returns the error if the client's script may not run this command, or else null. See {@link #refusal}. */
     public @Nullable String refusalInScript(Client client, Command command, byte[][] args) {
         Denial denial = checkAndLog(client, command, args, "lua");
         return denial == null ? null : denial.refusalInScript();

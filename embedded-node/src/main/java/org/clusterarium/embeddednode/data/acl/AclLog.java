@@ -16,7 +16,7 @@ final class AclLog {
     private static final long GROUPING_MILLIS = 60_000;
     private static final int COMPARED = 10;
     private static final double MILLIS_PER_SECOND = 1000;
-    /** As {@code %.17g}. */
+    /** The precision of C's {@code %.17g}. */
     private static final MathContext DIGITS = new MathContext(17);
 
     private static final class Entry {

@@ -43,7 +43,7 @@ final class AclUser implements User {
         changed();
     }
 
-    /** To be called after rules were applied. */
+    /** Call this method after rules were applied to the user. */
     void changed() {
         unrestricted = selectors.stream()
                 .anyMatch(selector -> selector.allowsAllKeys()

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param object the key or channel; null for a command
  */
 record Denial(Reason reason, int position, byte @Nullable [] object) {
-    /** In the order in which redis-server prefers them when several selectors say no. */
+    /** The kinds of denial, in the order in which redis-server prefers them when several selectors refuse. */
     enum Reason {
         COMMAND("command"),
         KEY("key"),

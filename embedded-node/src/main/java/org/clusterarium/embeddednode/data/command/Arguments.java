@@ -36,7 +36,7 @@ public final class Arguments {
         return Decimal.toLong(argument);
     }
 
-    /** As {@link #integer(byte[])}, with a custom error message. */
+    /** Parses an integer argument, and fails with this error message if it is none. */
     public static long integer(byte[] argument, String error) {
         return atLeast(argument, Long.MIN_VALUE, error);
     }

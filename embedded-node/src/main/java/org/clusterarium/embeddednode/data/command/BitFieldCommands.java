@@ -199,7 +199,7 @@ final class BitFieldCommands {
         return increment < 0 && increment < -value ? -1 : 0;
     }
 
-    /** As {@link #unsignedOverflow} (checkSignedBitfieldOverflow, whose differences wrap around too). */
+    /** Checks a signed field for overflow, as {@link #unsignedOverflow} does an unsigned one (checkSignedBitfieldOverflow, whose differences wrap around too). */
     private static int signedOverflow(Type type, long value, long increment) {
         boolean narrow = type.bits() < MAX_SIGNED_BITS;
         long roomAbove = type.max() - value;

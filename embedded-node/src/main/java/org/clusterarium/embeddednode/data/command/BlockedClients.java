@@ -131,7 +131,7 @@ public final class BlockedClients {
         await(call, keys, type, timeoutMillis, new SameCommand(call.args()));
     }
 
-    /** As {@link #await(CommandCall, List, ValueType, long)}, for a command that cannot resume by running again unchanged. */
+    /** Blocks a client whose command cannot resume by running again unchanged. See {@link #await(CommandCall, List, ValueType, long)}. */
     void await(CommandCall call, List<byte[]> keys, ValueType type, long timeoutMillis, Resumption resumption) {
         Client client = call.client();
         Waiting already = waiting.get(client.id());

@@ -131,7 +131,7 @@ public final class CommandTable {
         return all;
     }
 
-    /** As {@link #withSubcommands}, but only supported commands. */
+    /** Returns the supported commands with their subcommands. */
     Stream<Command> supportedWithSubcommands() {
         return withSubcommands().stream().filter(command -> !command.isUnsupported);
     }

@@ -16,7 +16,7 @@ public final class NumKeys {
         return args -> new ArrayList<>(found(args, index));
     }
 
-    /** As {@link #at}, with a key to store the result in as first argument; no keys at all when their number is bad. */
+    /** Finds the keys after a count, and the destination key in the first argument. It finds none if the count is invalid. */
     static CommandSpec.KeyFinder withDestination(int index) {
         return args -> {
             List<byte[]> found = found(args, index);

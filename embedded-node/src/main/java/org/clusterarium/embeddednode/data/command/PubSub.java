@@ -133,7 +133,7 @@ public final class PubSub {
         return deliver(channel, message, onlySharded, this::send);
     }
 
-    /** As {@link #deliver}, for an event raised during a command: the message is never inserted into an unfinished reply. */
+    /** Publishes an event that was raised during a command. The message is never inserted into an unfinished reply. */
     void announce(byte[] channel, byte[] message) {
         deliver(channel, message, false, node.clients()::push);
     }

@@ -37,13 +37,13 @@ final class StreamArguments {
         return Arguments.from(args, from).stream().map(StreamArguments::id).toList();
     }
 
-    /** As {@link #id}, but returns null for an invalid id. */
+    /** Parses a stream id; null if it is invalid. */
     static @Nullable StreamId idOrNull(byte[] argument) {
         String text = text(argument);
         return text.equals("-") || text.equals("+") ? null : parse(text, 0);
     }
 
-    /** As {@link #id}, with {@code -} and {@code +} for the smallest and the largest. */
+    /** Parses a stream id, and accepts {@code -} and {@code +} for the smallest and the largest. */
     static StreamId idOrEdge(byte[] argument, long missingSequence) {
         String text = text(argument);
         if (text.equals("-")) {

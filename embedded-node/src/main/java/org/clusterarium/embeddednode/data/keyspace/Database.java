@@ -78,7 +78,7 @@ public final class Database {
         }
     }
 
-    /** As {@link #find}, counting a hit or a miss for INFO stats. */
+    /** Finds a key, and counts a hit or a miss for INFO stats. */
     public @Nullable Entry read(byte[] key) {
         Entry entry = find(key);
         all.countRead(entry != null);
@@ -120,7 +120,7 @@ public final class Database {
         all.expired(number, entry.key);
     }
 
-    /** To be called when fields of the hash of an entry got or lost an expiry. */
+    /** Call this method when fields of an entry's hash have got or lost an expiry. */
     public void fieldExpiriesChanged(Entry entry, HashValue hash) {
         expiringHashes.schedule(entry, hash);
     }
@@ -174,7 +174,7 @@ public final class Database {
         return entry;
     }
 
-    /** To be called before an entry changes or goes away, so that a snapshot has it as it was. */
+    /** Call this method before an entry changes or is deleted, so that a running snapshot keeps its old value. */
     private void beforeChange(Entry entry) {
         KeyspaceSnapshot snapshot = all.snapshot();
         if (snapshot != null) {
@@ -207,7 +207,7 @@ public final class Database {
         return entry;
     }
 
-    /** As {@link #set}, without an event: the key comes from a file. */
+    /** Stores a key that comes from a file, without a keyspace event. */
     Entry load(byte[] key, Value value) {
         return isStored(key) ? set(key, value) : add(key, value);
     }

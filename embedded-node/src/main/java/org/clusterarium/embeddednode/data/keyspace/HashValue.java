@@ -26,7 +26,7 @@ public final class HashValue implements CollectionValue {
     private int small;
     private @Nullable MemberTable<Field> table;
 
-    /** Null until the first field gets an expiry: most hashes never have one. */
+    /** The expiries of fields; null until the first field gets one, because most hashes never do. */
     private @Nullable FieldExpiries expiries;
 
     private static final class Field extends Member {

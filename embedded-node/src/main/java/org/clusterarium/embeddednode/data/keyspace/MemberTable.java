@@ -21,7 +21,7 @@ final class MemberTable<E extends Member> {
 
     private final SipHash hash;
     private @Nullable Member[] table = new @Nullable Member[SMALLEST];
-    /** While rehashing the table that entries move to, else null. */
+    /** The table to which entries move during a rehash; otherwise null. */
     private @Nullable Member @Nullable [] target;
 
     private int rehashAt;

@@ -7,7 +7,7 @@ abstract class ScoreNode {
     /** The maximum number of members in a leaf, and of children in a branch. */
     static final int CAPACITY = 128;
 
-    /** Below that a node is joined with a neighbour if both fit into three quarters of one. */
+    /** A node with fewer entries is joined with a neighbour, if both fit into three quarters of one. */
     static final int SMALL = CAPACITY / 4;
 
     /** The number of members (leaf) or children (branch) in use. */

@@ -64,7 +64,7 @@ final class ScoreOrder {
         }
     }
 
-    /** As {@link #ascending}, towards lower ranks. */
+    /** Visits members from a rank towards lower ranks; the reverse of {@link #ascending}. */
     void descending(int from, int count, Consumer<? super ScoredMember> visitor) {
         int[] place = {from};
         @Nullable ScoreLeaf leaf = root.leafAt(place);

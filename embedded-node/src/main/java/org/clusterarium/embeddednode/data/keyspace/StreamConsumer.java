@@ -28,7 +28,7 @@ public final class StreamConsumer {
         seenMillis = millis;
     }
 
-    /** Its entries that were not acknowledged, by ascending id. */
+    /** Returns the consumer's unacknowledged entries, by ascending id. */
     public NavigableMap<StreamId, StreamPending> pending() {
         return Collections.unmodifiableNavigableMap(owned);
     }

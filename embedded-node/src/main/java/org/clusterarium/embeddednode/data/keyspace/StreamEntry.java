@@ -70,7 +70,7 @@ public final class StreamEntry {
         return new StreamId(millis, sequence);
     }
 
-    /** As {@code id().compareTo(other)}. */
+    /** Compares the id of this entry with another id, as {@code id().compareTo(other)} does. */
     int compareId(StreamId other) {
         int byMillis = Long.compareUnsigned(millis, other.millis());
         return byMillis != 0 ? byMillis : Long.compareUnsigned(sequence, other.sequence());

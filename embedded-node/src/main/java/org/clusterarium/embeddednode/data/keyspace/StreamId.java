@@ -29,7 +29,7 @@ public record StreamId(long millis, long sequence) implements Comparable<StreamI
         return millis == 0 ? null : new StreamId(millis - 1, -1);
     }
 
-    /** As on the wire: {@code millis-sequence}. */
+    /** Returns the id as on the wire: {@code millis-sequence}. */
     @Override
     public String toString() {
         return Long.toUnsignedString(millis) + '-' + Long.toUnsignedString(sequence);

@@ -59,7 +59,7 @@ final class StreamNodes {
         }
     }
 
-    /** As {@link #forward}, the last entry first. */
+    /** Visits the entries of a range, the last one first; the reverse of {@link #forward}. */
     void backward(StreamId from, StreamId to, Visitor visitor) {
         for (int at = floor(to); at >= 0; at--) {
             StreamNode node = nodes.get(at);

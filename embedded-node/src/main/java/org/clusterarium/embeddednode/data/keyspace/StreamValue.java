@@ -167,7 +167,7 @@ public final class StreamValue implements Value {
         nodes.forward(from, to, visitor::test);
     }
 
-    /** As {@link #forward}, the last entry first. */
+    /** Visits the entries of a range, the last one first; the reverse of {@link #forward}. */
     public void backward(StreamId from, StreamId to, Predicate<StreamEntry> visitor) {
         nodes.backward(from, to, visitor::test);
     }

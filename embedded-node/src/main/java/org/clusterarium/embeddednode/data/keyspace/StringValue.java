@@ -28,7 +28,7 @@ public class StringValue implements Value {
         return bytes;
     }
 
-    /** In bytes. */
+    /** Returns the length in bytes. */
     public int length() {
         return bytes.length;
     }

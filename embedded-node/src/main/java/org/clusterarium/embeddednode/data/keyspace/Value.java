@@ -4,7 +4,7 @@ package org.clusterarium.embeddednode.data.keyspace;
 public interface Value {
     ValueType type();
 
-    /** As OBJECT ENCODING names it. */
+    /** Returns the encoding as OBJECT ENCODING names it. */
     String encoding();
 
     /** Bytes of memory the value takes, estimated, for MEMORY USAGE. */

@@ -9,7 +9,7 @@ public final class RdbFormatException extends RuntimeException {
         DAMAGED,
         /** The file shows no damage, but has a value type that the reader does not know or cannot store. */
         NEWER,
-        /** It is an append-only file or a part of one, so some keys exist only as commands. */
+        /** The file is an append-only file or a part of one, so some keys exist only as commands. */
         APPEND_ONLY,
         /** The file is compressed with gzip. */
         COMPRESSED

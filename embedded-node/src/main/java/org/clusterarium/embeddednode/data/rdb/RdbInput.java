@@ -8,7 +8,7 @@ class RdbInput {
     /** Numbers with fewer digits are stored as integers of up to 32 bits, not as text. */
     private static final int SHORTEST_LONG_NUMBER = 10;
 
-    /** In bytes: {@code proto-max-bulk-len}, by default. */
+    /** The maximum length of a string in bytes: the default of {@code proto-max-bulk-len}. */
     private static final int LONGEST_STRING = 512 << 20;
 
     private static final int LONGEST_NUMBER = 20;

@@ -16,7 +16,7 @@ final class RdbOutput {
     private byte[] buffer = new byte[1024];
     private int length;
 
-    /** Without compression. */
+    /** Creates an output that does not compress strings. */
     RdbOutput() {
         this(false);
     }

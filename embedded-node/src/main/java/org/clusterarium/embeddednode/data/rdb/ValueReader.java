@@ -289,7 +289,7 @@ final class ValueReader {
             };
         }
 
-        /** Only what C's strtod reads and Redis writes: decimal numbers and infinities. */
+        /** Parses a decimal number or an infinity. These are the forms that Redis writes and C's strtod reads. */
         static double parse(byte[] bytes, RdbInput where) {
             if (bytes.length > 0 && bytes.length <= LONGEST) {
                 String text = new String(bytes, StandardCharsets.ISO_8859_1);

@@ -17,10 +17,10 @@ public sealed interface BusMessage {
 
     /** PING, PONG and MEET, which have the same content but different effects. */
     sealed interface Heartbeat extends Identified {
-        /** At most 65535 entries. */
+        /** Returns the gossip section, with at most 65535 entries. */
         Gossip gossip();
 
-        /** Only on the wire when the header has {@link BusFlags#MESSAGE_EXT_DATA}. */
+        /** Returns the extensions. They are on the wire only if the header has {@link BusFlags#MESSAGE_EXT_DATA}. */
         List<PingExtension> extensions();
     }
 

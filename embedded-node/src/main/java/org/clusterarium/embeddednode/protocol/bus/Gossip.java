@@ -16,7 +16,7 @@ public final class Gossip extends AbstractList<GossipEntry> implements RandomAcc
 
     private final GossipSubject[] subjects;
     private final int[] pongSeconds;
-    /** Empty if no ping is pending. */
+    /** The time of each entry's pending ping in seconds; an empty array if no ping is pending. */
     private final int[] pingSeconds;
 
     private final int size;
@@ -57,12 +57,12 @@ public final class Gossip extends AbstractList<GossipEntry> implements RandomAcc
         return subjects[Objects.checkIndex(index, size)];
     }
 
-    /** As {@link GossipEntry#pingSentSeconds()}. */
+    /** Returns {@link GossipEntry#pingSentSeconds()} of the entry at this index. */
     public long pingSentSeconds(int index) {
         return index < pingSeconds.length ? pingSeconds[index] & UNSIGNED : 0;
     }
 
-    /** As {@link GossipEntry#pongReceivedSeconds()}. */
+    /** Returns {@link GossipEntry#pongReceivedSeconds()} of the entry at this index. */
     public long pongReceivedSeconds(int index) {
         return pongSeconds[index] & UNSIGNED;
     }

@@ -28,7 +28,7 @@ final class ClusterState {
     final MessageCounters counters = new MessageCounters();
     final ElectionState election = new ElectionState();
     final ManualFailoverState manualFailover = new ManualFailoverState();
-    /** Null for a server without CLUSTER SLOT-STATS. */
+    /** The usage counters of each slot; null for a server without CLUSTER SLOT-STATS. */
     final @Nullable SlotUsage usage;
 
     KnownNode myself;

@@ -43,7 +43,7 @@ abstract class HeartbeatFields {
         quiet = cache;
     }
 
-    /** To be called before anything changes that {@link QuietNodes} relies on. */
+    /** Call this method before anything changes that {@link QuietNodes} relies on. */
     final void evictFromQuietCache() {
         long seconds = quiet == null ? QuietNodes.NOT_QUIET : quiet.evict(number);
         pongReceivedMillis = Math.max(pongReceivedMillis, seconds * 1000);

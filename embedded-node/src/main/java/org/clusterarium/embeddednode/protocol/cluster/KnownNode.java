@@ -41,11 +41,11 @@ final class KnownNode extends HeartbeatFields {
     long failMillis;
     /** When we last voted for one of its replicas. */
     long votedMillis = NEVER;
-    /** Since when it has been a master without working replicas. */
+    /** The time since which this node has been a master without working replicas. */
     long orphanedMillis;
 
     long offset;
-    /** It sent a message that shows that it understands ping extensions. */
+    /** Whether this node has sent a message that shows that it understands ping extensions. */
     boolean sentExtensions;
 
     @Nullable

@@ -84,7 +84,7 @@ abstract class Migration {
         acknowledgedMillis = env.nowMillis();
     }
 
-    /** Since when the other node has been silent, Unix milliseconds. */
+    /** Returns the time since which the other node has been silent, in Unix milliseconds. */
     long silentSinceMillis() {
         return acknowledgedMillis;
     }

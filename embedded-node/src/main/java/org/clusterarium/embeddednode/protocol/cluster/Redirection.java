@@ -19,7 +19,7 @@ final class Redirection {
         this.state = state;
     }
 
-    /** Null to serve here, otherwise the error line without dash. */
+    /** Returns the redirect or error for a command, without the leading dash; null if this node serves it. */
     @Nullable
     String redirect(Client client, CommandSpec command, List<byte[]> keys) {
         if (keys.isEmpty() || client.isMasterLink) {

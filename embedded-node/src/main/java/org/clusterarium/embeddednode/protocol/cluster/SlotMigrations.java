@@ -275,7 +275,7 @@ final class SlotMigrations {
         }
     }
 
-    /** Who owns all of the slots, null when that is not one node. */
+    /** Returns the owner of all these slots; null if that is not one node. */
     private @Nullable NodeId ownerOf(SlotSet slots) {
         KnownNode found = null;
         Iterator<Integer> each = slots.stream().iterator();

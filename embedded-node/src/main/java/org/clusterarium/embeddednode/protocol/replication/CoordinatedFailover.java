@@ -21,7 +21,7 @@ final class CoordinatedFailover {
     private boolean forced;
     private long endsAtMillis;
 
-    /** As INFO names it. */
+    /** The state of a FAILOVER, as INFO names it. */
     private enum State {
         NONE("no-failover"),
         WAITING("waiting-for-sync"),

@@ -222,7 +222,7 @@ final class MasterFollower {
         abandon();
     }
 
-    /** As {@link #fail}, without a warning. */
+    /** Gives up the link to the master as {@link #fail} does, but logs no warning. */
     void abandon() {
         closeLink();
     }

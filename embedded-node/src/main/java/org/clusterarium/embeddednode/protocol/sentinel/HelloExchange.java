@@ -111,7 +111,7 @@ final class HelloExchange {
         return added;
     }
 
-    /** Only one Sentinel can be at an address: a former one has gone, and must not count as a voter any more. */
+    /** Removes other Sentinels at this address. Only one can be there, so a former one must not count as a voter any more. */
     private void forgetOthersAt(MonitoredMaster master, InstanceAddress address) {
         for (KnownSentinel other : new ArrayList<>(master.sentinels.values())) {
             if (other.address.isSameAs(address)) {

@@ -29,7 +29,7 @@ final class InstanceRegister {
         return ip == null ? null : new InstanceAddress(name, ip, port);
     }
 
-    /** As {@link #resolved}; a name without an address is kept, since it may get one later. */
+    /** Resolves a host name as {@link #resolved} does. A name without an address is kept, since it may get one later. */
     @Nullable
     InstanceAddress resolvedOrName(String name, int port) {
         InstanceAddress address = resolved(name, port);

@@ -6,13 +6,13 @@ import java.util.TreeMap;
 
 /** What is configured for one master: {@code sentinel <option> <master> …} lines and SENTINEL SET. */
 final class MasterSettings {
-    /** So many Sentinels, this one included, must find the master down before a failover is tried. At least 1. */
+    /** The number of Sentinels, this one included, that must find the master down before a failover is tried. At least 1. */
     int quorum;
     /** How long an instance must be silent to count as down. */
     long downAfterMillis;
 
     long failoverTimeoutMillis;
-    /** So many replicas at a time are told to follow a new master. */
+    /** The number of replicas that are pointed to a new master at the same time. */
     int parallelSyncs = 1;
     /** How long a restarted master may load its data before it counts as down; 0 for no limit. */
     long rebootDownAfterMillis;

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /** A master that this Sentinel was told to watch, with its replicas and the other Sentinels that watch it. */
 final class MonitoredMaster extends WatchedServer {
     final MasterSettings settings;
-    /** By name. */
+    /** The known replicas, by name. */
     final Map<String, KnownReplica> replicas = new LinkedHashMap<>();
-    /** By id. */
+    /** The other known Sentinels, by id. */
     final Map<String, KnownSentinel> sentinels = new LinkedHashMap<>();
     /** Enough Sentinels find it down: the opinion of the quorum. */
     boolean objectivelyDown;

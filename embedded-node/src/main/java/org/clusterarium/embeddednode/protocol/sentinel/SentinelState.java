@@ -15,7 +15,7 @@ final class SentinelState {
 
     final GlobalSettings settings = new GlobalSettings();
     final Timings timings = new Timings();
-    /** In the order in which they were configured. */
+    /** The monitored masters, in the order in which they were configured. */
     final Map<String, MonitoredMaster> masters = new LinkedHashMap<>();
     /** 40 hexadecimal letters, made at the first start. */
     String myId = "";

@@ -33,7 +33,7 @@ final class SimulatedFailure {
         }
     }
 
-    /** As INFO shows it: 1 for the election, 2 for the promotion, or the sum of both. */
+    /** Returns the flags as INFO shows them: 1 for the election, 2 for the promotion, or the sum of both. */
     int flags() {
         return (atElection ? 1 : 0) + (atPromotion ? 2 : 0);
     }

@@ -28,7 +28,7 @@ enum Timing {
         return defaultMillis;
     }
 
-    /** As SENTINEL DEBUG writes it, e.g. {@code INFO-PERIOD}. */
+    /** Returns the name as SENTINEL DEBUG writes it, such as {@code INFO-PERIOD}. */
     String shownName() {
         return name().replace('_', '-');
     }

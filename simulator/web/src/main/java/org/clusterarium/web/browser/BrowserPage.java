@@ -100,7 +100,7 @@ public final class BrowserPage {
         return true;
     }
 
-    /** As {@link PagePicture#still}; sizes are pixels. */
+    /** Exports {@link PagePicture#still} to the page's script. Sizes are pixels. */
     @JSExport
     public static String still(double width, double height, String language, boolean hasButtons, boolean isExact) {
         return OPEN.getFirst()
@@ -108,19 +108,19 @@ public final class BrowserPage {
                 .still(new Viewport(width, height, locale(language), hasButtons, false), isExact);
     }
 
-    /** As {@link PagePicture#motion}. */
+    /** Exports {@link PagePicture#motion} to the page's script. */
     @JSExport
     public static String motion(boolean reducesMotion) {
         return OPEN.getFirst().picture().motion(reducesMotion);
     }
 
-    /** As {@link PageWords#json}. */
+    /** Exports {@link PageWords#json} to the page's script. */
     @JSExport
     public static String sentences(String language, boolean isAsking, boolean showsResult) {
         return words(language).json(isAsking, showsResult);
     }
 
-    /** As {@link PageWords#phases}. */
+    /** Exports {@link PageWords#phases} to the page's script. */
     @JSExport
     public static String phases(double width, String language) {
         return words(language).phases(width);
@@ -139,32 +139,32 @@ public final class BrowserPage {
         lesson().skip(number);
     }
 
-    /** As {@link PageLesson#experiment}. */
+    /** Exports {@link PageLesson#experiment} to the page's script. */
     @JSExport
     public static String experiment(int number, String language) {
         return lesson().experiment(number, locale(language));
     }
 
-    /** As {@link PageLesson#commands}. */
+    /** Exports {@link PageLesson#commands} to the page's script. */
     @JSExport
     public static String commands(String text) {
         return lesson().commands(text);
     }
 
-    /** As {@link PageLesson#challenge}. */
+    /** Exports {@link PageLesson#challenge} to the page's script. */
     @JSExport
     public static String challenge(String text, double since, String language) {
         return lesson().challenge(text, clock(since), locale(language));
     }
 
-    /** As {@link PageLesson#follow}. */
+    /** Exports {@link PageLesson#follow} to the page's script. */
     @JSExport
     public static void follow(String replica, String master) {
         player().prepareMove();
         lesson().follow(replica, master);
     }
 
-    /** As {@link PageLesson#judge}. */
+    /** Exports {@link PageLesson#judge} to the page's script. */
     @JSExport
     public static String judge(String text, double since, String language) {
         return lesson().judge(text, clock(since), locale(language));

@@ -19,7 +19,7 @@ import org.clusterarium.views.words.Messages;
 
 /** The window's sentences, story and timeline at the moment of a page, in one language, as JSON. */
 final class PageWords {
-    /** Between the names of two phases, in pixels. */
+    /** The gap between the names of two phases, in pixels. */
     private static final double PHASE_GAP = 10;
 
     private final PageLab lab;

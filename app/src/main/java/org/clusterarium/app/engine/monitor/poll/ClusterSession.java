@@ -74,7 +74,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
      */
     public record Identity(
             String name, DeploymentKind kind, Optional<Lab> lab, RecordedTimeline timeline, CommandLog log) {
-        /** Without a log of commands. */
+        /** Creates the identity of a deployment that has no log of commands. */
         public Identity(String name, DeploymentKind kind, Optional<Lab> lab, RecordedTimeline timeline) {
             this(name, kind, lab, timeline, CommandLog.NONE);
         }
@@ -271,7 +271,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         return polls.metrics(latest);
     }
 
-    /** As {@link SlotRounds#census}. */
+    /** Counts the keys of all slots; see {@link SlotRounds#census}. */
     public SlotSample countSlots() {
         return slots.census(latest);
     }

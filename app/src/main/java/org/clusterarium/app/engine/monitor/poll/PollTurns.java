@@ -33,9 +33,9 @@ final class PollTurns {
 
     /** What a node is asked. */
     enum Question {
-        /** Its view of all nodes, and its figures. */
+        /** The poll asks for the node's view of all nodes, and for its figures. */
         VIEW,
-        /** Its figures only. */
+        /** The poll asks only for the node's figures. */
         SIGN
     }
 

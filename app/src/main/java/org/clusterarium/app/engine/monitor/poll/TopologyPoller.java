@@ -49,7 +49,7 @@ public final class TopologyPoller implements AutoCloseable {
     /** Timeout for a newly found node. It is longer than usual, because the connection must be opened first. */
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(1);
 
-    /** Between two polls of a deployment that no view shows. Heartbeats fill this time. */
+    /** The interval between two polls of a deployment that no view shows. Heartbeats fill this time. */
     private static final long HIDDEN_MICROS = 15_000_000;
     /** After a change, polls keep their usual rate for this long, because more changes usually follow. */
     private static final long UNREST_MICROS = 15_000_000;

@@ -48,7 +48,7 @@ public final class SlotRounds implements SlotGauge, AutoCloseable {
     private final BiFunction<NodeId, NodeAddress, NodeAddress> reachable;
     private final LongSupplier nowMicros;
     private final BlockingQueue<Boolean> wakeUps = new ArrayBlockingQueue<>(1);
-    /** Empty until a view asks: a board takes almost a megabyte. */
+    /** The figures of all slots. They are created only when a view asks, because they take almost a megabyte. */
     private volatile Optional<SlotBoard> board = Optional.empty();
 
     private volatile long lastRequestMicros;

@@ -81,7 +81,7 @@ final class NodeRights {
         return new Answer(user, lacking, unknown, hasSelectors);
     }
 
-    /** Since Valkey 9.1 a user can be limited to some databases, and a reply holds only for the selected one. */
+    /** Checks the rights in each further database. Since Valkey 9.1 a user can be limited to some, and a reply holds only for the selected one. */
     private void askInOtherDatabases() {
         if (lacking.contains(SELECT) || !hasSelectors) {
             return;

@@ -412,7 +412,7 @@ public final class OperationRun implements AutoCloseable {
         journal.close();
     }
 
-    /** As {@link #close}, but a failure is only logged. */
+    /** Closes this run, and only logs a failure. */
     void closeQuietly() {
         try {
             close();

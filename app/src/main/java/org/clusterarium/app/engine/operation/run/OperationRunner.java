@@ -305,7 +305,7 @@ public final class OperationRunner {
         running.put(number, RunningStep.start(context, Step.of(context, planned)));
     }
 
-    /** Empty if recovery has found the step done. */
+    /** Returns the part of a step that is still to do; empty if recovery has found the step done. */
     private Optional<PlanStep> remainingWork(OperationStep step) {
         StepAdvice known = advice.get(step.number());
         if (known == null) {

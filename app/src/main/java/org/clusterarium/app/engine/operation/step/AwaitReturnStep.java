@@ -89,7 +89,7 @@ record AwaitReturnStep(StepContext context, PlanStep.AwaitReturn step) implement
         return isBack ? Optional.empty() : Optional.of(Reason.of(PlanObstacle.NOT_BACK, node));
     }
 
-    /** Empty if the server answers and has loaded its data. */
+    /** Returns why a server is not ready; empty if it answers and has loaded its data. */
     static Optional<Reason> notLoaded(NodeId node, NodeReply info) {
         boolean isLoading = info.text()
                 .flatMap(text -> InfoReply.parse(text).text("loading"))

@@ -83,7 +83,7 @@ final class SentinelFailoverStep implements Step {
                 .at(step.master(), "info", "replicaof", "client|kill", "client|pause", "client|unpause");
     }
 
-    /** Once the master is known, the user cannot stop this step, because the Sentinels would go on without this program. */
+    /** Runs the failover. Once the master is known, the user cannot stop this step, because the Sentinels would go on without this program. */
     @Override
     public void run(StepIo io) {
         FailoverPoll first = findMaster(io);

@@ -54,7 +54,7 @@ record KeySample(List<Key> keys) {
         return keys;
     }
 
-    /** Only the keys of these slots. */
+    /** Returns the part of this sample that lies in these slots. */
     KeySample in(SlotSet slots) {
         return new KeySample(keys.stream()
                 .filter(key -> slots.contains(HashSlot.of(key.name())))
