@@ -43,8 +43,8 @@ final class AotTraining {
         }
     }
 
-    /** Trains the command line, and writes its cache. */
-    void commands(Path folder, Path cache) throws IOException {
+    /** Trains a lab without a window, and writes its cache. */
+    void headlessLab(Path folder, Path cache) throws IOException {
         run(folder, cache, List.of(), List.of(), List.of("lab", "run", "--base-port", "0"));
     }
 
@@ -100,8 +100,8 @@ final class AotTraining {
     /** The command prefix that runs the training under xvfb on a Linux machine without a display; empty elsewhere. */
     private static List<String> display() {
         boolean linux = TargetSystem.named(System.getProperty("os.name")) == TargetSystem.LINUX;
-        boolean announced = System.getenv("DISPLAY") != null || System.getenv("WAYLAND_DISPLAY") != null;
-        return linux && !announced
+        boolean hasDisplay = System.getenv("DISPLAY") != null || System.getenv("WAYLAND_DISPLAY") != null;
+        return linux && !hasDisplay
                 ? List.of("xvfb-run", "-a", "-s", "-screen 0 1600x1000x24 -nolisten tcp")
                 : List.of();
     }

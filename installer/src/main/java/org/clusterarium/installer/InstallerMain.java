@@ -129,7 +129,7 @@ public final class InstallerMain {
                     new AotTraining(image.resolve(system.runtimeFolder()), appFolder.resolve(ProgramFiles.OPTIONS));
             training.window(work.resolve("training"), appFolder.resolve(ProgramFiles.CACHE));
             if (system == TargetSystem.LINUX) {
-                training.commands(work.resolve("rehearsal"), appFolder.resolve(ProgramFiles.COMMANDS_CACHE));
+                training.headlessLab(work.resolve("rehearsal"), appFolder.resolve(ProgramFiles.COMMANDS_CACHE));
                 Files.copy(
                         dist.resolve("conf").resolve(ProgramFiles.CACHED_OPTIONS),
                         appFolder.resolve(ProgramFiles.CACHED_OPTIONS));

@@ -86,7 +86,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
                     int seed = wanted.seed() == 0 ? ThreadLocalRandom.current().nextInt(1, SEEDS) : wanted.seed();
                     simulate(wanted.title(), Scenario.of(options, seed));
                 } else {
-                    // the next lesson then gets the ports that its commands name
+                    // lessons use fixed ports, so wait until the previous lab has freed them
                     running.awaitEnded();
                     run(wanted.title(), options, texts);
                 }

@@ -105,6 +105,17 @@ class CommandLineTest {
         assertThat(out.toString()).contains("lab", "sim", "--version");
         assertThat(execute("lab", "run", "--help")).isZero();
         assertThat(out.toString()).contains("--base-port", "--node-timeout");
+        Environment jobs = new Environment(new Properties(), Map.of(), InputStream.nullInputStream());
+        ClusterariumCommand.commandLine(jobs).getSubcommands().forEach((group, line) -> {
+            assertThat(group.equals("help") ? execute(group) : execute(group, "--help"))
+                    .as(group)
+                    .isZero();
+            line.getSubcommands()
+                    .keySet()
+                    .forEach(name -> assertThat(execute(group, name, "--help"))
+                            .as(group + " " + name)
+                            .isZero());
+        });
         assertThat(execute("--version")).isZero();
         assertThat(out.toString()).containsPattern("clusterarium \\d+\\.\\d+");
     }

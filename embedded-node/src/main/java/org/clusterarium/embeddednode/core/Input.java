@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Everything that can happen to a node. A driver turns sockets, timers and files into inputs; {@link NodeCore#step} answers with {@link Effect}s. Clients and
  * inbound links are numbered by the driver with negative numbers, outbound links (bus, master and peer links, each kind counted separately) by the core with
- * positive ones; a number is never used twice.
+ * positive ones; a number is never used twice. A peer link is a client connection that the node opens to another server, as a Sentinel and MIGRATE do.
  */
 public sealed interface Input {
     /** Time has passed. The driver sends one at least every 100 ms; the core decides which of its timers are due. */
@@ -54,10 +54,10 @@ public sealed interface Input {
     /** The connection broke or could not be opened. Not sent for links that the core closed. */
     record PeerLinkClosed(long link, String reason) implements Input {}
 
-    /** A script of {@link Effect.RunScript} runs as that process. Not sent for one that could not be started. */
+    /** A Sentinel's script of {@link Effect.RunScript} runs as that process. Not sent for one that could not be started. */
     record ScriptStarted(long script, long processId) implements Input {}
 
-    /** A script has ended. Exit code 2 means that it could not be started; a code above 128 stands for a signal. */
+    /** A Sentinel's script has ended. Exit code 2 means that it could not be started; a code above 128 stands for a signal. */
     record ScriptEnded(long script, int exitCode) implements Input {}
 
     /** The process was asked to end (SIGTERM): same as SHUTDOWN without arguments. */

@@ -20,6 +20,7 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.org.clusterarium.model.check.FenceCheck;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.SplitBrain;
@@ -43,6 +44,7 @@ public final class HealthRules {
         if (evidence.wantsAdvice) {
             evidence.servers.ifPresent(known -> findings.addAll(BestPracticeCheck.check(known)));
         }
+        evidence.servers.ifPresent(known -> FenceCheck.adapt(findings, known));
         evidence.servers.ifPresent(known -> ProviderCheck.adapt(findings, known, evidence.sentinels));
         return findings;
     }

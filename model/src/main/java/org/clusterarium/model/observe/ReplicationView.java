@@ -26,7 +26,7 @@ final class ReplicationView {
         List<NodeAddress> replicas = reply.connectedReplicas();
         boolean replica = !info.masterAddress().host().isEmpty();
         shape = replica || !replicas.isEmpty() ? Shape.REPLICATION : Shape.STANDALONE;
-        if (replica) {
+        if (replica && !info.isDetached()) {
             add(node(info.masterAddress(), Optional.empty()));
         }
         replicas.forEach(address -> add(node(address, Optional.of(self))));

@@ -110,9 +110,9 @@ public final class SlotMigration {
         // a resumed move finds copies that the one before left behind
         boolean isOpen = situation == SlotSituation.OPEN || situation == SlotSituation.COPYING;
         mayHaveCopies = isOpen && options.ownCopies();
-        mayRelay = options.relay() && !options.replace() && options.databases() == 1 && !isOpen;
+        mayRelay = options.canRelay() && !options.replace() && options.databases() == 1 && !isOpen;
         phase = switch (situation) {
-            case COPYING -> options.relayed() ? Phase.LIST_COPIES : Phase.OPEN_TARGET;
+            case COPYING -> options.mayHaveRelayCopies() ? Phase.LIST_COPIES : Phase.OPEN_TARGET;
             case FRESH, OPEN -> Phase.OPEN_TARGET;
             case TARGET_TOLD -> Phase.TELL_SOURCE;
             case SOURCE_TOLD -> Phase.TELL_TARGET;

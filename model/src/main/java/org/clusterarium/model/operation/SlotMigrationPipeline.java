@@ -16,7 +16,8 @@ import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Moves the slots of one step in waves: all open slots are marked, then all are listed, and so on. The commands of a wave are pipelined, so a server writes its
+ * Moves the slots of one step in waves. One wave sends SETSLOT IMPORTING for all open slots, the next SETSLOT MIGRATING, then GETKEYSINSLOT, MIGRATE and
+ * SETSLOT NODE. The commands of a wave are pipelined, so a server writes its
  * nodes.conf once for all of them. Not thread-safe.
  *
  * <p>Use: send all of {@link #take}, report each answer with {@link #answered}, and take again, until {@link #isFinished()}.
@@ -59,18 +60,27 @@ public final class SlotMigrationPipeline {
         }
         admit();
         List<Request> requests = new ArrayList<>();
-        int toImporter = 0;
+        int assignments = 0;
         for (SlotMigration move : open.values()) {
-            toImporter += move.isAboutToAssignTarget() ? 1 : 0;
+            assignments += move.isAboutToAssignTarget() ? 1 : 0;
         }
-        int place = 0;
+        int assigned = 0;
         for (SlotMigration move : open.values()) {
-            place += move.isAboutToAssignTarget() ? 1 : 0;
-            boolean quietly = move.isAboutToAssignTarget() && (place > 1 || isEpochRaised) && place < toImporter;
-            requests.addAll(move.next(size, quietly));
+            assigned += move.isAboutToAssignTarget() ? 1 : 0;
+            requests.addAll(move.next(size, move.isAboutToAssignTarget() && maySkipBroadcast(assigned, assignments)));
         }
         underWay.addAll(requests);
         return requests;
+    }
+
+    /**
+     * Whether the target may take a slot without raising its epoch and broadcasting that, which makes every node scan all slots. The first slot of a step must
+     * raise the epoch, or the source's claim could win. The last slot of a wave must broadcast, so that the other nodes learn of all of them.
+     *
+     * @param number of this SETSLOT NODE in its wave, from 1 to {@code count}
+     */
+    private boolean maySkipBroadcast(int number, int count) {
+        return (number > 1 || isEpochRaised) && number < count;
     }
 
     /** Slots are opened only while no stop is wanted and nothing has failed. */
@@ -138,16 +148,16 @@ public final class SlotMigrationPipeline {
     }
 
     /**
-     * How a legacy slot move deals with what it finds.
+     * The options of a move by SETSLOT and MIGRATE, in contrast to an atomic migration by the servers.
      *
      * @param databases how many databases the cluster has: 1, unless the server has {@code cluster-databases}
      * @param replace whether keys that the target already has are overwritten with those of the owner; without it such a key stops the move, unless it can only come
      *     from this very move
      * @param attempts how often an action is tried before the move gives up, at least 1
      * @param ownCopies whether a target's keys in an already open slot can only come from this operation: the target had none when the operation opened it
-     * @param bigKeys of the slots
-     * @param relay whether slots with few keys are handed over by {@link org.clusterarium.model.deployment.SlotRelay}
-     * @param relayed whether this operation may have left copies at a target whose source is still the same master and has not released the slot
+     * @param bigKeys the known keys of these slots that are too big for an ordinary batch
+     * @param canRelay whether this program may itself copy the keys of slots with few keys, in place of MIGRATE: see {@link org.clusterarium.model.deployment.SlotRelay}
+     * @param mayHaveRelayCopies whether an interrupted relay may have left copies at the target. The source is still the same master, and owns the originals
      */
     public record MoveOptions(
             int databases,
@@ -155,8 +165,8 @@ public final class SlotMigrationPipeline {
             int attempts,
             boolean ownCopies,
             BigKeys bigKeys,
-            boolean relay,
-            boolean relayed) {
+            boolean canRelay,
+            boolean mayHaveRelayCopies) {
         public static final MoveOptions DEFAULT = new MoveOptions(1, false, 5, false);
 
         /** The options for slots without big keys. */
@@ -166,27 +176,27 @@ public final class SlotMigrationPipeline {
 
         /** Returns a copy for slots with these big keys. */
         public MoveOptions withBigKeys(BigKeys known) {
-            return new MoveOptions(databases, replace, attempts, ownCopies, known, relay, relayed);
+            return new MoveOptions(databases, replace, attempts, ownCopies, known, canRelay, mayHaveRelayCopies);
         }
 
         /** Returns a copy that knows whether the copies in open slots are those of this operation. */
         public MoveOptions withOwnCopies(boolean own) {
-            return new MoveOptions(databases, replace, attempts, own, bigKeys, relay, relayed);
+            return new MoveOptions(databases, replace, attempts, own, bigKeys, canRelay, mayHaveRelayCopies);
         }
 
         /** Returns a copy for servers with so many databases. */
         public MoveOptions withDatabases(int number) {
-            return new MoveOptions(number, replace, attempts, ownCopies, bigKeys, relay, relayed);
+            return new MoveOptions(number, replace, attempts, ownCopies, bigKeys, canRelay, mayHaveRelayCopies);
         }
 
         /** Returns a copy with or without permission to overwrite keys at the target. */
         public MoveOptions withReplace(boolean permitted) {
-            return new MoveOptions(databases, permitted, attempts, ownCopies, bigKeys, relay, relayed);
+            return new MoveOptions(databases, permitted, attempts, ownCopies, bigKeys, canRelay, mayHaveRelayCopies);
         }
 
         /** Returns a copy that says whether a relay is possible, and whether an earlier relay may have left copies. */
-        public MoveOptions withRelay(boolean possible, boolean before) {
-            return new MoveOptions(databases, replace, attempts, ownCopies, bigKeys, possible, before);
+        public MoveOptions withRelay(boolean isPossible, boolean hasLeftCopies) {
+            return new MoveOptions(databases, replace, attempts, ownCopies, bigKeys, isPossible, hasLeftCopies);
         }
     }
 }

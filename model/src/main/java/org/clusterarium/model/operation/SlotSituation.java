@@ -5,17 +5,17 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.NodeId;
 
-/** How far a move of a slot has come, judged by what source and target say of themselves. */
+/** How far a move of a slot has come, judged by what source and target say of themselves. A mark is the state MIGRATING at the source, or IMPORTING at the target. */
 public enum SlotSituation {
     /** The source owns the slot, and nothing is marked. */
     FRESH,
-    /** The source owns it and only the target is marked: unless the source has lost its mark, all keys that the target has are copies. */
+    /** The source owns it and only the target is marked: a relay was interrupted, which copies keys before it deletes them. Unless the source has lost its mark, all keys that the target has are such copies. */
     COPYING,
     /** The source owns it and has a mark: keys may lie on both. */
     OPEN,
     /**
      * All keys have arrived, and the target got SETSLOT NODE but the source did not. Either both claim the slot, or the source has learned the owner by the bus.
-     * That keeps its MIGRATING mark, which only SETSLOT removes ({@code cluster.c}, clusterUpdateSlotsConfigWith).
+     * Gossip does not clear the MIGRATING mark of the source; only SETSLOT does ({@code cluster.c}, clusterUpdateSlotsConfigWith).
      */
     TARGET_TOLD,
     /** The target owns it, the source knows, and nothing is marked. */

@@ -55,6 +55,9 @@ public record NodeInfo(
     /** INFO lacks this setting. A reader that knows it adds it as a field. */
     public static final String WANTED_REPLICAS = "min-replicas-to-write";
 
+    /** An address at which no server listens. The switch of a migration stops an old master by making it a replica of this address. */
+    public static final NodeAddress NO_SERVER = new NodeAddress("127.0.0.1", 1, 0);
+
     private static final double NEARLY_FULL = 0.9;
     private static final String NO_HISTORY = "0".repeat(40);
 
@@ -109,6 +112,11 @@ public record NodeInfo(
      */
     public static boolean isNearlyFull(long used, long limit) {
         return limit > 0 && used >= limit * NEARLY_FULL;
+    }
+
+    /** Whether this server is a replica of {@link #NO_SERVER}. */
+    public boolean isDetached() {
+        return masterAddress.equals(NO_SERVER);
     }
 
     /** Distance of a replica from its master's offset in bytes, never negative; the two were read at slightly different moments. */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /**
  * The kinds of log messages that are relevant to incidents, as Redis 4.0 to 8.8 and Valkey 8.1 to 9.1 word them ({@code cluster.c}, {@code cluster_legacy.c},
  * {@code replication.c}, {@code sentinel.c}, {@code server.c}). Each has its possible beginnings, separated by bars, and a pattern for the rest. The groups of the
- * pattern become the parts of a {@link Remark}.
+ * pattern become the parts of a {@link Remark}. In a pattern, {@code ID1} and {@code ID2} stand for a node id that becomes the group {@code subject} or {@code other}.
  */
 enum RemarkKind {
     /** The process starts. */
@@ -169,9 +169,9 @@ enum RemarkKind {
     }
 
     /** Parses a message that has one of the beginnings, of this length. Empty if the rest does not match. */
-    Optional<Remark> parse(LogLine line, int beginning, String file, long number) {
+    Optional<Remark> parse(LogLine line, int prefixLength, String file, long lineNumber) {
         String message = line.message();
-        Matcher match = rest.matcher(message).region(beginning, message.length());
+        Matcher match = rest.matcher(message).region(prefixLength, message.length());
         if (!match.matches()) {
             return Optional.empty();
         }
@@ -183,7 +183,7 @@ enum RemarkKind {
                 this == EVENT ? message.split(" ", 2)[0] : group(match, "subject"),
                 group(match, "other"),
                 figure.isEmpty() ? 0 : Long.parseLong(figure),
-                new LogQuote(file, number, message)));
+                new LogQuote(file, lineNumber, message)));
     }
 
     private String group(Matcher match, String name) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.clusterarium.test.operation.Program.Outcome;
 import org.clusterarium.test.server.CliCluster;
 import org.clusterarium.test.server.CliNode;
@@ -62,6 +63,22 @@ class RestartAfterResetTest {
                 assertThat(node.cli("DBSIZE")).isEqualTo("0");
                 new Wholeness(servers.nodes(), "").of(writer);
             }
+        }
+    }
+
+    /** Without writes and without a PING of its master, the replica's offset stays 0. */
+    @Test
+    void theSnapshotOfAReplicaThatGotNoWriteBringsNothingBack(@TempDir Path folder) throws IOException {
+        String idle = "save \"\"\nrepl-ping-replica-period 3600\nrepl-timeout 7200\n";
+        try (CliCluster servers = new CliCluster(folder, "", idle);
+                WarmProgram program = new WarmProgram(new Program(folder))) {
+            CliNode node = startBeside(servers, Kind.REDIS_SERVER);
+            CliNode first = servers.nodes().getFirst();
+            // one key on each master
+            Stream.of("a", "b", "c")
+                    .forEach(key -> assertThat(first.cli("-c", "SET", key, "1")).contains("OK"));
+
+            comeAndGo(program, node, first.address());
         }
     }
 

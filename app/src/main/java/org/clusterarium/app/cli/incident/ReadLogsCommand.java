@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
 /** {@code incident read}. */
 @Command(
         name = "read",
+        mixinStandardHelpOptions = true,
         description = {
             "Reads log files of Redis or Valkey servers and Sentinels, and tells what happened, and why.",
             "Name the logs of all servers: plain, rotated or compressed files, or folders with them.",
@@ -101,12 +102,14 @@ public final class ReadLogsCommand extends BaseCommand {
             LogIncident incident = incidents.get(i);
             console.println(words.headline(incident));
             String place = incidents.size() == 1
-                    ? "It"
-                    : "This is incident " + (i + 1) + " of " + incidents.size() + ", the worst first. It";
+                    ? ""
+                    : "This is incident " + (i + 1) + " of " + incidents.size() + ", the worst first. ";
+            // events that overlap are one incident, and the headline is about the worst of them
+            String subject = incident.outcomes().size() == 1 ? "It" : "The first of these events";
             boolean isInFull = i < MAX_INCIDENTS_IN_FULL;
             printAtMost(isInFull ? words.details(incident) : List.of());
-            console.println(
-                    place + " began at " + time(incident.startMicros(), zone) + (isInFull ? ". The evidence:" : "."));
+            console.println(place + subject + " began at " + time(incident.startMicros(), zone)
+                    + (isInFull ? ". The evidence:" : "."));
             printAtMost(incident.evidence().stream()
                     .filter(any -> isInFull)
                     .map(line -> evidence(line, zone))

@@ -25,6 +25,8 @@ import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
 import org.clusterarium.model.migration.Transaction.Write;
 import org.clusterarium.model.migration.WriteStop;
+import org.clusterarium.model.org.clusterarium.model.check.FenceCheck;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.text.QuotedWords;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
@@ -140,7 +142,10 @@ final class OldServerFence {
                         server,
                         way == WriteStop.UNASSIGN
                                 ? List.of(set(FULL_COVERAGE, "no"), slots("DELSLOTS", server))
-                                : List.of(set(MAX_LAG, "10"), set(MIN_REPLICAS, "9999"), KILL)));
+                                : List.of(
+                                        set(MAX_LAG, "10"),
+                                        set(MIN_REPLICAS, Integer.toString(FenceCheck.WANTED_REPLICAS)),
+                                        KILL)));
         links.change(commands);
         if (way == WriteStop.DETACH) {
             detach(layout.addresses().getFirst());
@@ -178,7 +183,9 @@ final class OldServerFence {
             Links.required(master, NodeCommand.of("MONITOR"), monitor.ask(NodeCommand.of("MONITOR")));
             noteEnd(master);
             Pace.await(ARRIVAL_MILLIS, end()::isOnDisk);
-            links.change(Map.of(master, List.of(NodeCommand.of("SLAVEOF", "127.0.0.1", 1), mark)));
+            links.change(Map.of(
+                    master,
+                    List.of(NodeCommand.of("SLAVEOF", NodeInfo.NO_SERVER.host(), NodeInfo.NO_SERVER.port()), mark)));
             for (String line = monitor.line(); !line.contains(mark.text(1)); line = monitor.line()) {
                 Matcher parts = MONITORED.matcher(line);
                 if (!parts.matches()) {

@@ -59,7 +59,7 @@ class MigrateJobTest {
             old.run("SELECT 3; FLUSHDB");
 
             done(old, cluster, "--yes --switch");
-            assertThat(commands.out()).contains("Switched to", "Writes were paused for");
+            assertThat(commands.out()).contains("Switched to", "Writes were stopped for");
             assertThat(cluster.content()).hasSize(2).isEqualTo(old.content());
             assertThat(cluster.masters().stream()
                             .map(master -> MigrationServers.words(cluster.at(master, "DBSIZE")))

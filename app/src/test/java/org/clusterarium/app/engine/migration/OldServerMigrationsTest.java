@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.migration.Key;
 import org.clusterarium.model.migration.MigrationStatus.Phase;
@@ -133,6 +134,17 @@ class OldServerMigrationsTest {
                 assertThat(hasScriptWritten)
                         .isEqualTo(way == WriteStop.MIN_REPLICAS)
                         .isEqualTo(fence.hasMissedScripts());
+                if (way != WriteStop.UNASSIGN) {
+                    Commands commands = new Commands(folder);
+                    commands.execute(
+                            "cluster",
+                            "check",
+                            side.lastLayout().addresses().getFirst().hostAndPort());
+                    assertThat(commands.said())
+                            .contains("Read-only since the switch of a migration")
+                            .doesNotContain("[ERR]", "127.0.0.1:1 ");
+                }
+
                 assertThat(MigrationService.reopen(folder, side))
                         .extracting(Notice::kind)
                         .containsExactly(Kind.REOPENED);

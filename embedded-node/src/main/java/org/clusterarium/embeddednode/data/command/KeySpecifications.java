@@ -9,7 +9,11 @@ import org.clusterarium.embeddednode.core.CommandSpec;
 
 /** Key specifications of the commands of redis-server 7.0 and of those that came later (commands/*.json, key_specs): what they do to which of their keys. */
 final class KeySpecifications {
-    /** Lines of the form {@code spec; spec … = command command …}, with specifications in the syntax of {@link KeySpecification#of}. */
+    /** Lines of the form {@code spec; spec … = command command …}, with specifications in the syntax of {@link KeySpecification#of}.
+     * A specification has flags, then {@code @} and the index or keyword at which the search begins, then how keys are found from there. For example,
+     * {@code RO access @2 -1,1,0} reads the keys from argument 2 to the last one, in steps of 1, without a limit. {@code #} means that an argument gives the number
+     * of keys. Without {@code @}, the key positions of the command table apply.
+     */
     private static final List<String> GROUPS = List.of(
             "OW insert = msetnx setnx",
             "OW update = mset psetex restore restore-asking setex",

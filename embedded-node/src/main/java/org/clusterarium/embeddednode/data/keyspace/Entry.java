@@ -87,10 +87,10 @@ public class Entry extends Member {
     }
 
     @Override
-    int touch() {
+    int prefetch() {
         Object held = value;
         int seen = held instanceof byte[] bytes ? bytes.length : 0;
-        return super.touch() + (held instanceof Counter counter ? (int) counter.number : seen);
+        return super.prefetch() + (held instanceof Counter counter ? (int) counter.number : seen);
     }
 
     /** An entry of a cluster node, linked with the others of its slot. */

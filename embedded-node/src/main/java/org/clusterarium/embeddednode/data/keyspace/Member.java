@@ -16,7 +16,7 @@ public class Member {
     }
 
     /** Loads the data that a lookup needs into the CPU cache. The result only keeps the compiler from removing the reads. */
-    int touch() {
+    int prefetch() {
         return key.length;
     }
 

@@ -76,7 +76,7 @@ final class MemberTable<E extends Member> {
         int seen = 0;
         for (int at = 0; at < count; at++) {
             Member first = head(hashes[at]);
-            seen += first == null ? 0 : first.touch();
+            seen += first == null ? 0 : first.prefetch();
         }
         return seen;
     }

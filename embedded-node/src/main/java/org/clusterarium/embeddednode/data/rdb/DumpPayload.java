@@ -62,7 +62,7 @@ public final class DumpPayload {
     public static byte[] ofFunctions(List<byte[]> libraries, boolean compress) {
         RdbOutput out = new RdbOutput(compress);
         libraries.forEach(code -> RdbWriter.writeLibrary(out, code));
-        return withFooter(out, libraries.isEmpty() ? RdbFormat.VERSION_WRITTEN : RdbFormat.VERSION_WITH_STREAMS);
+        return withFooter(out, libraries.isEmpty() ? RdbFormat.VERSION_WRITTEN : RdbFormat.VERSION_OF_REDIS_7_0);
     }
 
     /**
@@ -101,7 +101,7 @@ public final class DumpPayload {
 
     /** Whether every server from 7.0 on accepts this intact payload, so that it can go to replicas and the AOF unchanged. */
     public static boolean isWidelyReadable(byte[] payload) {
-        return version(payload) <= RdbFormat.VERSION_WITH_STREAMS;
+        return version(payload) <= RdbFormat.VERSION_OF_REDIS_7_0;
     }
 
     /** The version of the format that an intact payload names. */

@@ -44,7 +44,7 @@ public record PortableValue(byte[] payload, List<FieldExpiry> expiries) {
             throw new RdbFormatException("An array has no older form", 0);
         }
         Value value = read(dumped);
-        if (value instanceof StreamValue stream && !reads.test(RdbFormat.VERSION_WITH_STREAMS)) {
+        if (value instanceof StreamValue stream && !reads.test(RdbFormat.VERSION_OF_REDIS_7_0)) {
             if (!reads.test(RdbFormat.VERSION_WRITTEN)) {
                 throw new RdbFormatException("A stream needs Redis 5.0 or newer", 0);
             }

@@ -13,10 +13,10 @@ final class RdbFormat {
 
     /** The RDB version that every server from 5.0 on reads. */
     static final int VERSION_WRITTEN = 9;
-    /** First version that has {@link #TYPE_STREAM_2}. */
-    static final int VERSION_WITH_STREAMS = 10;
-    /** First version of redis-server that has {@link #TYPE_HASH_FIELD_TTL}. */
-    static final int VERSION_OF_REDIS_FIELDS = 12;
+    /** The RDB version of Redis 7.0. It has listpacks and {@link #TYPE_STREAM_2}. */
+    static final int VERSION_OF_REDIS_7_0 = 10;
+    /** The RDB version of Redis 7.4. It has {@link #TYPE_HASH_FIELD_TTL}. */
+    static final int VERSION_OF_REDIS_7_4 = 12;
     /** The RDB version of redis-server 8.6. It has {@link #TYPE_STREAM_4} and {@link #KEY_METADATA}. */
     static final int VERSION_OF_REDIS_8_6 = 13;
     /** The RDB version of redis-server 8.8, the newest one that is known here. It has {@link #TYPE_STREAM_5} and {@link #TYPE_ARRAY}. */
@@ -88,7 +88,7 @@ final class RdbFormat {
 
     private RdbFormat() {}
 
-    /** Whether a node that emulates the given server reads that RDB version. As redis-server 7.0 it also reads newer versions, if it supports their content. */
+    /** Whether a node that emulates the given server reads that RDB version. A node that emulates Redis accepts every known version, also a newer one than its own. The reader fails later at a type that the node lacks. */
     static boolean isReadable(long version, ServerVersion reader) {
         return reader.isValkey()
                 ? version <= VERSION_SHARED || version == VERSION_OF_VALKEY
@@ -102,16 +102,17 @@ final class RdbFormat {
 
     /** Whether this program knows the type number in that RDB version. A later Valkey may reuse redis-server's numbers for other types. */
     static boolean isKnown(int type, int version) {
-        return type <= TYPE_HASH_2 || version <= VERSION_OF_VALKEY && type >= TYPE_HASH_FIELD_TTL && type <= TYPE_ARRAY;
+        boolean isOnlyInRedis = type >= TYPE_HASH_FIELD_TTL && type <= TYPE_ARRAY;
+        return type <= TYPE_HASH_2 || isOnlyInRedis && version <= VERSION_OF_VALKEY;
     }
 
     /** The oldest RDB version that has the given type, which must be a known one. */
     static int versionWith(int type) {
         return switch (type) {
-            case TYPE_HASH_LISTPACK, TYPE_ZSET_LISTPACK, TYPE_QUICKLIST, TYPE_STREAM_2 -> VERSION_WITH_STREAMS;
+            case TYPE_HASH_LISTPACK, TYPE_ZSET_LISTPACK, TYPE_QUICKLIST, TYPE_STREAM_2 -> VERSION_OF_REDIS_7_0;
             case TYPE_SET_LISTPACK, TYPE_STREAM_3 -> VERSION_SHARED;
             case TYPE_HASH_2 -> VERSION_OF_VALKEY;
-            case TYPE_HASH_FIELD_TTL, TYPE_HASH_LISTPACK_FIELD_TTL -> VERSION_OF_REDIS_FIELDS;
+            case TYPE_HASH_FIELD_TTL, TYPE_HASH_LISTPACK_FIELD_TTL -> VERSION_OF_REDIS_7_4;
             case TYPE_STREAM_4 -> VERSION_OF_REDIS_8_6;
             case TYPE_STREAM_5, TYPE_ARRAY -> VERSION_OF_REDIS_8_8;
             case TYPE_STREAM_1 -> VERSION_WRITTEN;

@@ -33,8 +33,8 @@ public final class RdbParts implements DatasetParts {
 
     private static int version(ServerVersion writer) {
         return switch (writer) {
-            case REDIS_7_0 -> RdbFormat.VERSION_WITH_STREAMS;
-            case REDIS_8_0 -> RdbFormat.VERSION_OF_REDIS_FIELDS;
+            case REDIS_7_0 -> RdbFormat.VERSION_OF_REDIS_7_0;
+            case REDIS_8_0 -> RdbFormat.VERSION_OF_REDIS_7_4;
             case VALKEY_9_1 -> RdbFormat.VERSION_OF_VALKEY;
         };
     }

@@ -34,7 +34,7 @@ public final class RdbWriter implements KeyspaceVisitor {
     /** Writes a function library; call it before the first key. Libraries need RDB version 10, as the streams written here do. */
     public void library(byte[] code) {
         writeLibrary(image, code);
-        version = RdbFormat.VERSION_WITH_STREAMS;
+        version = RdbFormat.VERSION_OF_REDIS_7_0;
     }
 
     static void writeLibrary(RdbOutput out, byte[] code) {

@@ -35,6 +35,7 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeObservation;
@@ -63,27 +64,27 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** Adds to a {@link Survey} what checks and plans need: the configuration of the nodes, and what their slots hold. Blocks, and asks all nodes in parallel. */
 public final class Inspector {
-    private final ClusterGateway watcher;
+    private final ClusterGateway gateway;
     private final AddressMap routes;
     private final LongSupplier nowMicros;
     private final NodeTroubles troubles;
-    private final NodeQueries questions;
+    private final NodeQueries queries;
     private final AtomicInteger nodesDone = new AtomicInteger();
-    private final AtomicLong asked = new AtomicLong();
+    private final AtomicLong queryCount = new AtomicLong();
     private SentinelReports sentinels = SentinelReports.EMPTY;
     private SurveyProgress progress = SurveyProgress.NONE;
     private volatile int nodes;
 
     /**
-     * @param watcher a gateway that takes reachable addresses; this class does not close it
+     * @param gateway a gateway that takes reachable addresses; this class does not close it
      * @param nowMicros the deployment's clock
      */
-    public Inspector(ClusterGateway watcher, AddressMap routes, LongSupplier nowMicros) {
-        this.watcher = watcher;
+    public Inspector(ClusterGateway gateway, AddressMap routes, LongSupplier nowMicros) {
+        this.gateway = gateway;
         this.routes = routes;
         this.nowMicros = nowMicros;
         this.troubles = new NodeTroubles(nowMicros);
-        this.questions = new NodeQueries(watcher, troubles, RequestPace.FREE, this::asking);
+        this.queries = new NodeQueries(gateway, troubles, RequestPace.FREE, this::reportQueries);
     }
 
     /** Adds the reports of the Sentinels that monitor the masters. */
@@ -98,11 +99,11 @@ public final class Inspector {
         return this;
     }
 
-    private void asking(int questionsMore) {
+    private void reportQueries(int count) {
         if (!progress.isWanted()) {
-            throw new CancellationException("The look was called off");
+            throw new CancellationException("The survey was cancelled");
         }
-        progress.reached(new SurveyProgress.Counts(nodesDone.get(), nodes, asked.addAndGet(questionsMore)));
+        progress.reached(new SurveyProgress.Counts(nodesDone.get(), nodes, queryCount.addAndGet(count)));
     }
 
     /**
@@ -114,7 +115,7 @@ public final class Inspector {
      * @throws IllegalStateException if no node answers
      */
     public ClusterSurvey at(List<NodeAddress> seeds, Map<NodeId, String> hosts, Set<Measure> measures) {
-        return of(NodeObservation.inGroups(new Survey(questions, routes).of(seeds), sentinels), hosts, measures);
+        return of(NodeObservation.inGroups(new Survey(queries, routes).of(seeds), sentinels), hosts, measures);
     }
 
     /** Surveys nodes that have just been found. */
@@ -132,7 +133,7 @@ public final class Inspector {
         nodes = answers.size();
         List<Details> details = details(answers, answer -> {
             Details reported = inspectNode(answer, merged, inQuestion, measures);
-            progress.reached(new SurveyProgress.Counts(nodesDone.incrementAndGet(), nodes, asked.get()));
+            progress.reached(new SurveyProgress.Counts(nodesDone.incrementAndGet(), nodes, queryCount.get()));
             return reported;
         });
         Map<NodeId, ServerState> facts = new TreeMap<>();
@@ -157,13 +158,15 @@ public final class Inspector {
                         new ClusterPicture(merged, hosts, facts, figures(merged, details)),
                         new SlotHoldings(holdings, silent),
                         troublesOfMembers(answers, merged))
-                .with(sentinels.isEmpty() ? sentinels : sentinels.with(trials(answers, facts)));
+                .with(sentinels.isEmpty() ? sentinels : sentinels.with(promotionChecks(answers, facts)));
     }
 
-    /** Leaves out the replicas that a master lists, but that the survey has left out: see {@link org.clusterarium.model.observe.ProviderReplicas}. */
+    /** Returns the connection errors, without those of replicas that only their master can reach. These are not dead: see {@link org.clusterarium.model.observe.ProviderReplicas}. */
     private List<Trouble> troublesOfMembers(List<NodeObservation> answers, ClusterTopology merged) {
+        if (merged.has(Capability.BUS)) {
+            return troubles.now();
+        }
         Set<String> leftOut = answers.stream()
-                .filter(answer -> !merged.has(Capability.BUS))
                 .flatMap(answer -> answer.info().replicas().stream())
                 .filter(replica -> merged.node(AddressId.of(replica)).isEmpty())
                 .map(replica -> routes.reachable(replica).hostAndPort())
@@ -174,9 +177,9 @@ public final class Inspector {
     }
 
     /** Checks whether the servers would accept the Sentinels' commands, and which replicas hold no data. */
-    private Map<NodeId, PromotionCheck> trials(List<NodeObservation> answers, Map<NodeId, ServerState> facts) {
+    private Map<NodeId, PromotionCheck> promotionChecks(List<NodeObservation> answers, Map<NodeId, ServerState> facts) {
         Map<NodeAddress, PromotionCheck> asked = SentinelTrials.ask(
-                watcher, answers.stream().map(NodeObservation::address).toList());
+                gateway, answers.stream().map(NodeObservation::address).toList());
         Map<NodeId, PromotionCheck> trials = new TreeMap<>();
         for (NodeObservation answer : answers) {
             NodeInfo info = answer.info();
@@ -226,28 +229,26 @@ public final class Inspector {
         boolean isEmpty = answer.info().keys() == 0 && !answer.info().version().isEmpty();
         Figures figures = owned.isEmpty() || measures.isEmpty()
                 ? Figures.NONE
-                : new SlotMeasurement(questions, answer.address(), owned).take(measures, TrafficSample.LIVE);
+                : new SlotMeasurement(queries, answer.address(), owned).take(measures, TrafficSample.LIVE);
         boolean hasStrays =
                 merged.has(Capability.SLOTS) && measures.contains(Measure.KEYS) && hasStrayKeys(answer, owned, figures);
         SlotSet toCount = hasStrays ? SlotSet.ALL.minus(owned).plus(inQuestion) : inQuestion;
-        boolean mayHold = isMaster && !isEmpty && !toCount.isEmpty();
-        boolean hidesKeys = isMaster
+        boolean mayHoldKeys = isMaster && !isEmpty && !toCount.isEmpty();
+        boolean isCountDenied = isMaster
                 && !isEmpty
                 && !owned.isEmpty()
                 && measures.contains(Measure.KEYS)
                 && figures.keys().isEmpty();
 
-        return new Details(
-                id,
-                facts(answer, merged, configuration),
-                answer.cluster().currentEpoch(),
-                configuration,
-                figures,
-                hidesKeys
-                        ? Optional.empty()
-                        : mayHold
-                                ? new SlotMeasurement(questions, answer.address(), owned).count(toCount)
-                                : Optional.of(Map.of()));
+        ServerState facts = facts(answer, merged, configuration);
+        // an empty Optional means "unknown", and an empty map "no keys"
+        Optional<Map<Integer, Long>> held = Optional.empty();
+        if (!isCountDenied) {
+            held = mayHoldKeys
+                    ? new SlotMeasurement(queries, answer.address(), owned).count(toCount)
+                    : Optional.of(Map.of());
+        }
+        return new Details(id, facts, answer.cluster().currentEpoch(), configuration, figures, held);
     }
 
     private ServerState facts(NodeObservation answer, ClusterTopology merged, Map<String, String> configuration) {
@@ -258,21 +259,30 @@ public final class Inspector {
         Optional<ReportedVersion> ofClusterMaster = ReportedVersion.named(
                         answer.info().version())
                 .filter(any -> self.isMaster() && merged.has(Capability.SLOTS));
+        long maxMemoryBytes = number(configuration.getOrDefault("maxmemory", ""));
+        boolean sharesOpenSlots = replicasHoldSlotsOpen && MasterProbes.sharesOpenSlots(queries, node);
+        Set<WriteObstacle> obstacles = self.isMaster()
+                ? MasterProbes.obstacles(queries, answer)
+                : answer.info().obstacles();
+        // two known defects of certain versions
+        long hiddenKeys = ofClusterMaster
+                .map(version -> MasterProbes.hiddenKeys(queries, node, self, version))
+                .orElse(0L);
+        Optional<ServerState.RepeatedImport> repeatedImport =
+                ofClusterMaster.flatMap(version -> MasterProbes.repeatedImport(queries, node, version));
+        // a managed service does not know CONFIG, while an ACL rule only denies it
+        boolean lacksConfig = configuration.isEmpty()
+                && queries.ask(node, List.of(NodeCommand.of("CONFIG", "GET", "port"))).stream()
+                        .anyMatch(NodeReply::isUnknownCommand);
         return answer.facts()
                 .with(new ServerState.Probes(
-                        number(configuration.getOrDefault("maxmemory", "")),
-                        replicasHoldSlotsOpen && MasterProbes.sharesOpenSlots(questions, node),
-                        self.isMaster()
-                                ? MasterProbes.obstacles(questions, answer)
-                                : answer.info().obstacles(),
+                        maxMemoryBytes,
+                        sharesOpenSlots,
+                        obstacles,
                         WriteCheck.wantedReplicas(configuration),
-                        ofClusterMaster
-                                .map(version -> MasterProbes.hiddenKeys(questions, node, self, version))
-                                .orElse(0L),
-                        ofClusterMaster.flatMap(version -> MasterProbes.repeatedImport(questions, node, version)),
-                        configuration.isEmpty()
-                                && questions.ask(node, List.of(NodeCommand.of("CONFIG", "GET", "port"))).stream()
-                                        .anyMatch(NodeReply::isUnknownCommand)));
+                        hiddenKeys,
+                        repeatedImport,
+                        lacksConfig));
     }
 
     /** Whether a node has keys that are in none of its slots. */
@@ -284,6 +294,10 @@ public final class Inspector {
         return isCounted && answer.info().keys() > counted;
     }
 
+    /**
+     * Reads the settings that checks compare. Three kinds of facts about ACL users are added as if they were settings. They are whether a migration has made
+     * the server read-only, the names of the users, and the login of replicas.
+     */
     private Map<String, String> configuration(NodeObservation server) {
         NodeAddress node = server.address();
         Map<String, String> configuration = new LinkedHashMap<>();
@@ -294,14 +308,14 @@ public final class Inspector {
         }
         // only if CONFIG GET worked: ACL USERS needs the same rights, and each refusal goes into the server's ACL LOG
         if (!configuration.isEmpty()) {
-            List<String> all = questions.ask(node, List.of(NodeCommand.of("ACL", "USERS"))).stream()
+            List<String> all = queries.ask(node, List.of(NodeCommand.of("ACL", "USERS"))).stream()
                     .flatMap(reply -> reply.items().stream())
                     .flatMap(user -> user.name().stream())
                     .toList();
             if (all.stream().anyMatch(user -> MigrationUsers.originalOf(user).isPresent())) {
                 configuration.put(
                         WriteCheck.READ_ONLY_AND_WRITTEN,
-                        Boolean.toString(MasterProbes.hasDeniedWrites(questions, node)));
+                        Boolean.toString(MasterProbes.hasDeniedWrites(queries, node)));
             }
             String users = all.stream()
                     // a migration creates its users again after a failover
@@ -310,7 +324,7 @@ public final class Inspector {
             if (!users.isEmpty()) {
                 configuration.put(ConfigurationCheck.USERS, users);
             }
-            configuration.putAll(ReplicaLogin.settings(questions.ask(node, ReplicaLogin.COMMANDS)));
+            configuration.putAll(ReplicaLogin.settings(queries.ask(node, ReplicaLogin.COMMANDS)));
         }
         return configuration;
     }
@@ -325,13 +339,13 @@ public final class Inspector {
                 .isPresent()) {
             String[] words =
                     Stream.concat(Stream.of("GET"), parameters.stream()).toArray(String[]::new);
-            List<NodeReply> replies = questions.ask(server.address(), List.of(NodeCommand.of("CONFIG", words)));
+            List<NodeReply> replies = queries.ask(server.address(), List.of(NodeCommand.of("CONFIG", words)));
             if (replies.stream()
                     .noneMatch(reply -> reply instanceof NodeReply.Error error && !error.forbidsCommand())) {
                 return replies;
             }
         }
-        return questions.ask(
+        return queries.ask(
                 server.address(),
                 parameters.stream()
                         .map(parameter -> NodeCommand.of("CONFIG", "GET", parameter))

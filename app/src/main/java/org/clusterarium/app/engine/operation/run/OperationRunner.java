@@ -65,15 +65,17 @@ public final class OperationRunner {
     private @Nullable OperationState lastSearchedState;
 
     private Map<Integer, StepAdvice> advice = Map.of();
-    private @Nullable OperationEvent request;
-    private @Nullable IOException unwritable;
+    private @Nullable OperationEvent pendingStop;
+    private @Nullable IOException journalFailure;
     private int doneSlots;
-    private int foundSlots;
+    private int slotsMovedEarlier;
     /** Slots moved, or found moved, of each step begun, by its number; without those of steps that run. */
     private final Map<Integer, Integer> slotsByStep = new TreeMap<>();
 
     private long movedKeys;
+    /** The number of keys that were already at their destination. */
     private long foundKeys;
+
     private OperationPace pace = OperationPace.FULL;
     private long lastMoveNanos;
     private int lastMoveSlots;
@@ -83,7 +85,7 @@ public final class OperationRunner {
     private boolean hasTimer;
 
     /**
-     * Moves slots by SETSLOT and MIGRATE, on all servers.
+     * Creates a runner that does not ask what the servers can do. It moves all slots by SETSLOT and MIGRATE.
      *
      * @param now the cluster as its nodes describe themselves: addresses, and the masters to notify of new owners
      */
@@ -125,6 +127,7 @@ public final class OperationRunner {
      */
     public OperationState run() throws IOException {
         if (context.capabilities().canRelay() && !state.copies()) {
+            // a relay can leave copies of keys at a target, and a recovery must know that before the first one is made
             note(new OperationEvent.Copying());
         }
         startReady();
@@ -137,8 +140,8 @@ public final class OperationRunner {
             // report later
             reportProgress();
         }
-        if (unwritable != null) {
-            throw unwritable;
+        if (journalFailure != null) {
+            throw journalFailure;
         }
         return state;
     }
@@ -161,7 +164,7 @@ public final class OperationRunner {
             byStep.put(one.step().number(), one);
         }
         advice = byStep;
-        foundSlots = state.steps(StepStatus.DONE).stream()
+        slotsMovedEarlier = state.steps(StepStatus.DONE).stream()
                 .mapToInt(OperationRunner::slots)
                 .sum();
         note(new OperationEvent.Resume());
@@ -189,12 +192,12 @@ public final class OperationRunner {
 
     /** Asks for a stop at the next safe point: slots that are open are brought to their end. Safe to call from any thread. */
     public void pause() {
-        inbox.add(() -> request = request == null ? new OperationEvent.Pause() : request);
+        inbox.add(() -> pendingStop = pendingStop == null ? new OperationEvent.Pause() : pendingStop);
     }
 
     /** Asks for the end at the next safe point; what was moved stays moved. Safe to call from any thread. */
     public void cancel() {
-        inbox.add(() -> request = new OperationEvent.Cancel());
+        inbox.add(() -> pendingStop = new OperationEvent.Cancel());
     }
 
     /** The state of the operation. Only for the runner's caller, after it has stopped. */
@@ -202,7 +205,7 @@ public final class OperationRunner {
         return state;
     }
 
-    /** Continues after the user has finished with the host that was handed over, if any. Safe to call from any thread. */
+    /** Continues the steps that wait for the user, such as {@link PlanStep.HandOver}. Safe to call from any thread. */
     public void proceed() {
         inbox.add(() -> running.values().forEach(RunningStep::proceed));
     }
@@ -219,14 +222,14 @@ public final class OperationRunner {
     }
 
     private void noteRequests() {
-        OperationEvent wanted = request;
+        OperationEvent wanted = pendingStop;
         if (wanted == null) {
             return;
         }
-        request = null;
+        pendingStop = null;
         boolean isCancelled = state.phase() == OperationPhase.CANCELLING || state.phase() == OperationPhase.CANCELLED;
         if (!(isCancelled && wanted instanceof OperationEvent.Pause)) {
-            if (unwritable == null) {
+            if (journalFailure == null) {
                 note(wanted);
             }
             stopRunning();
@@ -243,7 +246,7 @@ public final class OperationRunner {
     private void startReady() {
         boolean again = state != lastSearchedState || isWaitingForPace;
         isWaitingForPace = false;
-        while (again && unwritable == null) {
+        while (again && journalFailure == null) {
             again = false;
             for (OperationStep step : state.ready(context.capabilities().concurrency())) {
                 if (step.move().isPresent() && !takeTurn(slots(step))) {
@@ -312,7 +315,7 @@ public final class OperationRunner {
             return Optional.of(step.step());
         }
         int found = slots(step) - (known.isOpen() ? slots(known.resumeAs()) : 0);
-        foundSlots += found;
+        slotsMovedEarlier += found;
         slotsByStep.put(step.number(), found);
         return known.isOpen() ? Optional.of(known.resumeAs()) : Optional.empty();
     }
@@ -376,7 +379,7 @@ public final class OperationRunner {
         long keys = movedKeys;
         long found = foundKeys;
         long expected = 0;
-        boolean waits = false;
+        boolean waitsForUser = false;
         double travelling = 0;
         Optional<Reason> awaited = Optional.empty();
         for (Map.Entry<Integer, RunningStep> one : running.entrySet()) {
@@ -387,18 +390,18 @@ public final class OperationRunner {
             keys += step.movedKeys();
             found += step.foundKeys();
             expected += step.expectedKeys();
-            waits |= step.waitsForPerson();
+            waitsForUser |= step.waitsForPerson();
             travelling += step.travelling();
         }
         listener.progressed(new OperationListener.Progress(
                 state,
                 slots,
-                foundSlots,
+                slotsMovedEarlier,
                 allSlots,
                 byStep,
                 new OperationListener.Keys(keys, found, expected),
                 travelling,
-                waits,
+                waitsForUser,
                 awaited));
     }
 
@@ -413,21 +416,21 @@ public final class OperationRunner {
     /** Journals and applies an event; returns false if the journal is unwritable. Then no step starts any more, and running ones stop at a safe point. */
     private boolean note(OperationEvent event) {
         OperationState after = state.after(event);
-        if (unwritable == null) {
+        if (journalFailure == null) {
             try {
                 journal.append(event, System.currentTimeMillis());
             } catch (IOException e) {
-                unwritable = e;
+                journalFailure = e;
                 stopRunning();
             }
         }
         boolean mustBeWritten = event instanceof OperationEvent.Begun || event instanceof OperationEvent.Copying;
-        if (unwritable == null || !mustBeWritten) {
+        if (journalFailure == null || !mustBeWritten) {
             state = after;
         }
-        if (unwritable != null && !mustBeWritten) {
+        if (journalFailure != null && !mustBeWritten) {
             journal.appendLater(event, System.currentTimeMillis());
         }
-        return unwritable == null;
+        return journalFailure == null;
     }
 }

@@ -81,7 +81,9 @@ final class DataFile {
     /** Whether the node has had keys since its start. Otherwise its snapshot holds none either, and a new server may be unable to write one. */
     private static boolean hadKeys(InfoReply state) {
         return state.number("rdb_changes_since_last_save").orElse(0) > 0
-                || state.number("master_repl_offset").orElse(0) > 0;
+                || state.number("master_repl_offset").orElse(0) > 0
+                // a former replica: its full sync brought keys, even if no write has followed
+                || state.number("second_repl_offset").orElse(0) > 0;
     }
 
     private static boolean isBusy(InfoReply state) {
