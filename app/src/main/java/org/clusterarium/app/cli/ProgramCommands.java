@@ -23,7 +23,7 @@ final class ProgramCommands {
     private ProgramCommands() {}
 
     /** {@code help cluster reshard} is {@code cluster reshard --help}. */
-    @Command(name = "help", description = "Explains a command.")
+    @Command(name = "help", mixinStandardHelpOptions = true, description = "Explains a command.")
     static final class Explanation implements Callable<Integer> {
         @Spec
         @SuppressWarnings("NullAway.Init")
@@ -51,6 +51,7 @@ final class ProgramCommands {
 
     @Command(
             name = "version",
+            mixinStandardHelpOptions = true,
             description = "Prints the version, and the folders in which the program saves its files.")
     static final class Version extends BaseCommand {
         @Override
@@ -64,6 +65,7 @@ final class ProgramCommands {
 
     @Command(
             name = "completion",
+            mixinStandardHelpOptions = true,
             description = {
                 "Prints the completion script of a shell.",
                 "bash and zsh: source <(clusterarium completion bash)",

@@ -107,9 +107,7 @@ class CommandLineTest {
         assertThat(out.toString()).contains("--base-port", "--node-timeout");
         Environment jobs = new Environment(new Properties(), Map.of(), InputStream.nullInputStream());
         ClusterariumCommand.commandLine(jobs).getSubcommands().forEach((group, line) -> {
-            assertThat(group.equals("help") ? execute(group) : execute(group, "--help"))
-                    .as(group)
-                    .isZero();
+            assertThat(execute(group, "--help")).as(group).isZero();
             line.getSubcommands()
                     .keySet()
                     .forEach(name -> assertThat(execute(group, name, "--help"))
