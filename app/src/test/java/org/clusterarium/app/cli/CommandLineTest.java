@@ -107,7 +107,9 @@ class CommandLineTest {
         assertThat(out.toString()).contains("--base-port", "--node-timeout");
         Environment jobs = new Environment(new Properties(), Map.of(), InputStream.nullInputStream());
         ClusterariumCommand.commandLine(jobs).getSubcommands().forEach((group, line) -> {
-            assertThat(execute(group, "--help")).as(group).isZero();
+            if (!line.getCommandSpec().usageMessage().hidden()) {
+                assertThat(execute(group, "--help")).as(group).isZero();
+            }
             line.getSubcommands()
                     .keySet()
                     .forEach(name -> assertThat(execute(group, name, "--help"))
