@@ -305,6 +305,7 @@ public enum PlanObstacle {
     CHECKED_AGAIN("a check was repeated, because {0}"),
     CHECKED_VIEWS("the nodes show the planned members and slots"),
     CHECKED_ROLES("the servers report the planned roles"),
+    CHECKED_MIGRATED("the cluster has then moved {0} to a master that had no replica"),
     CHECKED_SETTINGS("the new values were read back"),
     CHECKED_SENTINELS("the Sentinels report the planned state"),
     CHECKED_FUNCTIONS("the functions were read back"),

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
@@ -42,6 +44,11 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
             boolean isLinked = master.isPresent()
                     && replica.filter(info -> !info.master() && info.masterLinkUp())
                             .isPresent();
+            if (isLinked && hasMigrated(io)) {
+                io.progress().verifications =
+                        List.of(Verification.passed(PlanObstacle.CHECKED_MIGRATED, step.replica()));
+                return;
+            }
             wanted = isLinked && wanted < 0 ? master.orElseThrow().replicationOffset() : wanted;
             if (!isLinked || replica.orElseThrow().replicationOffset() < wanted) {
                 PlanObstacle what =
@@ -56,6 +63,20 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                 deadline.retry(Reason.of(PlanObstacle.FOLLOWS_NOT, step.replica()));
             }
         }
+    }
+
+    /**
+     * Whether the cluster has moved the former master of a failover to a master that had no replica ({@code cluster.c}, clusterHandleSlaveMigration). The
+     * failover is complete then. Other plans need the replica where they have put it.
+     */
+    private boolean hasMigrated(StepIo io) {
+        return context.isCluster()
+                && context.plan().kind() == PlanKind.FAILOVER
+                && StepIo.ownEntry(io.view(step.replica()), step.replica())
+                        .masterId()
+                        .filter(master -> !master.equals(step.master())
+                                && context.replicasOf(master).isEmpty())
+                        .isPresent();
     }
 
     private Question info(NodeId node) {

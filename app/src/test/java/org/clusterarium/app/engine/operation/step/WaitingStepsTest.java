@@ -20,6 +20,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
@@ -42,6 +43,10 @@ class WaitingStepsTest {
     private final Clock clock = new Clock();
 
     private StepContext context(Function<NodeCommand, CompletionStage<NodeReply>> away, String other) {
+        return context(PlanKind.FIX, away, other);
+    }
+
+    private StepContext context(PlanKind kind, Function<NodeCommand, CompletionStage<NodeReply>> away, String other) {
         return new StepContext(
                 new OperationContext(
                         new TwoNodes(away, other),
@@ -51,7 +56,7 @@ class WaitingStepsTest {
                         },
                         Path.of(""),
                         clock),
-                new Plan(PlanKind.FIX, new DeploymentIdentity(List.of(), 0, 0), List.of(), List.of()),
+                new Plan(kind, new DeploymentIdentity(List.of(), 0, 0), List.of(), List.of()),
                 ClusterNodesParser.parse(NODES),
                 ServerCapabilities.MINIMAL,
                 RunnerOptions.DEFAULT);
@@ -103,6 +108,23 @@ class WaitingStepsTest {
                 new PlanStep.AwaitReplica(AWAY, OTHER));
         clock.pass(200);
         return step.awaited().or(step::failure).map(Reason::text).orElse("");
+    }
+
+    @Test
+    void aFormerMasterThatTheClusterMovesToAnOrphanedMasterEndsOnlyAFailover() {
+        String view = AWAY + " 10.0.0.1:6379@16379 myself,slave " + "c".repeat(40) + " 0 0 1 connected\n";
+        Function<NodeCommand, CompletionStage<NodeReply>> moved = command -> CompletableFuture.completedStage(
+                NodeReply.Text.of(command.name().equals("INFO") ? "role:slave\r\nmaster_link_status:up\r\n" : view));
+        PlanStep await = new PlanStep.AwaitReplica(AWAY, OTHER);
+        RunningStep failover = start(context(PlanKind.FAILOVER, moved, "role:master\r\n"), await);
+        RunningStep other = start(context(PlanKind.ADD_NODE, moved, "role:master\r\n"), await);
+
+        clock.pass(100);
+
+        assertThat(failover.isComplete()).isTrue();
+        assertThat(failover.progress().verifications())
+                .containsExactly(Verification.passed(PlanObstacle.CHECKED_MIGRATED, AWAY));
+        assertThat(other.failure()).isPresent();
     }
 
     @Test

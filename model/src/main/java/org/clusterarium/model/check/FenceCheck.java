@@ -1,11 +1,7 @@
-package org.clusterarium.model.org.clusterarium.model.check;
+package org.clusterarium.model.check;
 
 import java.util.List;
-import org.clusterarium.model.check.ClusterObservation;
-import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Judgement.Area;
-import org.clusterarium.model.check.ServerState;
-import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.topology.NodeId;
 
 /**
