@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.clusterarium</groupId>
   <artifactId>clusterarium</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>Clusterarium</name>
   <description>See, operate and break Redis® and Valkey clusters</description>
@@ -25,7 +25,8 @@
   </modules>
 
   <properties>
-    <shellFiles.skip>false</shellFiles.skip>
+    <!-- man pages, the gallery of lessons, notices, the SBOM and the start cache: only -Prelease, -Pinstaller and -Pbench make them -->
+    <release.skip>true</release.skip>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <!-- embedded-node overrides this with 17: the node jar runs on the machine's default java -->
@@ -528,9 +529,6 @@
       <modules>
         <module>.mvn/others</module>
       </modules>
-      <properties>
-        <shellFiles.skip>true</shellFiles.skip>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -555,6 +553,7 @@
       </modules>
       <properties>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <release.skip>false</release.skip>
         <test>*Benchmark</test>
         <test.compiler.args>-XX:+TieredCompilation</test.compiler.args>
       </properties>
@@ -594,12 +593,23 @@
       </properties>
     </profile>
     <profile>
+      <!-- mvn -Prelease package: app/target/dist with all that a user gets -->
+      <id>release</id>
+      <modules>
+        <module>.mvn/others</module>
+      </modules>
+      <properties>
+        <release.skip>false</release.skip>
+      </properties>
+    </profile>
+    <profile>
       <!-- mvn -Pinstaller package: the packages of this system, in installer/target/packages -->
       <id>installer</id>
       <modules>
         <module>.mvn/others</module>
       </modules>
       <properties>
+        <release.skip>false</release.skip>
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
@@ -614,13 +624,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Prun: builds and opens the window on the three-hosts lab. The first look needs no checks and no notices -->
+      <!-- mvn -Prun: builds and opens the window on the three-hosts lab. The first look needs no checks -->
       <id>run</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <license.skipAddThirdParty>true</license.skipAddThirdParty>
-        <cyclonedx.skip>true</cyclonedx.skip>
-        <shellFiles.skip>true</shellFiles.skip>
       </properties>
       <build>
         <defaultGoal>package</defaultGoal>

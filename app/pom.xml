@@ -4,14 +4,16 @@
   <parent>
     <groupId>org.clusterarium</groupId>
     <artifactId>clusterarium</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>clusterarium-app</artifactId>
   <name>Clusterarium app</name>
   <properties>
     <!-- its tests wait for servers most of the time -->
     <test.forks>4</test.forks>
-    <startCache.skip>false</startCache.skip>
+    <startCache.skip>${release.skip}</startCache.skip>
+    <license.skipAddThirdParty>${release.skip}</license.skipAddThirdParty>
+    <cyclonedx.skip>${release.skip}</cyclonedx.skip>
   </properties>
 
   <dependencies>
@@ -102,6 +104,29 @@
       </resource>
     </resources>
     <plugins>
+      <!-- the jar of an older version would be a second module of the same name, and the program would not start -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <version>3.5.0</version>
+        <executions>
+          <execution>
+            <id>old-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/dist/lib</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- target/dist: what clusterarium is run from; also what mvn -Prun and the installers take -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -204,7 +229,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${shellFiles.skip}</skip>
+              <skip>${release.skip}</skip>
               <executable>java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -223,7 +248,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${shellFiles.skip}</skip>
+              <skip>${release.skip}</skip>
               <executable>java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -274,17 +299,6 @@
 
   <profiles>
     <profile>
-      <id>quick</id>
-      <activation>
-        <property>
-          <name>quick</name>
-        </property>
-      </activation>
-      <properties>
-        <startCache.skip>true</startCache.skip>
-      </properties>
-    </profile>
-    <profile>
       <!-- its launch script uses no cache -->
       <id>windows</id>
       <activation>
@@ -299,9 +313,6 @@
     <profile>
       <!-- mvn -Prun: starts what was just packaged, on the JDK of the toolchain -->
       <id>run</id>
-      <properties>
-        <startCache.skip>true</startCache.skip>
-      </properties>
       <build>
         <plugins>
           <plugin>

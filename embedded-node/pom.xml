@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.clusterarium</groupId>
     <artifactId>clusterarium</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>clusterarium-embedded-node</artifactId>
   <name>Clusterarium embedded-node</name>

@@ -25,7 +25,7 @@ jobs:
           cache: maven
       - id: pages
         uses: actions/configure-pages@v5
-      - run: mvn -B -ntp package -DskipTests -pl app -am "-Dpage.address=$ADDRESS"
+      - run: mvn -B -ntp -Prelease package -DskipTests -pl app -am "-Dpage.address=$ADDRESS"
         env:
           ADDRESS: ${{ steps.pages.outputs.base_url }}
       - run: |

@@ -24,57 +24,25 @@ public final class Catalogue {
 
     /** Returns all pictures, in the order in which they are drawn. */
     public static List<Picture> pictures() {
-        FleetScene fleet = new FleetScene();
-        return Stream.of(
-                        twoVariants("fleet", fleet),
-                        allVariants("cluster", fleet.page("search")),
-                        List.of(
-                                new Picture(
-                                        "cluster-1920",
-                                        fleet.page("search"),
-                                        1920,
-                                        1080,
-                                        Theme.DARK,
-                                        Locale.ENGLISH,
-                                        42),
-                                Picture.of(
-                                        "cluster-contrast", fleet.page("search"), Theme.DARK_CONTRAST, Locale.ENGLISH),
-                                Picture.of("no-answer", fleet.page("inventory"), Theme.DARK, Locale.ENGLISH),
-                                Picture.of(
-                                        "nodes-12",
-                                        FleetScene.afterFailover(new LabOptions(4, 6, 1, 7000, 5_000)),
-                                        Theme.DARK,
-                                        Locale.ENGLISH),
-                                Picture.of(
-                                        "nodes-60",
-                                        FleetScene.afterFailover(new LabOptions(10, 30, 1, 7000, 5_000)),
-                                        Theme.DARK,
-                                        Locale.ENGLISH)),
-                        allVariants("lab-healthy", Scenes.HEALTHY),
-                        allVariants("host-killed", Scenes.HOST_KILLED),
-                        allVariants("promotion", Scenes.PROMOTION),
-                        twoVariants("election", Scenes.ELECTION),
-                        twoVariants("sentinels-election", SentinelScenes.ELECTION),
-                        twoVariants("slot-map", Scenes.SLOT_MAP),
-                        twoVariants("chaos-panel", Scenes.CHAOS),
-                        twoVariants("timeline", Scenes.TIMELINE),
-                        twoVariants("charts", Scenes.CHARTS),
-                        twoVariants("history", new HistoryScene()),
-                        twoVariants("connect", Scenes.CONNECT),
-                        twoVariants("staged-plan", OperationScenes.STAGED),
-                        twoVariants("running-reshard", OperationScenes.RUNNING),
-                        twoVariants("remove-node", OperationScenes.REMOVE_NODE),
-                        twoVariants("doctor", OperationScenes.DOCTOR),
-                        allVariants("sentinels", SentinelScenes.FAILED_OVER),
-                        twoVariants("sentinels-disagree", SentinelScenes.DISAGREEING),
-                        twoVariants("new-lab", SentinelScenes.NEW_LAB),
-                        twoVariants("what-if", LearningScenes.FORECAST),
-                        twoVariants("events", LearningScenes.EVENTS),
-                        twoVariants("experiment", LearningScenes.EXPERIMENT),
-                        twoVariants("presentation", LearningScenes.PRESENTATION),
-                        twoVariants("lesson", LearningScenes.LESSON))
-                .flatMap(List::stream)
-                .toList();
+        return List.of(
+                english("election", Scenes.ELECTION),
+                english("sentinels-election", SentinelScenes.ELECTION),
+                english("staged-plan", OperationScenes.STAGED),
+                english("fleet", new FleetScene()),
+                english("promotion", Scenes.PROMOTION),
+                english("nodes-60", FleetScene.afterFailover(new LabOptions(10, 30, 1, 7000, 5_000))),
+                english("slot-map", Scenes.SLOT_MAP),
+                english("charts", Scenes.CHARTS),
+                english("history", new HistoryScene()),
+                english("connect", Scenes.CONNECT),
+                english("running-reshard", OperationScenes.RUNNING),
+                english("remove-node", OperationScenes.REMOVE_NODE),
+                english("doctor", OperationScenes.DOCTOR),
+                english("what-if", LearningScenes.FORECAST),
+                english("presentation", LearningScenes.PRESENTATION),
+                chinese("election", Scenes.ELECTION),
+                chinese("sentinels-election", SentinelScenes.ELECTION),
+                chinese("staged-plan", OperationScenes.STAGED));
     }
 
     /** The files of the catalogue's pictures, the moving one and those of the web pages included. */
@@ -84,19 +52,11 @@ public final class Catalogue {
                 .toList();
     }
 
-    /** Two variants of a picture: dark in English, light in Chinese. */
-    private static List<Picture> twoVariants(String name, Scene scene) {
-        return List.of(
-                Picture.of(name, scene, Theme.DARK, Locale.ENGLISH),
-                Picture.of(name + "-light-zh", scene, Theme.LIGHT, Locale.SIMPLIFIED_CHINESE));
+    private static Picture english(String name, Scene scene) {
+        return Picture.of(name, scene, Theme.DARK, Locale.ENGLISH);
     }
 
-    /** Dark and light, English and Chinese; the plain name is that of dark and English. */
-    private static List<Picture> allVariants(String name, Scene scene) {
-        return List.of(
-                Picture.of(name, scene, Theme.DARK, Locale.ENGLISH),
-                Picture.of(name + "-light", scene, Theme.LIGHT, Locale.ENGLISH),
-                Picture.of(name + "-zh", scene, Theme.DARK, Locale.SIMPLIFIED_CHINESE),
-                Picture.of(name + "-light-zh", scene, Theme.LIGHT, Locale.SIMPLIFIED_CHINESE));
+    private static Picture chinese(String name, Scene scene) {
+        return Picture.of(name + "-light-zh", scene, Theme.LIGHT, Locale.SIMPLIFIED_CHINESE);
     }
 }

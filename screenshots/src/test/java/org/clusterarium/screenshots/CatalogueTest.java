@@ -30,6 +30,20 @@ class CatalogueTest {
     }
 
     @Test
+    void aReadmeOrTheGuideShowsEveryPicture() throws IOException {
+        Path root = FOLDER.getParent();
+        List<Path> pages = new ArrayList<>(documents(root.resolve("docs/guide")));
+        pages.addAll(List.of(root.resolve("README.md"), root.resolve("README.zh-CN.md")));
+        List<String> shown = new ArrayList<>();
+        for (Path page : pages) {
+            IMAGE.matcher(Files.readString(page))
+                    .results()
+                    .forEach(image -> shown.add(image.group(1).replaceFirst(".*/", "")));
+        }
+        assertThat(shown).containsAll(Catalogue.fileNames());
+    }
+
+    @Test
     void aPictureFromElsewhereIsFound(@TempDir Path root) throws IOException {
         Files.createDirectories(root.resolve("app"));
         Files.writeString(

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
@@ -38,26 +37,6 @@ public final class FleetScene implements Scene {
 
     private final List<Deployment> deployments = new ArrayList<>();
     private final List<DeploymentStatus> statuses = new ArrayList<>();
-    private OptionalLong playedSeed = OptionalLong.empty();
-
-    /** Shows the page of one deployment of the fleet: "search" has failed over, and "inventory" does not answer. */
-    public Scene page(String name) {
-        return new Scene() {
-            @Override
-            public Deployment play(long seed, Locale language) {
-                FleetScene.this.play(seed, language);
-                return deployments.stream()
-                        .filter(one -> one.name().equals(name))
-                        .findFirst()
-                        .orElseThrow();
-            }
-
-            @Override
-            public void prepare(WindowViewModel window, Deployment shown) {
-                connect(window);
-            }
-        };
-    }
 
     /** A cluster of this shape, some seconds after one of its masters was replaced. */
     public static Scene afterFailover(LabOptions shape) {
@@ -73,10 +52,6 @@ public final class FleetScene implements Scene {
 
     @Override
     public Deployment play(long seed, Locale language) {
-        if (playedSeed.equals(OptionalLong.of(seed))) {
-            return deployments.getFirst();
-        }
-        playedSeed = OptionalLong.of(seed);
         deployments.clear();
         statuses.clear();
         add("search", LabOptions.DEFAULT, seed, Allowance.NONE, 12, "host02");

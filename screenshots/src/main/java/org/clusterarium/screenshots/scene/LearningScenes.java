@@ -17,10 +17,9 @@ import org.clusterarium.simulator.forecast.InjectedFault;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.lesson.LessonCatalog;
-import org.clusterarium.views.shell.FileAction;
 import org.clusterarium.views.shell.WindowViewModel;
 
-/** The scenes for what-if forecasts, lessons, experiments and events. */
+/** The scenes for what-if forecasts and lessons. */
 public final class LearningScenes {
     private static final String NOT_IN_PICTURES = "In a picture nothing goes on";
 
@@ -29,19 +28,6 @@ public final class LearningScenes {
             Moment.HEALTHY,
             (window, lab) -> window.simulations().set(Optional.of(new OfferedForecasts(lab.scenario()))),
             hands -> hands.run("show.whatif").press("#whatif-host02").press("#forecast-ask"));
-
-    /** A question of a lesson with the answers of the class. */
-    public static final Scene LESSON = Scenes.lab(Moment.HEALTHY, LearningScenes::openLesson);
-
-    /** Shows the steps done to a lab as a repeatable experiment. */
-    public static final Scene EXPERIMENT = Scenes.lab(
-            Moment.PROMOTED,
-            (window, lab) -> window.files(FileAction.SAVE_EXPERIMENT).set(Optional.of(() -> {})),
-            hands -> hands.run("show.experiment").press("#experiment-takeDown"));
-
-    /** Shows the searchable list of events. */
-    public static final Scene EVENTS =
-            Scenes.lab(Moment.HEALED, (window, lab) -> {}, hands -> hands.run("show.events"));
 
     /** Shows the question of a lesson as a class sees it. */
     public static final Scene PRESENTATION = Scenes.lab(Moment.HEALTHY, (window, lab) -> {

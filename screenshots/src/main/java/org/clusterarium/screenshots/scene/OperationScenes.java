@@ -29,7 +29,7 @@ public final class OperationScenes {
                 window.operations().pace().set(new OperationPace(100));
             },
             hands -> hands.then("plan.apply"));
-    /** Shows staged slot moves from the first master to the second, and from the second to the third. More slots are selected for the next drag. */
+    /** Shows the plan that removes a node. */
     public static final Scene REMOVE_NODE = Scenes.lab(
             Moment.HEALTHY,
             (window, lab) ->

@@ -14,24 +14,10 @@ import org.clusterarium.views.shell.WindowViewModel;
 
 /** The scenes of the catalogue. */
 public final class Scenes {
-    public static final Scene HEALTHY = lab(Moment.HEALTHY, (window, lab) -> {});
-    public static final Scene HOST_KILLED = lab(Moment.HOST_KILLED, (window, lab) -> {});
     public static final Scene PROMOTION =
             lab(Moment.PROMOTED, (window, lab) -> window.selection().node().set(PlayedLab.promoted(lab)));
 
     public static final Scene SLOT_MAP = new DamagedSlots(new SlotRange(8_704, 8_959), "show.slotmap", lab -> {});
-    /** The host that died is back; the nodes of another are shown, to pause or kill one alone. */
-    public static final Scene CHAOS =
-            lab(Moment.HEALED, (window, lab) -> {}, hands -> hands.press("#host-card-host01 .expander"));
-    /** Replay: the moment of the first vote, a second around it. */
-    public static final Scene TIMELINE =
-            lab(Moment.PROMOTED, (window, lab) -> window.moment().seek(PlayedLab.firstVote(lab) + 2_000), hands -> {
-                hands.press("#timeline-lanes");
-                for (int i = 0; i < 5; i++) {
-                    hands.press("#timeline-zoomin");
-                }
-            });
-
     /** Replay: the candidate has its first vote. */
     public static final Scene ELECTION =
             lab(Moment.PROMOTED, (window, lab) -> window.moment().seek(PlayedLab.firstVote(lab)), hands -> {});

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -88,7 +87,6 @@ class JsonDocumentTest {
     private static final Set<Class<?>> TEXTS = Set.of(NodeId.class, NodeAddress.class, SlotSet.class);
 
     private static final Pattern TOLD = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d[^{}]*(?:\\{\\d[^{}]*}[^{}]*)*}");
 
     @Test
     void everyFieldIsDocumented() throws IOException, ClassNotFoundException {
@@ -142,14 +140,7 @@ class JsonDocumentTest {
         Path file = ROOT.resolve("src-test/target/json.md");
         Files.writeString(file, right);
 
-        assertThat(withoutSentences(written))
-                .describedAs("the right text is in " + file)
-                .isEqualTo(withoutSentences(right));
-    }
-
-    /** The words of the window may change. */
-    private static String withoutSentences(String document) {
-        return document.replaceAll("(?m)^(\\| `\\w+` \\|).*", "$1");
+        assertThat(written).describedAs("the right text is in " + file).isEqualTo(right);
     }
 
     private static Set<String> fieldsIn(String section) {
@@ -217,38 +208,28 @@ class JsonDocumentTest {
     }
 
     private static String list(String heading, Stream<String> names) {
-        return names.map(name -> "- `" + name + "`\n").collect(Collectors.joining("", "\n## " + heading + "\n\n", ""));
+        return names.map(name -> "`" + name + "`").collect(Collectors.joining("; ", "\n## " + heading + "\n\n", "\n"));
     }
 
     private static String words(String heading, Class<? extends Enum<?>> type) {
         return list(heading, Arrays.stream(type.getEnumConstants()).map(Enum::name));
     }
 
-    /** Each kind with its sentence in the window, or the first of several. */
+    /** Lists the names of the kinds, and checks that each has a sentence. */
     private static String kinds(String heading, Class<?> type, String bundle, String key) throws IOException {
         Properties texts = new Properties();
         try (var reader = Files.newBufferedReader(
                 ROOT.resolve("views/src/main/resources/org/clusterarium/views/" + bundle + ".properties"))) {
             texts.load(reader);
         }
-        Map<String, String> sorted = new TreeMap<>();
-        texts.forEach((name, text) -> sorted.put(name.toString(), text.toString()));
-        StringBuilder table = new StringBuilder("\n## " + heading + "\n\n| kind | sentence |\n|---|---|\n");
-        for (String name : WireNames.kinds(type).keySet()) {
+        Set<String> names = WireNames.kinds(type).keySet();
+        for (String name : names) {
             String wanted = key.formatted(name);
-            String text = sorted.entrySet().stream()
-                    .filter(entry ->
-                            entry.getKey().equals(wanted) || entry.getKey().startsWith(wanted + "."))
-                    .map(Map.Entry::getValue)
-                    .findFirst()
-                    .orElseThrow(() -> new AssertionError(bundle + ".properties has no " + wanted));
-            table.append("| `")
-                    .append(name)
-                    .append("` | ")
-                    .append(PLACEHOLDER.matcher(text).replaceAll("…"))
-                    .append(" |\n");
+            assertThat(texts.stringPropertyNames())
+                    .as(bundle + ".properties has " + wanted)
+                    .anyMatch(found -> found.equals(wanted) || found.startsWith(wanted + "."));
         }
-        return table.toString();
+        return list(heading, names.stream());
     }
 
     private static String read(Path file) {

@@ -32,7 +32,7 @@ class StartCacheTest {
 
     @BeforeEach
     void isBuiltWithCache() {
-        Tools.needThat(Files.exists(DIST.resolve(CACHE)), "the program has no cache: run mvn package without -Dquick");
+        Tools.needThat(Files.exists(DIST.resolve(CACHE)), "the program has no cache: build it with -Prelease");
     }
 
     /** With this option the virtual machine refuses to start if it cannot use the cache. */
