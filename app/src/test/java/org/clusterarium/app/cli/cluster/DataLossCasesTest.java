@@ -22,6 +22,8 @@ class DataLossCasesTest {
     /** Of the first master. */
     private static final String SLOT = "5";
 
+    private static final String KEY_OF_SECOND_MASTER = "a";
+
     private final TestDeployment cluster = TestDeployment.cluster(2, 0, "--cluster-node-timeout", "15000");
     private final String seed = cluster.addresses().getFirst().hostAndPort();
 
@@ -61,14 +63,22 @@ class DataLossCasesTest {
     @Tag("slow")
     @ValueSource(booleans = {false, true})
     void aBackupFailsIfASlotMovedMeanwhile(boolean comesBack) {
-        cluster.everywhere("CONFIG", "SET", "repl-diskless-sync-delay", "1000");
+        // a server makes one snapshot at a time, so the backup waits behind this slow one
+        ask(1, "SET", KEY_OF_SECOND_MASTER, "1");
+        ask(1, "CONFIG", "SET", "rdb-key-save-delay", "600000000");
+        ask(1, "BGSAVE");
         CompletableFuture<Integer> backup = CompletableFuture.supplyAsync(this::backUp, Thread::startVirtualThread);
-        Await.until("a copy is asked for", () -> (ask(0, "INFO") + ask(1, "INFO")).contains("connected_slaves:1"));
+        Await.until(
+                () -> "a copy is asked for\n" + commands.said(),
+                () -> backup.isDone() || ask(1, "INFO").contains("connected_slaves:1"));
+        assertThat(backup).as(commands.said()).isNotDone();
         move(0, 1);
         if (comesBack) {
             move(1, 0);
         }
-        cluster.everywhere("CONFIG", "SET", "repl-diskless-sync-delay", "0");
+        ask(1, "CONFIG", "SET", "rdb-key-save-delay", "0");
+        // this also ends the slow snapshot
+        ask(1, "FLUSHALL");
 
         assertThat(backup.join()).as(commands.said()).isEqualTo(1);
         assertThat(commands.said()).contains("slots moved while the backup was made");
