@@ -2,12 +2,9 @@ package org.clusterarium.model.check;
 
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.ClusterNode;
@@ -49,29 +46,38 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
                 .sorted(Comparator.comparingLong(node -> ownEpoch(snapshot, node)))
                 .forEach(node -> rivals.put(
                         node, claims.getOrDefault(node, SlotSet.EMPTY).and(all)));
-        return new RivalOwners(isHandover(snapshot, rivals.keySet(), all) ? Map.of() : rivals);
+        return new RivalOwners(isHandover(snapshot, rivals.keySet()) ? Map.of() : rivals);
     }
 
     /**
-     * Whether the shared claim is only a slot migration: the slots are open, or the masters were polled at different times.
+     * Whether a shared claim is only a slot migration. Masters never answer at the same instant, so one can still claim slots that the other already has.
      * All claimants must see each other as live masters; those settle a claim with their next message. That excludes a failover that the old master has missed.
      */
-    static boolean isHandover(DeploymentSnapshot snapshot, Collection<NodeId> claimants, SlotSet slots) {
-        SlotSet unmarked = slots;
-        Set<Long> asked = new HashSet<>();
-        for (NodeId claimant : claimants) {
-            ClusterTopology view = snapshot.views().getOrDefault(claimant, ClusterTopology.EMPTY);
-            boolean reachesAll = claimants.stream()
-                    .allMatch(other -> view.node(other)
-                            .filter(node -> node.isMaster() && node.isUsable())
-                            .isPresent());
-            if (!reachesAll) {
-                return false;
-            }
-            unmarked = unmarked.minus(view.node(claimant).orElseThrow().markedSlots());
-            Optional.ofNullable(snapshot.nodes().get(claimant)).ifPresent(status -> asked.add(status.asOfMicros()));
-        }
-        return unmarked.isEmpty() || asked.size() > 1;
+    static boolean isHandover(DeploymentSnapshot snapshot, Collection<NodeId> claimants) {
+        return claimants.stream()
+                .allMatch(claimant ->
+                        seesAsMasters(snapshot.views().getOrDefault(claimant, ClusterTopology.EMPTY), claimants));
+    }
+
+    /**
+     * Whether a shared claim in a survey is only a slot migration. A survey asks the masters at different times, and slots can move in between.
+     * All claimants must see each other as live masters, and an earlier survey must not show a shared claim of one of these slots.
+     */
+    public static boolean isHandover(
+            SlotFinding.SlotsClaimedTwice claim, ClusterObservation earlier, ClusterObservation now) {
+        return now.views().stream()
+                        .filter(view -> claim.owners().contains(view.observer()))
+                        .allMatch(view -> seesAsMasters(view.topology(), claim.owners()))
+                && SlotCheck.check(earlier.views(), MergedView.of(earlier.views())).stream()
+                        .noneMatch(then -> then instanceof SlotFinding.SlotsClaimedTwice old
+                                && !old.slots().and(claim.slots()).isEmpty());
+    }
+
+    private static boolean seesAsMasters(ClusterTopology view, Collection<NodeId> claimants) {
+        return claimants.stream()
+                .allMatch(other -> view.node(other)
+                        .filter(node -> node.isMaster() && node.isUsable())
+                        .isPresent());
     }
 
     private static long ownEpoch(DeploymentSnapshot snapshot, NodeId master) {

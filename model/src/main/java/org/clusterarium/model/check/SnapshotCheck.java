@@ -41,7 +41,7 @@ public final class SnapshotCheck {
         if (check.topology.has(Capability.SLOTS)) {
             check.checkRefused();
             check.findings.removeIf(finding -> finding instanceof SlotFinding.SlotsClaimedTwice twice
-                    && RivalOwners.isHandover(now, twice.owners(), twice.slots()));
+                    && RivalOwners.isHandover(now, twice.owners()));
         } else {
             check.checkMasters();
             check.checkWatched();
@@ -102,8 +102,7 @@ public final class SnapshotCheck {
             boolean isLostReplica = silent.masterId().filter(other.id()::equals).isPresent()
                     && view.node(other.id()).isPresent()
                     && view.node(silent.id()).isEmpty();
-            boolean isLostMaster = other.masterId().filter(silent.id()::equals).isPresent() && !status.masterLinkUp();
-            if (isLostReplica || isLostMaster) {
+            if (isLostReplica || now.hasLostLink(other.id(), silent.id())) {
                 witnesses.add(other.id());
             }
         }

@@ -126,6 +126,19 @@ public record DeploymentSnapshot(
         return node.has(NodeFlag.FAIL) && answers(node.id()) && own != null && !own.hasMajority();
     }
 
+    /** Whether a server answers that it replicates this master, and that its link is down. False for one that was promoted or given another master. */
+    public boolean hasLostLink(NodeId replica, NodeId master) {
+        NodeStatus status = nodes.get(replica);
+        return status != null
+                && status.reachable()
+                && !status.masterLinkUp()
+                && views.getOrDefault(replica, topology)
+                        .node(replica)
+                        .flatMap(ClusterNode::masterId)
+                        .filter(master::equals)
+                        .isPresent();
+    }
+
     /** Returns a copy with the bus connections that the nodes have reported. */
     public DeploymentSnapshot withLinks(Map<NodeId, List<BusLink>> reported) {
         return new DeploymentSnapshot(timeMicros, topology, hosts, nodes, health, probe, views, reported, sentinels);

@@ -76,6 +76,14 @@ public record NodeStatus(
         return asOfMicros > 0;
     }
 
+    /** Whether {@link #keys} is current and complete. False while the node is unreachable or loads its data, and if it does not report its keys. */
+    public boolean hasKeyCount() {
+        return reachable
+                && hasFigures()
+                && !obstacles.contains(WriteObstacle.LOADING)
+                && !obstacles.contains(WriteObstacle.UNTOLD);
+    }
+
     /** Returns a copy without the figures that change between polls, such as times, counts and offsets. */
     public NodeStatus withoutFigures() {
         return new NodeStatus(

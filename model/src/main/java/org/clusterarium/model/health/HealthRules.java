@@ -15,6 +15,7 @@ import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.ProviderCheck;
 import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
@@ -56,10 +57,18 @@ public final class HealthRules {
     private static List<Finding> ofServers(HealthEvidence evidence) {
         List<Finding> findings = evidence.polled
                 .map(polled -> SnapshotCheck.check(polled.now(), evidence.servers))
-                .orElseGet(() -> HealthCheck.check(evidence.servers, evidence.sentinels));
+                .orElseGet(() -> HealthCheck.check(evidence.servers, evidence.sentinels).stream()
+                        .filter(finding -> !isHandover(finding, evidence))
+                        .toList());
         return evidence.earlier
                 .flatMap(earlier -> evidence.servers.map(now -> Progress.judge(findings, earlier, now)))
                 .orElse(findings);
+    }
+
+    private static boolean isHandover(Finding finding, HealthEvidence evidence) {
+        return finding instanceof SlotFinding.SlotsClaimedTwice claim
+                && evidence.earlier.isPresent()
+                && RivalOwners.isHandover(claim, evidence.earlier.get(), evidence.servers.orElseThrow());
     }
 
     private static List<Finding> ofFiles(HealthEvidence evidence) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -80,11 +79,8 @@ final class TopologyChanges {
     private static boolean servesNoKeys(ClusterNode master, DeploymentSnapshot now) {
         NodeStatus status = now.nodes().get(master.id());
         return status != null
-                && status.reachable()
-                && status.hasFigures()
+                && status.hasKeyCount()
                 && status.keys() == 0
-                && !status.obstacles().contains(WriteObstacle.LOADING)
-                && !status.obstacles().contains(WriteObstacle.UNTOLD)
                 && (!now.topology().has(Capability.SLOTS) || !master.slots().isEmpty());
     }
 

@@ -46,10 +46,23 @@ final class Episode {
     void note(DeploymentSnapshot now, HealthState state) {
         // every failure begins as unknown; the symptoms decide whether it stays so
         worst = worse(worst, state == HealthState.UNKNOWN ? HealthState.AT_RISK : state);
+        if (state == HealthState.OUTAGE && startMicros.isPresent()) {
+            confirmCauseOfOutage();
+        }
         now.sentinels().addresses().forEach(addresses::putIfAbsent);
         now.topology().nodes().stream()
                 .filter(node -> !node.address().host().isEmpty())
                 .forEach(node -> addresses.putIfAbsent(node.id(), node.address().withoutBus()));
+    }
+
+    /** A known incident becomes an outage at once, so its report cannot wait until the cause has lasted long enough. */
+    private void confirmCauseOfOutage() {
+        List<Symptom> causes = symptoms.stream()
+                .filter(symptom -> symptom.impliedState() == HealthState.OUTAGE)
+                .toList();
+        if (causes.stream().noneMatch(Symptom::isCertain)) {
+            causes.stream().filter(Symptom::lasts).forEach(Symptom::confirm);
+        }
     }
 
     boolean isOver(long nowMicros) {

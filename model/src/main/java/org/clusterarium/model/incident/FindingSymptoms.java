@@ -89,10 +89,13 @@ final class FindingSymptoms {
     }
 
     private Symptom begin(Finding finding, long sinceMicros) {
-        Symptom symptom = Symptom.of(
-                sinceMicros,
-                finding.state() == HealthState.UNKNOWN ? HealthState.UNKNOWN : HealthState.HEALTHY,
-                until -> new IncidentFact.NewFinding(sinceMicros, finding, until));
+        HealthState implied = switch (finding.state()) {
+            case OUTAGE -> NODE_FINDINGS.contains(finding.getClass()) ? HealthState.HEALTHY : HealthState.OUTAGE;
+            case UNKNOWN -> HealthState.UNKNOWN;
+            case AT_RISK, MAINTENANCE, HEALTHY -> HealthState.HEALTHY;
+        };
+        Symptom symptom =
+                Symptom.of(sinceMicros, implied, until -> new IncidentFact.NewFinding(sinceMicros, finding, until));
         report.accept(symptom);
         return symptom;
     }

@@ -48,6 +48,11 @@ public record Incident(
         return endMicros.isPresent() && facts.stream().noneMatch(IncidentFact.NotWatched.class::isInstance);
     }
 
+    /** Whether a shard came back with less than a tenth of its keys. */
+    public boolean hasLostKeys() {
+        return facts.stream().anyMatch(IncidentFact.KeysLost.class::isInstance);
+    }
+
     /** Whether writes were refused, and the end of that was not seen. */
     public boolean isRefusing() {
         return refusals().anyMatch(fact -> fact.untilMicros().isEmpty());

@@ -37,6 +37,15 @@ public sealed interface IncidentFact {
     @WireName("TookOver")
     record TookOver(long timeMicros, NodeId replica, NodeId master) implements IncidentFact {}
 
+    /**
+     * After a failure, the master of a shard had less than a tenth of the shard's keys, as after a restart without data.
+     *
+     * @param keys how many it had when it first answered
+     * @param formerKeys how many the shard had before the failure
+     */
+    @WireName("KeysLost")
+    record KeysLost(long timeMicros, NodeId master, long keys, long formerKeys) implements IncidentFact {}
+
     /** A master had lost its last replica, or had taken over without one. */
     @WireName("WithoutReplica")
     record WithoutReplica(long timeMicros, NodeId master, OptionalLong untilMicros) implements Lasting {}

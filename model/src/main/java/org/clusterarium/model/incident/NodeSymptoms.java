@@ -13,6 +13,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /** Finds servers that fail, and what follows for clients: refused writes, takeovers and masters without a replica. */
 final class NodeSymptoms {
@@ -26,6 +27,7 @@ final class NodeSymptoms {
     private final Map<ClusterNode, Symptom> unserved = new HashMap<>();
 
     private final Map<NodeId, Symptom> withoutReplica = new HashMap<>();
+    private final KeyCounts keyCounts = new KeyCounts();
     private Optional<Symptom> clusterDown = Optional.empty();
 
     /** @param report is given each symptom that begins */
@@ -46,6 +48,7 @@ final class NodeSymptoms {
     void note(PollResult before, PollResult now, long changeMicros) {
         noteLosses(before, now, changeMicros);
         noteTakeovers(now, changeMicros);
+        keyCounts.losses(now, changeMicros).forEach(this::noteKeysLost);
         noteService(now, changeMicros);
         noteReturns(now, changeMicros);
         noteReplicas(before, now, changeMicros);
@@ -65,13 +68,25 @@ final class NodeSymptoms {
             if (isNewlyLost) {
                 boolean isSilent = now.isSilent(node);
                 long since = isSilent && !before.hasNoAnswer() ? now.stoppedMicros(node.id()) : changeMicros;
-                lose(was, before.topology(), isSilent, since);
+                lose(hasHandedOver(was, node, now) ? node.withSlots(SlotSet.EMPTY) : was, before, isSilent, since);
             }
         }
     }
 
-    private void lose(ClusterNode node, ClusterTopology before, boolean isSilent, long since) {
-        boolean wasServing = before.isServing(node);
+    /** Whether another master has all slots of this one, although no node has reported it down. Only a planned failover does that. */
+    private static boolean hasHandedOver(ClusterNode was, ClusterNode node, PollResult now) {
+        return !was.slots().isEmpty() && !now.isReportedDown(node) && now.serves(was.slots());
+    }
+
+    private void noteKeysLost(IncidentFact.KeysLost loss) {
+        Optional.ofNullable(lost.get(loss.master())).ifPresent(Symptom::confirm);
+        begin(Symptom.of(loss.timeMicros(), HealthState.OUTAGE, until -> loss))
+                .confirm()
+                .end(loss.timeMicros());
+    }
+
+    private void lose(ClusterNode node, PollResult before, boolean isSilent, long since) {
+        boolean wasServing = before.topology().isServing(node);
         NodeId id = node.id();
         IncidentFact failure = !isSilent
                 ? new IncidentFact.CutOff(since, id)
@@ -89,7 +104,8 @@ final class NodeSymptoms {
                                 : Stream.of(failure, new IncidentFact.Returned(until.getAsLong(), id)))));
         if (wasServing) {
             int slots = node.slots().size();
-            before.replicasOf(id).forEach(replica -> successors.put(replica.id(), id));
+            keyCounts.remember(id, before);
+            before.topology().replicasOf(id).forEach(replica -> successors.put(replica.id(), id));
             unserved.put(
                     node,
                     begin(Symptom.of(
@@ -104,13 +120,28 @@ final class NodeSymptoms {
             NodeId master = successors.get(node.id());
             if (master != null && now.topology().isServing(node)) {
                 successors.values().removeIf(master::equals);
-                noteTakeover(node.id(), master, changeMicros);
+                keyCounts.passOn(master, node.id());
+                if (hasFailed(master, now)) {
+                    noteTakeover(node.id(), master, changeMicros);
+                }
             }
         }
     }
 
+    /** Whether more than a short silence shows the failure. A planned failover pauses an old server, which then answers no client. */
+    private boolean hasFailed(NodeId master, PollResult now) {
+        Symptom silence = Objects.requireNonNull(lost.get(master));
+        return silence.isCertain()
+                || now.topology()
+                        .node(master)
+                        .filter(node -> !now.isReportedDown(node))
+                        .isEmpty()
+                || now.timeMicros() - silence.sinceMicros() >= Symptom.CERTAIN_MICROS;
+    }
+
     private void noteTakeover(NodeId replica, NodeId master, long changeMicros) {
         Objects.requireNonNull(lost.get(master)).confirm();
+
         unserved.forEach((node, symptom) -> {
             if (node.id().equals(master)) {
                 symptom.confirm().end(changeMicros);
@@ -130,7 +161,7 @@ final class NodeSymptoms {
         unserved.forEach((master, symptom) -> {
             // a master that is only silent here may still serve its clients
             ClusterNode node = nodes.get(master.id());
-            if (node != null && (now.isReportedDown(node) || now.hasLostReplicaLinks(node))) {
+            if (node != null && (now.isReportedDown(node) || now.isSilent(node) && now.hasLostReplicaLinks(node))) {
                 symptom.confirm();
                 Optional.ofNullable(lost.get(master.id())).ifPresent(Symptom::confirm);
             }

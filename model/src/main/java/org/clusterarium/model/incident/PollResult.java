@@ -101,7 +101,8 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
 
     /** Whether this master has live replicas, and all of them have lost their link to it. */
     boolean hasLostReplicaLinks(ClusterNode master) {
-        return replicasOf(master.id()).findAny().isPresent() && !hasLinkedReplica(master.id());
+        return replicasOf(master.id()).anyMatch(replica -> snapshot.hasLostLink(replica.id(), master.id()))
+                && !hasLinkedReplica(master.id());
     }
 
     boolean isClusterDown() {

@@ -170,7 +170,7 @@ public final class SnapshotAssembler {
                 .collect(Collectors.toSet());
         SlotSet covered = topology.nodes().stream()
                 .filter(node -> !refusing.contains(node.id()))
-                .filter(node -> !node.has(NodeFlag.FAIL) && !node.has(NodeFlag.PFAIL))
+                .filter(node -> !node.has(NodeFlag.FAIL) && !isSuspectedByMost(node, recent))
                 .filter(node ->
                         nodes.containsKey(node.id()) && nodes.get(node.id()).reachable())
                 .map(ClusterNode::slots)
@@ -197,6 +197,17 @@ public final class SnapshotAssembler {
                 .mapToLong(observation -> observation.cluster().currentEpoch())
                 .reduce(before.currentEpoch(), Math::max);
         return new ClusterHealth(ok, covered, epoch);
+    }
+
+    /** A node that is cut off suspects all others, which still serve their clients. So the suspicion of a few proves nothing. */
+    private static boolean isSuspectedByMost(ClusterNode node, List<NodeObservation> recent) {
+        return node.has(NodeFlag.PFAIL)
+                && 2
+                                * recent.stream()
+                                        .flatMap(observation -> observation.view().node(node.id()).stream())
+                                        .filter(seen -> seen.has(NodeFlag.PFAIL) || seen.has(NodeFlag.FAIL))
+                                        .count()
+                        >= recent.size();
     }
 
     /**

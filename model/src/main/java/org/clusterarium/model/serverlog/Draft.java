@@ -8,11 +8,17 @@ import java.util.Set;
 
 /** An outcome while its causes and its evidence are collected. */
 final class Draft {
+    static final Comparator<Draft> WORST_FIRST =
+            Comparator.comparing((Draft draft) -> draft.result.kind()).thenComparing(draft -> draft.isPlanned);
+
     final Claim result;
     final long startMicros;
     final Set<Claim> causes = new LinkedHashSet<>();
     final List<Claim> notes = new ArrayList<>();
     final List<Entry> evidence = new ArrayList<>();
+
+    /** Whether it is a failover that a client requested while the master was up. */
+    boolean isPlanned;
 
     Draft(Claim result, long startMicros) {
         this.result = result;

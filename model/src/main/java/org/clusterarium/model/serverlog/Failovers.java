@@ -43,11 +43,18 @@ final class Failovers {
                 Claim.of(Kind.FAILOVER, promotion.successor, promotion.former == null ? "" : promotion.former.name()),
                 absence.map(Absence::startMicros).orElse(promotion.micros()));
         addRequest(draft, promotion);
+        draft.isPlanned = !draft.causes.isEmpty();
         absence.filter(one -> draft.causes.isEmpty() || promotion.micros() <= one.endMicros())
                 .ifPresent(one -> {
                     replaced.add(one);
                     draft.because(one, entries);
-                    addTimes(draft, one, promotion);
+                    draft.isPlanned = false;
+                    if (promotion.hasKnownTime()) {
+                        addTimes(draft, one, promotion);
+                    }
+                    if (one.end != null) {
+                        draft.notes.add(Claim.of(Kind.CAME_BACK, one.server));
+                    }
                 });
         entries.of(promotion.successor, promotion.micros() - REQUEST_MICROS, promotion.micros())
                 .filter(entry -> entry.is(RemarkKind.ELECTION))
@@ -121,9 +128,6 @@ final class Failovers {
                     Kind.WRITES_STOPPED, absence.server, Math.min(micros, absence.endMicros()) - ended.getAsLong()));
         } else if (report != null && report.micros() <= micros) {
             draft.notes.add(Claim.of(Kind.BEGINNING_UNKNOWN, absence.server, micros - report.micros()));
-        }
-        if (absence.end != null) {
-            draft.notes.add(Claim.of(Kind.CAME_BACK, absence.server));
         }
     }
 }

@@ -1,6 +1,7 @@
 package org.clusterarium.model.serverlog;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -167,27 +168,24 @@ final class IncidentFinder {
 
     private List<LogIncident> grouped() {
         drafts.sort(Comparator.comparingLong(draft -> draft.startMicros));
-        List<LogIncident> incidents = new ArrayList<>();
+        List<List<Draft>> groups = new ArrayList<>();
         int from = 0;
         for (int i = 1; i <= drafts.size(); i++) {
             if (i == drafts.size() || drafts.get(i).startMicros - drafts.get(i - 1).startMicros > MAX_GAP_MICROS) {
-                incidents.add(incident(drafts.subList(from, i)));
+                groups.add(drafts.subList(from, i));
                 from = i;
             }
         }
-        return incidents.reversed().stream()
-                .sorted(Comparator.comparing(
-                        incident -> incident.outcomes().getFirst().result().kind()))
+        return groups.reversed().stream()
+                .sorted(Comparator.comparing(group -> Collections.min(group, Draft.WORST_FIRST), Draft.WORST_FIRST))
+                .map(IncidentFinder::incident)
                 .toList();
     }
 
     private static LogIncident incident(List<Draft> drafts) {
         return new LogIncident(
                 drafts.getFirst().startMicros,
-                drafts.stream()
-                        .sorted(Comparator.comparing(draft -> draft.result.kind()))
-                        .map(Draft::outcome)
-                        .toList(),
+                drafts.stream().sorted(Draft.WORST_FIRST).map(Draft::outcome).toList(),
                 drafts.stream()
                         .flatMap(draft -> draft.evidence.stream())
                         .map(Entry::evidence)

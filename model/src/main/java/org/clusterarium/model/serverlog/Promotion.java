@@ -32,6 +32,11 @@ final class Promotion {
         return evidence.getFirst().micros();
     }
 
+    /** Whether {@link #micros} is the time of the promotion. If not, it happened at an unknown time before. */
+    boolean hasKnownTime() {
+        return !evidence.getFirst().is(RemarkKind.REPLACED);
+    }
+
     /** All promotions that the logs prove, in order of time. */
     static List<Promotion> find(Entries entries) {
         List<Promotion> found = new ArrayList<>();
@@ -76,9 +81,9 @@ final class Promotion {
 
     private static Promotion add(List<Promotion> found, Identity successor, @Nullable Identity former, Entry entry) {
         for (Promotion known : found.reversed()) {
-            if (entry.micros() - known.micros() > SAME_MICROS) {
+            if (entry.micros() - known.micros() > SAME_MICROS && !entry.is(RemarkKind.REPLACED)) {
                 break;
-            } else if (known.isToldAgain(successor, entry)) {
+            } else if (known.isToldAgain(successor, former, entry)) {
                 // a replica may still follow an earlier master than the one that Sentinels replace
                 known.former =
                         known.former == null || former != null && entry.is(RemarkKind.EVENT) ? former : known.former;
@@ -97,8 +102,12 @@ final class Promotion {
         return promotion;
     }
 
-    /** A server logs each of its own promotions once, and before any other server does. */
-    private boolean isToldAgain(Identity otherSuccessor, Entry entry) {
+    /** A server logs each of its own promotions once, and before any other server does. Only the return of the former master makes it log one again. */
+    private boolean isToldAgain(Identity otherSuccessor, @Nullable Identity otherFormer, Entry entry) {
+        if (entry.is(RemarkKind.REPLACED)) {
+            return otherSuccessor == successor
+                    && (former == null || former == otherFormer || entry.micros() - micros() <= SAME_MICROS);
+        }
         boolean isSecondOwnLine =
                 entry.by() == successor && evidence.stream().anyMatch(known -> known.by() == successor);
         return otherSuccessor == successor && !isSecondOwnLine;

@@ -72,7 +72,7 @@ enum RemarkKind {
     FOLLOWS("Configuration change detected. Reconfiguring myself as a replica of ", "(?:node )?ID1.*"),
     /** The node {@code subject} replicates {@code other}. */
     REPLICATES("Node ", "ID1 is now a replica of node ID2 in shard .*"),
-    /** The node {@code other} has replaced {@code subject}. Only Valkey says so. */
+    /** The node {@code other} has replaced {@code subject}. Nodes log this when {@code subject} reports itself as a replica, which can be much later. */
     REPLACED("A failover occurred in shard ", "\\w+; node ID1 .* to node ID2 .*"),
 
     /** A client sent CLUSTER FAILOVER to this replica. */

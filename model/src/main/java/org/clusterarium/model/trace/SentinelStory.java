@@ -85,12 +85,23 @@ final class SentinelStory {
         return down.contains(List.of(sentinelEvent.sentinel(), address.hostAndPort()));
     }
 
+    /** How many Sentinels answer this program, although this Sentinel has lost them. If they are enough, they can fail over without it. */
+    private long runningBeyondCut(SentinelPublished sentinelEvent) {
+        return timeline.snapshotAt(sentinelEvent.timeMicros()).sentinels().answering().stream()
+                .filter(other -> isDown(sentinelEvent, other))
+                .count();
+    }
+
     private Optional<StoryStepBuilder> tooFew(SentinelPublished sentinelEvent) {
         return masters(sentinelEvent).stream()
                 .filter(master -> isDown(sentinelEvent, master.instance().address())
                         && master.usableSentinels() < master.neededSentinels())
                 .findFirst()
-                .map(master -> new StoryStepBuilder(StoryKind.TOO_FEW_SENTINELS, sentinelEvent)
+                .map(master -> new StoryStepBuilder(
+                                runningBeyondCut(sentinelEvent) < master.neededSentinels()
+                                        ? StoryKind.TOO_FEW_SENTINELS
+                                        : StoryKind.SENTINEL_CUT_OFF,
+                                sentinelEvent)
                         .actor(sentinelEvent.sentinel())
                         .count(master.usableSentinels(), master.neededSentinels()));
     }

@@ -64,6 +64,8 @@ public enum StoryKind {
     SENTINEL_EVENT,
     /** The Sentinel {@code actor} has lost a master and reaches {@code count} Sentinels, itself included. A failover takes {@code needed}. */
     TOO_FEW_SENTINELS,
+    /** The Sentinel {@code actor} has lost a master and most Sentinels. Those still run, and are enough for a failover. */
+    SENTINEL_CUT_OFF,
     /** A Sentinel did not choose the replica {@code subject}, because of {@code handicap}. */
     NOT_CHOSEN
 }

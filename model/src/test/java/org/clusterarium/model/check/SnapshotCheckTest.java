@@ -77,6 +77,18 @@ class SnapshotCheckTest {
         assertThat(RivalOwners.of(moving).slots()).isEmpty();
         assertThat(check(moving)).noneMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
 
+        Map<NodeId, NodeStatus> sameMillisecond =
+                snapshot(Sample.healthy(), Set.of(), ProcessState.UNKNOWN).nodes();
+        assertThat(check(new DeploymentSnapshot(
+                        2,
+                        moving.topology(),
+                        List.of(),
+                        sameMillisecond,
+                        moving.health(),
+                        moving.probe(),
+                        moving.views())))
+                .noneMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
+
         DeploymentSnapshot split = askedLater(Sample.R2, Sample.failedOver());
         assertThat(RivalOwners.of(split).disputed()).isEqualTo(SLOTS2);
         assertThat(check(split)).anyMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);

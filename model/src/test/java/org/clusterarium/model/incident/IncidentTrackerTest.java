@@ -29,7 +29,11 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class IncidentTrackerTest {
     private static final long SECOND = 1_000_000;
@@ -39,6 +43,7 @@ class IncidentTrackerTest {
     private final IncidentTracker tracker = new IncidentTracker();
     private final Map<NodeId, Long> answered = new HashMap<>();
     private ClusterTopology topology = Sample.healthy();
+    private final Map<NodeId, Long> keys = new HashMap<>();
     private Set<NodeId> dead = Set.of();
     private Set<NodeId> hanging = Set.of();
     private List<Finding> findings = List.of();
@@ -67,7 +72,18 @@ class IncidentTrackerTest {
         }
         long asOf = answered.getOrDefault(id, 0L);
         return new NodeStatus(
-                id, ProcessState.UNKNOWN, lives, asOf, 0, 0, 0, 0, OptionalLong.empty(), lives, "", false);
+                id,
+                ProcessState.UNKNOWN,
+                lives,
+                asOf,
+                keys.getOrDefault(id, 0L),
+                0,
+                0,
+                0,
+                OptionalLong.empty(),
+                lives,
+                "",
+                false);
     }
 
     private void flag(NodeId id) {
@@ -112,6 +128,69 @@ class IncidentTrackerTest {
         assertThat(only().startMicros()).isEqualTo(failed);
         assertThat(only().endMicros()).hasValue(back);
         assertThat(only().worst()).isEqualTo(HealthState.OUTAGE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "12, true", "990, false"})
+    void aMasterThatRestartsWithoutItsKeysIsReported(long keysAfterwards, boolean isLoss) {
+        keys.put(M2, 1_000L);
+        poll(3);
+        dead = Set.of(M2);
+        poll(3);
+        dead = Set.of();
+        keys.put(M2, keysAfterwards);
+        long back = poll(10);
+
+        assertThat(only().facts().stream().filter(IncidentFact.KeysLost.class::isInstance))
+                .isEqualTo(isLoss ? List.of(new IncidentFact.KeysLost(back, M2, keysAfterwards, 1_000)) : List.of());
+    }
+
+    @Test
+    void aReplicaThatTakesOverWithoutTheKeysIsReported() {
+        keys.put(M2, 1_000L);
+        poll(3);
+        dead = Set.of(M2);
+        poll(3);
+        topology = Sample.failedOver();
+        long promoted = poll(1);
+
+        assertThat(only().facts()).contains(new IncidentFact.KeysLost(promoted, R2, 0, 1_000));
+    }
+
+    @Test
+    void aMasterThatStopsRightAfterAPlannedFailoverIsNoOutage() {
+        poll(3);
+        topology = Sample.returned();
+        dead = Set.of(M2);
+        poll(5);
+
+        assertThat(only().worst()).isNotEqualTo(HealthState.OUTAGE);
+        assertThat(only().outage()).isEmpty();
+    }
+
+    @Test
+    void aMasterThatIsPausedForAPlannedFailoverCausesNoIncident() {
+        poll(3);
+        dead = Set.of(M2);
+        poll(1);
+        topology = Sample.returned();
+        poll(1);
+        dead = Set.of();
+        poll(10);
+
+        assertThat(tracker.incidents()).isEmpty();
+    }
+
+    @Test
+    void anIncidentThatBecomesAnOutageNamesItsCauseAtOnce() {
+        poll(3);
+        dead = Set.of(R1);
+        poll(4);
+        Finding holes = new SlotFinding.SlotsWithoutOwner(SlotSet.of(new SlotRange(5, 5)));
+        findings = List.of(holes);
+        long began = poll(1);
+
+        assertThat(only().outage()).contains(new IncidentFact.NewFinding(began, holes, OptionalLong.empty()));
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 
 class SnapshotAssemblerTest {
@@ -92,6 +93,23 @@ class SnapshotAssemblerTest {
         assertThat(snapshot.health().coveredSlots().size())
                 .as("and refuses commands about its slots")
                 .isEqualTo(10_923);
+    }
+
+    @Test
+    void aMasterThatOnlyOneNodeSuspectsStillServesItsSlots() {
+        String suspicious = view(WHOLE, A).replace("7000@17000 master - 0 0 3", "7000@17000 master,fail? - 0 0 3");
+        DeploymentSnapshot snapshot = SnapshotAssembler.assemble(
+                DeploymentSnapshot.EMPTY,
+                List.of(
+                        observation("127.0.0.11", 7000, suspicious, 9, true, 100),
+                        observation("127.0.0.12", 7000, view(WHOLE, B), 3, true, 100),
+                        observation("127.0.0.13", 7000, view(WHOLE, C), 3, true, 100)),
+                lab(false),
+                2_000);
+
+        assertThat(snapshot.topology().node(C).orElseThrow().has(NodeFlag.PFAIL))
+                .isTrue();
+        assertThat(snapshot.health().coveredSlots()).isEqualTo(SlotSet.ALL);
     }
 
     @Test

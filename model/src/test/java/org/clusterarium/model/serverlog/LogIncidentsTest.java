@@ -167,6 +167,48 @@ class LogIncidentsTest {
         assertThat(report.servers()).containsExactly("a.log");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {26, 900})
+    void theReturnOfAFormerMasterIsNoSecondFailover(int seconds) {
+        String late = replacedAt(seconds);
+        LogReport report = read(List.of(
+                "0 S * Node configuration loaded, I'm " + B + "\n21 S # Failover election won: I'm the new master.\n"
+                        + late,
+                FAIL + late));
+
+        assertThat(outcomes(report).filter(outcome -> outcome.result().kind() == Claim.Kind.FAILOVER))
+                .hasSize(1);
+    }
+
+    @Test
+    void theReturnOfAFormerMasterDoesNotDateItsFailover() {
+        assertThat(outcomes(read(List.of(FAIL + replacedAt(26)))))
+                .singleElement()
+                .satisfies(outcome -> assertThat(outcome.result().kind()).isEqualTo(Claim.Kind.FAILOVER))
+                .satisfies(outcome -> assertThat(outcome.notes()).isEmpty());
+    }
+
+    @Test
+    void aFailoverAfterAFailureComesBeforeARequestedOne() {
+        LogReport report = read(List.of("""
+                1 X # Executing user requested FAILOVER of 'shop'
+                3 X # +switch-master shop 10.0.0.1 6379 10.0.0.2 6379
+                30 X # +sdown master shop 10.0.0.2 6379
+                32 X # +switch-master shop 10.0.0.2 6379 10.0.0.1 6379"""));
+
+        assertThat(outcomes(report).map(LogIncident.Outcome::result))
+                .startsWith(new Claim(Claim.Kind.FAILOVER, "10.0.0.1:6379", "10.0.0.2:6379", 0));
+    }
+
+    private static String replacedAt(int seconds) {
+        return "%d M * A failover occurred in shard %s; node %s () lost 0 slot(s) to node %s () with a config epoch of 7"
+                .formatted(seconds, C, A, B);
+    }
+
+    private static Stream<LogIncident.Outcome> outcomes(LogReport report) {
+        return report.incidents().stream().flatMap(incident -> incident.outcomes().stream());
+    }
+
     @Test
     void aMessageThatAHangingNodeReadsLateIsNoWrongClock() {
         LogReport report = read(List.of(

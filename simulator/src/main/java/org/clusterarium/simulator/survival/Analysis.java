@@ -41,8 +41,9 @@ public final class Analysis {
                 .max(Comparator.comparingLong(
                         spans -> spans.stream().mapToLong(Span::millis).sum()))
                 .orElse(List.of());
+        OptionalLong rest = served.isPresent() ? served : usage.partlyServedAt(seen, times.healthy(), play.deposed());
         List<String> stopped =
-                Habit.stopped(usage.habits(), seen, times.ready(), served.orElse(times.end()), times.end());
+                Habit.stopped(usage.habits(), seen, times.ready(), rest.orElse(times.end()), times.end());
         Verdict verdict = verdict(play, usage, seen, served, stopped);
         // the longest time in which the servers were ready and the application was not
         Span behind = Stream.concat(
@@ -77,7 +78,7 @@ public final class Analysis {
         if (Usage.only(Sighting.Exit.class, seen).findAny().isPresent()) {
             return Verdict.ENDED;
         } else if (usage.servedAt(seen, play.times().healthy(), play.deposed()).isEmpty()) {
-            return Verdict.STUCK;
+            return served.isEmpty() && !stopped.isEmpty() ? Verdict.PARTLY : Verdict.STUCK;
         } else if (!stopped.isEmpty()) {
             return Verdict.PARTLY;
         }

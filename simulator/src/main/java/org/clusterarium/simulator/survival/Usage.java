@@ -27,6 +27,14 @@ public record Usage(List<Flow> flows, List<Habit> habits) {
      * @param intervalMillis between two commands, on average
      */
     public record Flow(String master, SlotSet slots, Call.Kind kind, long intervalMillis) {
+        OptionalLong servedAt(List<Sighting> seen, long sinceMillis, String deposed) {
+            return in(seen).filter(
+                            answer -> kind == Call.Kind.READ || !answer.server().equals(deposed))
+                    .mapToLong(Answer::atMillis)
+                    .filter(at -> at >= sinceMillis)
+                    .findFirst();
+        }
+
         Stream<Answer> in(List<Sighting> seen) {
             return only(Answer.class, seen)
                     .filter(answer -> answer.isServed()
@@ -80,18 +88,32 @@ public record Usage(List<Flow> flows, List<Habit> habits) {
     public OptionalLong servedAt(List<Sighting> seen, long sinceMillis, String deposed) {
         long latest = sinceMillis;
         for (Flow flow : flows) {
-            OptionalLong first = flow.in(seen)
-                    .filter(answer ->
-                            flow.kind() == Call.Kind.READ || !answer.server().equals(deposed))
-                    .mapToLong(Answer::atMillis)
-                    .filter(at -> at >= sinceMillis)
-                    .findFirst();
+            OptionalLong first = flow.servedAt(seen, sinceMillis, deposed);
             if (first.isEmpty()) {
                 return first;
             }
             latest = Math.max(latest, first.getAsLong());
         }
         return OptionalLong.of(latest);
+    }
+
+    /** When the reads or the writes of each shard ran again, if no command has failed since. A flow that is still missing is then no longer sent. */
+    OptionalLong partlyServedAt(List<Sighting> seen, long sinceMillis, String deposed) {
+        long latest = sinceMillis;
+        for (String master : flows.stream().map(Flow::master).distinct().toList()) {
+            OptionalLong first = flows.stream()
+                    .filter(flow -> flow.master().equals(master))
+                    .flatMapToLong(flow -> flow.servedAt(seen, sinceMillis, deposed).stream())
+                    .min();
+            if (first.isEmpty()) {
+                return first;
+            }
+            latest = Math.max(latest, first.getAsLong());
+        }
+        long since = latest;
+        boolean stillFails =
+                only(Answer.class, seen).anyMatch(answer -> answer.atMillis() > since && answer.isFailure());
+        return stillFails ? OptionalLong.empty() : OptionalLong.of(since);
     }
 
     /** How long the lab must watch before it can tell that a habit has stopped, in milliseconds. */

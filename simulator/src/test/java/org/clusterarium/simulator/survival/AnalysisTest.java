@@ -147,6 +147,22 @@ class AnalysisTest {
     }
 
     @Test
+    void theOnlyWriteIsNamedIfTheReadsComeBackWithoutIt() {
+        LongFunction<Sighting> read = at -> new Answer(
+                at, at, at < 0 ? "old" : "new", new Call("GET", "k", 0, Call.Kind.READ), "", Optional.empty());
+        List<Sighting> calm = new ArrayList<>();
+        for (long at = -1_000; at < 0; at += 100) {
+            calm.addAll(List.of(write(at, "old", ""), read.apply(at)));
+        }
+        repeat(3_200, 10_000, read);
+
+        Outcome outcome = Analysis.of(PLAY, Usage.of(calm, 1_000, MASTERS), seen, List.of());
+
+        assertThat(outcome.verdict()).isEqualTo(Verdict.PARTLY);
+        assertThat(outcome.why()).anyMatch(sentence -> sentence.endsWith("never again with success: SET key*."));
+    }
+
+    @Test
     void aCommandThatNeverComesBackIsNamedAndIsNoRecovery() {
         List<Sighting> calm = new ArrayList<>();
         for (long at = -1_000; at < 0; at += 100) {

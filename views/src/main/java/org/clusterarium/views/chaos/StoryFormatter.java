@@ -286,6 +286,7 @@ public final class StoryFormatter {
                 messages.get(key, actor, subjects, quantities.millis(step.durationMicros()));
             case ALL_RETURNED -> messages.get(key, count);
             case SENTINEL_EVENT -> text(step.news().orElseThrow(), actor, names);
+            case SENTINEL_CUT_OFF -> messages.get(key, actor);
             case TOO_FEW_SENTINELS -> messages.get(key, actor, step.count() - 1, needed);
             case NOT_CHOSEN ->
                 messages.get(key, subjects, reason(step.handicap().orElseThrow()));
@@ -306,7 +307,7 @@ public final class StoryFormatter {
             case FAULT, SILENT, NO_REPLICA, NO_MAJORITY, TOO_FEW_SENTINELS, FAIL_AGREED, CLUSTER_DOWN, SLOTS_LOST ->
                 Mood.BAD;
             case REFUSES, SPLIT_BRAIN, STOPPED, RETURNED_EMPTY -> Mood.BAD;
-            case PFAIL, ELECTION_SCHEDULED, ELECTION_STARTED, SLOTS_PARTLY_COVERED -> Mood.WORRYING;
+            case PFAIL, SENTINEL_CUT_OFF, ELECTION_SCHEDULED, ELECTION_STARTED, SLOTS_PARTLY_COVERED -> Mood.WORRYING;
             case ANSWERS, ACCEPTS, PROMOTED, SLOTS_COVERED, CLUSTER_UP, ALL_RETURNED, FAIL_CLEARED, PFAIL_CLEARED ->
                 Mood.GOOD;
             case REPAIR,

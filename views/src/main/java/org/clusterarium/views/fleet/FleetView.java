@@ -46,6 +46,8 @@ public final class FleetView extends VBox {
 
         void connectNew();
 
+        void startLab();
+
         void chooseNotifications();
 
         /** Opens the page of a migration, with this source. */
@@ -75,6 +77,7 @@ public final class FleetView extends VBox {
     private final FleetTable table;
     private final FleetIncidents incidents;
     private final ToggleButton toIncidents = new ToggleButton();
+    private final Button lab;
     private final Subscription updates;
 
     public FleetView(FleetViewModel viewModel, Navigation navigation, Locale language) {
@@ -102,10 +105,11 @@ public final class FleetView extends VBox {
                 words.text("notifications"),
                 new FontIcon("mdi2b-bell-outline"),
                 navigation::chooseNotifications);
-        HBox head = new HBox(sign, sentences, groups, toIncidents, notify, connect);
+        lab = Parts.button("fleet-lab", words.text("lab"), new FontIcon("mdi2f-flask-outline"), navigation::startLab);
+        HBox head = new HBox(sign, sentences, groups, toIncidents, notify, lab, connect);
         head.getStyleClass().add("answer");
         // with large text, the sentences need the room
-        for (Button button : List.of(notify, connect)) {
+        for (Button button : List.of(notify, lab, connect)) {
             Hint.explain(button, button.getText());
             button.contentDisplayProperty()
                     .bind(Bindings.createObjectBinding(
@@ -160,6 +164,8 @@ public final class FleetView extends VBox {
                 names.contains(viewModel.group().get()) ? viewModel.group().get() : "";
         groups.setValue(group);
         Parts.show(groups, names.size() > 1);
+        // this page then stands in for the start page
+        Parts.show(lab, all.stream().noneMatch(FleetRow::isWatched));
         List<FleetRow> chosen = all.stream()
                 .filter(row -> group.isEmpty() || row.group().equals(group))
                 .toList();

@@ -22,6 +22,11 @@ record FleetNavigation(WindowViewModel window, ConnectionDialogs dialogs) implem
     }
 
     @Override
+    public void startLab() {
+        window.program().get().ifPresent(program -> program.startLab().run());
+    }
+
+    @Override
     public void connectNew() {
         dialogs.openNew();
     }

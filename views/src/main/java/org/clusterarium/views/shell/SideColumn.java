@@ -82,6 +82,7 @@ final class SideColumn extends VBox {
                     arrange();
                 }))
                 .and(Changes.follow(this::foldSteps, strip.operating(), navigation.chaos()))
+                .and(navigation.follow(this::foldSteps))
                 .and(strip.folded().subscribe((before, isFolded) -> {
                     if (!isFolded && isCrowded()) {
                         navigation.chaos().set(false);

@@ -21,6 +21,8 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.trace.TraceEvent;
@@ -197,6 +199,7 @@ public final class TopologyViewModel {
 
     private Moment gather() {
         DeploymentSnapshot snapshot = moment.snapshot().get();
+        ClusterTopology before = shownSnapshot.topology();
         shownSnapshot = snapshot;
         long now = moment.timeMicros().get();
         snapshot.probe().lost().stream()
@@ -205,10 +208,18 @@ public final class TopologyViewModel {
         Moment base =
                 watched.map(shown -> Moment.of(shown, now, moment.shards())).orElse(Moment.NONE);
         // masters that get their slots one after the other all count as first masters
-        if (firstMasters.isEmpty() || base.firstMasters().containsAll(firstMasters)) {
+        if (firstMasters.isEmpty() || base.firstMasters().containsAll(firstMasters) && !hasPromoted(base, before)) {
             firstMasters = base.firstMasters();
         }
         return base.with(firstMasters, findings.get(), nodeTimeout.get(), moves.get());
+    }
+
+    /** Outside a cluster, a promoted replica and its former master are both masters for a while. The replica must stay in its place. */
+    private boolean hasPromoted(Moment now, ClusterTopology before) {
+        return !before.has(Capability.SLOTS)
+                && now.firstMasters().stream()
+                        .anyMatch(master -> !firstMasters.contains(master)
+                                && before.node(master).isPresent());
     }
 
     /** The lost writes by the last count that the picture has shown up to this moment; 0 without one. */

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.history.Change;
@@ -54,9 +55,14 @@ public final class IncidentWords {
                 .toList();
     }
 
-    /** The first sentences, such as "Master X failed. 5,461 slots refused writes for 7.9 s. Y took over." */
+    /** The first sentences, such as "Master X failed. 5,461 slots refused writes for 7.9 s. Y took over." A loss of keys is always among them. */
     public String summary(Incident incident) {
-        boolean hasRefusal = incident.facts().stream().anyMatch(IncidentFact.WritesRefused.class::isInstance);
+        long refusals = incident.facts().stream()
+                .filter(IncidentFact.WritesRefused.class::isInstance)
+                .count();
+        // each further master that has failed needs a sentence for itself and one for its slots
+        long sentences =
+                MAX_SUMMARY_SENTENCES + (refusals > 1 ? 2 * Math.min(refusals, MAX_LISTED) - MAX_SUMMARY_SENTENCES : 0);
         long from = incident.outage()
                 .map(outage -> outage.timeMicros() - EXACT_MICROS)
                 .orElse(Long.MIN_VALUE);
@@ -64,14 +70,16 @@ public final class IncidentWords {
                 .filter(fact ->
                         fact instanceof IncidentFact.OwnChange && fact.timeMicros() <= incident.headlineMicros())
                 .findFirst();
-        return incident.facts().stream()
+        Stream<IncidentFact> first = incident.facts().stream()
+                .filter(fact -> !(fact instanceof IncidentFact.KeysLost))
                 // an outage matters more than the risk before it, and of the user's changes only the last one before it
                 .filter(fact -> fact instanceof IncidentFact.OwnChange
                         ? change.equals(Optional.of(fact))
                         : fact.timeMicros() >= from)
                 // the slots of the failed master refuse writes for longer
-                .filter(fact -> !(hasRefusal && fact instanceof IncidentFact.ClusterDown))
-                .limit(MAX_SUMMARY_SENTENCES + change.stream().count())
+                .filter(fact -> !(refusals > 0 && fact instanceof IncidentFact.ClusterDown))
+                .limit(sentences + change.stream().count());
+        return Stream.concat(first, incident.facts().stream().filter(IncidentFact.KeysLost.class::isInstance))
                 .map(fact -> sentence(incident, fact))
                 .collect(Collectors.joining(texts.get("between")));
     }
@@ -112,7 +120,10 @@ public final class IncidentWords {
     public String title(Notification notification) {
         String key = switch (notification.kind()) {
             case TEST -> "TEST";
-            case RECOVERED -> notification.state() == HealthState.HEALTHY ? "RECOVERED" : "RECOVERED.partly";
+            case RECOVERED ->
+                notification.incident().hasLostKeys()
+                        ? "RECOVERED.keysLost"
+                        : notification.state() == HealthState.HEALTHY ? "RECOVERED" : "RECOVERED.partly";
             case WORSE ->
                 notification.state() == HealthState.OUTAGE
                                 && notification.incident().refusalMicros().isEmpty()
@@ -164,6 +175,7 @@ public final class IncidentWords {
             case IncidentFact.ReplicaFailed f -> texts.get("replicaFailed", name.apply(f.replica()));
             case IncidentFact.CutOff f -> texts.get("cutOff", name.apply(f.node()));
             case IncidentFact.TookOver f -> texts.get("tookOver", name.apply(f.replica()));
+            case IncidentFact.KeysLost f -> texts.get("keysLost", name.apply(f.master()), f.keys(), f.formerKeys());
             case IncidentFact.Returned f -> texts.get("returned", name.apply(f.node()));
             case IncidentFact.OwnChange f -> texts.get("own.began", operation(f.kind(), f.setting(), f.slots()));
             case IncidentFact.NotWatched f -> texts.get("notWatched");

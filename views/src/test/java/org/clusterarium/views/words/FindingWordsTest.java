@@ -20,6 +20,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.text.RecordFile;
@@ -77,6 +78,7 @@ class FindingWordsTest {
                 new IncidentFact.ReplicaFailed(0, node),
                 new IncidentFact.CutOff(0, node),
                 new IncidentFact.TookOver(0, node, node),
+                new IncidentFact.KeysLost(0, node, 0, 1_000),
                 new IncidentFact.Returned(0, node)));
         Incident open = new Incident(0, OptionalLong.empty(), HealthState.OUTAGE, facts, Map.of());
         RecordFile<Incident> file = new RecordFile<>("Incident", Incident.class, new TextLimits(9_999, 99_999, 99));
@@ -88,6 +90,26 @@ class FindingWordsTest {
             assertThat(new IncidentWords(Locale.forLanguageTag(language), ZoneOffset.UTC).lines(incident))
                     .allSatisfy(line -> assertThat(line.text()).matches("[^{}]*[.。]"));
         }
+    }
+
+    @Test
+    void aSummaryNamesTheSlotsOfEachFailedMasterAndLostKeys() {
+        NodeId first = SampleDeployment.HOST01_6381;
+        NodeId second = SampleDeployment.HOST02_6381;
+        OptionalLong end = OptionalLong.of(9_000_000);
+        List<IncidentFact> facts = List.of(
+                new IncidentFact.MasterFailed(0, first),
+                new IncidentFact.WritesRefused(0, 5_461, end),
+                new IncidentFact.MasterFailed(0, second),
+                new IncidentFact.WritesRefused(0, 5_462, end),
+                new IncidentFact.Returned(9_000_000, first),
+                new IncidentFact.KeysLost(9_000_000, first, 0, 1_000));
+        Incident incident = new Incident(0, end, HealthState.OUTAGE, facts, Map.of());
+        IncidentWords words = new IncidentWords(Locale.ENGLISH, ZoneOffset.UTC);
+
+        assertThat(words.summary(incident)).contains("5,461 slots", "5,462 slots", "had no keys", "had 1,000.");
+        assertThat(words.title(new Notification(Notification.Kind.RECOVERED, "shop", HealthState.HEALTHY, incident)))
+                .isEqualTo("An incident of shop is over, but keys are missing.");
     }
 
     @Test

@@ -302,7 +302,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
             View view,
             Supplier<CompletionStage<List<NodeReply>>> send) {
         if (closed) {
-            return CompletableFuture.failedFuture(new IllegalStateException("The gateway was closed"));
+            return CompletableFuture.failedFuture(new GatewayClosedException());
         }
         List<Exchange> all = new ArrayList<>(commands.size());
         for (NodeCommand command : commands) {

@@ -84,6 +84,7 @@ public record SettledCheck(
                 || finding instanceof MembershipFinding.InHandshake
                 || finding instanceof MembershipFinding.LinkDown
                 || finding instanceof MembershipFinding.BusPortClosed
+                || finding instanceof SlotFinding.SlotsClaimedTwice
                 || finding instanceof SlotFinding.KeysHidden
                 || finding instanceof ReplicationFinding.ReplicaLinkDown;
     }

@@ -16,6 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.clusterarium.app.engine.connect.GatewayClosedException;
 import org.clusterarium.app.engine.history.HistoryStore;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.app.engine.storage.OwnerOnly;
@@ -285,7 +286,9 @@ final class DeploymentRecorder {
                 dueMicros = (nowMicros / Period.HOUR + 1) * Period.HOUR;
                 counted = CompletableFuture.supplyAsync(() -> Optional.of(count.get()), counter)
                         .exceptionally(failure -> {
-                            LoggerFactory.getLogger(SlotSampler.class).warn("Slots could not be counted", failure);
+                            if (!(failure.getCause() instanceof GatewayClosedException)) {
+                                LoggerFactory.getLogger(SlotSampler.class).warn("Slots could not be counted", failure);
+                            }
                             return Optional.empty();
                         });
             }

@@ -25,6 +25,7 @@ import org.clusterarium.model.topology.PromotionCheck;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.model.trace.VoteOrder;
 import org.slf4j.LoggerFactory;
 
 /** Polls the Sentinels of a deployment and subscribes to their events. Searches for Sentinels while none is known. */
@@ -49,6 +50,7 @@ public final class SentinelWatch implements AutoCloseable {
     private final Runnable changed;
     private final Map<NodeId, Subscription> subscriptions = new LinkedHashMap<>();
     private final BlockingQueue<Boolean> wakeUps = new LinkedBlockingQueue<>(1);
+    private final VoteOrder votes = new VoteOrder();
     private final Thread thread;
     private volatile SentinelReports latest = SentinelReports.EMPTY;
     private volatile boolean closed;
@@ -111,6 +113,9 @@ public final class SentinelWatch implements AutoCloseable {
                 hasEvent = awaitEvent();
                 if (hasEvent) {
                     TimeUnit.MILLISECONDS.sleep(SHORTEST_PAUSE_MILLIS);
+                    synchronized (votes) {
+                        votes.release(nowMicros.getAsLong()).forEach(events);
+                    }
                 }
             } catch (InterruptedException e) {
                 return;
@@ -207,7 +212,10 @@ public final class SentinelWatch implements AutoCloseable {
     }
 
     private void onEvent(NodeId sentinel, String event, String text) {
-        events.accept(new TraceEvent.SentinelPublished(nowMicros.getAsLong(), sentinel, event, text));
+        synchronized (votes) {
+            votes.next(new TraceEvent.SentinelPublished(nowMicros.getAsLong(), sentinel, event, text))
+                    .forEach(events);
+        }
         wakeUps.offer(true);
     }
 

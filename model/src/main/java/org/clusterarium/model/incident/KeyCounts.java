@@ -1,0 +1,47 @@
+package org.clusterarium.model.incident;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
+
+/** Remembers how many keys each failed master had, and compares that with the count of the master that serves its shard next. */
+final class KeyCounts {
+    /** Clients write again at once, so a shard that came back empty can have a few keys. */
+    private static final int REMAINING_SHARE = 10;
+
+    private final Map<NodeId, Long> formerKeys = new HashMap<>();
+
+    /** Remembers the count of a master's last answer. */
+    void remember(NodeId master, PollResult before) {
+        NodeStatus status = before.snapshot().nodes().get(master);
+        if (status != null && status.keys() > 0) {
+            formerKeys.putIfAbsent(master, status.keys());
+        }
+    }
+
+    /** Expects the keys of a master on the replica that has replaced it. */
+    void passOn(NodeId master, NodeId replica) {
+        Optional.ofNullable(formerKeys.remove(master)).ifPresent(keys -> formerKeys.put(replica, keys));
+    }
+
+    /** Returns the losses that this poll shows. It reports each only once. */
+    List<IncidentFact.KeysLost> losses(PollResult now, long changeMicros) {
+        List<IncidentFact.KeysLost> losses = new ArrayList<>();
+        formerKeys.keySet().removeIf(id -> now.topology().node(id).isEmpty());
+        for (ClusterNode node : now.topology().nodes()) {
+            NodeStatus status = now.snapshot().nodes().get(node.id());
+            if (formerKeys.containsKey(node.id()) && status != null && status.hasKeyCount() && !now.isLost(node)) {
+                long former = formerKeys.remove(node.id());
+                if (now.topology().isServing(node) && status.keys() * REMAINING_SHARE < former) {
+                    losses.add(new IncidentFact.KeysLost(changeMicros, node.id(), status.keys(), former));
+                }
+            }
+        }
+        return losses;
+    }
+}
