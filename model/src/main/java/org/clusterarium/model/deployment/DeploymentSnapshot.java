@@ -126,14 +126,18 @@ public record DeploymentSnapshot(
         return node.has(NodeFlag.FAIL) && answers(node.id()) && own != null && !own.hasMajority();
     }
 
+    /** A node as it describes itself; as the merged topology does if its own view is unknown. */
+    public Optional<ClusterNode> ownRecord(NodeId node) {
+        return views.getOrDefault(node, topology).node(node);
+    }
+
     /** Whether a server answers that it replicates this master, and that its link is down. False for one that was promoted or given another master. */
     public boolean hasLostLink(NodeId replica, NodeId master) {
         NodeStatus status = nodes.get(replica);
         return status != null
                 && status.reachable()
                 && !status.masterLinkUp()
-                && views.getOrDefault(replica, topology)
-                        .node(replica)
+                && ownRecord(replica)
                         .flatMap(ClusterNode::masterId)
                         .filter(master::equals)
                         .isPresent();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
 
 /**
  * Decides when to notify: once when an incident begins, and once when it ends. The only exception is an incident that becomes an outage after it was announced as
@@ -34,7 +35,7 @@ public final class NotificationPolicy {
                 }
                 continue;
             }
-            HealthState state = incident.worst() == HealthState.OUTAGE ? HealthState.OUTAGE : now.state();
+            HealthState state = stateOf(incident, now);
             boolean isNews = state == HealthState.OUTAGE ? announced.get(key) != state : !announced.containsKey(key);
             if (isNews && isDue(incident, state, now)) {
                 // the end of this incident is also the all-clear for one whose end was missed
@@ -46,6 +47,17 @@ public final class NotificationPolicy {
             }
         }
         return due;
+    }
+
+    /** The short gap in a planned failover is recorded, but raises no alarm. */
+    private static HealthState stateOf(Incident incident, DeploymentStatus now) {
+        if (incident.isHandover(now.snapshot().timeMicros())) {
+            boolean lasts = incident.facts().stream()
+                    .anyMatch(fact -> fact instanceof IncidentFact.Lasting lasting
+                            && lasting.untilMicros().isEmpty());
+            return !lasts ? HealthState.HEALTHY : now.state() == HealthState.OUTAGE ? HealthState.AT_RISK : now.state();
+        }
+        return incident.worst() == HealthState.OUTAGE ? HealthState.OUTAGE : now.state();
     }
 
     private static boolean isCalm(DeploymentStatus now) {

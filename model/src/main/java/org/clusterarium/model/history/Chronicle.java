@@ -113,9 +113,11 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                                 && Math.abs(fact.timeMicros() - change.toMicros()) < POLL_LAG_MICROS);
     }
 
-    /** Whether an incident is only a state through which an operation has passed. An outage is always an incident. */
+    /** Whether an incident is only a state through which an operation has passed. An outage is an incident, except for the gap in a planned failover. */
     private static boolean isPartOf(Change.Operated operation, Incident incident) {
-        return incident.worst() != HealthState.OUTAGE
+        boolean isPlannedGap = (operation.kind() == PlanKind.FAILOVER || operation.kind() == PlanKind.MAINTENANCE)
+                && incident.isHandover(operation.toMicros());
+        return (incident.worst() != HealthState.OUTAGE || isPlannedGap)
                 && incident.isResolved()
                 && operation.fromMicros() - POLL_LAG_MICROS / 10 <= incident.startMicros()
                 && incident.endMicros().orElseThrow() <= operation.toMicros() + POLL_LAG_MICROS

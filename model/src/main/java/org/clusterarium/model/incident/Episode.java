@@ -45,7 +45,8 @@ final class Episode {
     /** Notes the state of the deployment, and the addresses of servers that may be gone when the report is read. */
     void note(DeploymentSnapshot now, HealthState state) {
         // every failure begins as unknown; the symptoms decide whether it stays so
-        worst = worse(worst, state == HealthState.UNKNOWN ? HealthState.AT_RISK : state);
+        boolean isUnexplained = state == HealthState.OUTAGE && symptoms.stream().noneMatch(Symptom::isCertain);
+        worst = worse(worst, state == HealthState.UNKNOWN || isUnexplained ? HealthState.AT_RISK : state);
         if (state == HealthState.OUTAGE && startMicros.isPresent()) {
             confirmCauseOfOutage();
         }

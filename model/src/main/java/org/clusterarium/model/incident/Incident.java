@@ -6,10 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -29,6 +33,17 @@ public record Incident(
         HealthState worst,
         List<IncidentFact> facts,
         Map<NodeId, NodeAddress> addresses) {
+    /** A planned failover is over within this time, also on a busy machine. */
+    private static final long MAX_HANDOVER_MICROS = 10_000_000;
+
+    /** The findings through which a planned failover outside a cluster passes. */
+    private static final Set<Class<?>> HANDOVER_FINDINGS = Set.of(
+            ServiceFinding.NoMaster.class,
+            SentinelFinding.MasterIsReplica.class,
+            SentinelFinding.Disagree.class,
+            ReplicationFinding.ReplicaLinkDown.class,
+            ReplicationFinding.ReplicaCopies.class);
+
     public Incident {
         facts = List.copyOf(facts);
         addresses = Map.copyOf(addresses);
@@ -46,6 +61,21 @@ public record Incident(
     /** Whether it was seen to end. */
     public boolean isResolved() {
         return endMicros.isPresent() && facts.stream().noneMatch(IncidentFact.NotWatched.class::isInstance);
+    }
+
+    /**
+     * Whether it shows only what a planned failover passes through: no server has failed, and writes have stopped for less than ten seconds.
+     *
+     * @param nowMicros the time up to which facts without an end have lasted
+     */
+    public boolean isHandover(long nowMicros) {
+        return !facts.isEmpty()
+                && facts.stream()
+                        .allMatch(fact -> fact instanceof IncidentFact.NewFinding found
+                                && HANDOVER_FINDINGS.contains(found.finding().getClass())
+                                && (found.finding().state() != HealthState.OUTAGE
+                                        || found.untilMicros().orElse(nowMicros) - found.timeMicros()
+                                                < MAX_HANDOVER_MICROS));
     }
 
     /** Whether a shard came back with less than a tenth of its keys. */

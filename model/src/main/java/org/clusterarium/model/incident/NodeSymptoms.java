@@ -27,6 +27,9 @@ final class NodeSymptoms {
     private final Map<ClusterNode, Symptom> unserved = new HashMap<>();
 
     private final Map<NodeId, Symptom> withoutReplica = new HashMap<>();
+    /** The silent masters whose replicas have lost them, too. */
+    private final Set<NodeId> unlinked = new HashSet<>();
+
     private final KeyCounts keyCounts = new KeyCounts();
     private Optional<Symptom> clusterDown = Optional.empty();
 
@@ -161,7 +164,11 @@ final class NodeSymptoms {
         unserved.forEach((master, symptom) -> {
             // a master that is only silent here may still serve its clients
             ClusterNode node = nodes.get(master.id());
-            if (node != null && (now.isReportedDown(node) || now.isSilent(node) && now.hasLostReplicaLinks(node))) {
+            if (node != null && now.isSilent(node) && now.hasLostReplicaLinks(node)) {
+                unlinked.add(node.id());
+            }
+            if (node != null
+                    && (now.isReportedDown(node) || unlinked.contains(node.id()) && isNoHandover(node, symptom, now))) {
                 symptom.confirm();
                 Optional.ofNullable(lost.get(master.id())).ifPresent(Symptom::confirm);
             }
@@ -172,6 +179,22 @@ final class NodeSymptoms {
                         ? !nodes.containsKey(master.id()) || !now.isLost(nodes.get(master.id()))
                         : now.serves(master.slots()),
                 changeMicros);
+        unlinked.removeIf(
+                id -> unserved.keySet().stream().noneMatch(master -> master.id().equals(id)));
+        noteClusterState(now, changeMicros);
+    }
+
+    /** In a planned failover, an old server is paused and drops its replicas, too. But it answers again soon, and as a replica. */
+    private static boolean isNoHandover(ClusterNode master, Symptom silence, PollResult now) {
+        return now.isSilent(master)
+                ? now.timeMicros() - silence.sinceMicros() >= Symptom.CERTAIN_MICROS
+                : now.snapshot()
+                        .ownRecord(master.id())
+                        .filter(ClusterNode::isMaster)
+                        .isPresent();
+    }
+
+    private void noteClusterState(PollResult now, long changeMicros) {
         if (now.isClusterDown() && clusterDown.isEmpty()) {
             clusterDown = Optional.of(begin(Symptom.of(
                             changeMicros,

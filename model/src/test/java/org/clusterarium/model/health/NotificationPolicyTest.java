@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
 import org.junit.jupiter.api.Test;
 
 class NotificationPolicyTest {
@@ -54,6 +57,22 @@ class NotificationPolicyTest {
         assertThat(at(60, HealthState.AT_RISK, open(HealthState.OUTAGE))).isEmpty();
         assertThat(at(90, HealthState.HEALTHY, over())).containsExactly("RECOVERED HEALTHY");
         assertThat(at(95, HealthState.HEALTHY, over())).isEmpty();
+    }
+
+    @Test
+    void theGapInAPlannedFailoverIsAnnouncedOnlyIfItLasts() {
+        Function<OptionalLong, Incident> gap = until -> new Incident(
+                0,
+                OptionalLong.empty(),
+                HealthState.OUTAGE,
+                List.of(new IncidentFact.NewFinding(
+                        0, new SentinelFinding.MasterIsReplica("m", Sample.M1, Sample.R1), until)),
+                Map.of());
+
+        assertThat(at(3, HealthState.OUTAGE, gap.apply(OptionalLong.empty()))).isEmpty();
+        assertThat(at(10, HealthState.AT_RISK, gap.apply(OptionalLong.of(6 * SECOND))))
+                .isEmpty();
+        assertThat(at(10, HealthState.OUTAGE, gap.apply(OptionalLong.empty()))).containsExactly("WORSE OUTAGE");
     }
 
     @Test

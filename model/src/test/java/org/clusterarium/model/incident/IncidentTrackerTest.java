@@ -45,6 +45,7 @@ class IncidentTrackerTest {
     private ClusterTopology topology = Sample.healthy();
     private final Map<NodeId, Long> keys = new HashMap<>();
     private Set<NodeId> dead = Set.of();
+    private Set<NodeId> unlinked = Set.of();
     private Set<NodeId> hanging = Set.of();
     private List<Finding> findings = List.of();
     private boolean isClusterOk = true;
@@ -81,7 +82,7 @@ class IncidentTrackerTest {
                 0,
                 0,
                 OptionalLong.empty(),
-                lives,
+                lives && !unlinked.contains(id),
                 "",
                 false);
     }
@@ -172,13 +173,28 @@ class IncidentTrackerTest {
     void aMasterThatIsPausedForAPlannedFailoverCausesNoIncident() {
         poll(3);
         dead = Set.of(M2);
+        unlinked = Set.of(R2);
         poll(1);
         topology = Sample.returned();
+        unlinked = Set.of();
         poll(1);
         dead = Set.of();
         poll(10);
 
         assertThat(tracker.incidents()).isEmpty();
+    }
+
+    @Test
+    void aMasterThatRestartsWithinASecondHasFailed() {
+        poll(3);
+        dead = Set.of(M2);
+        unlinked = Set.of(R2);
+        long failed = poll(1);
+        dead = Set.of();
+        poll(1);
+
+        assertThat(only().facts()).contains(new IncidentFact.MasterFailed(failed, M2));
+        assertThat(only().refusalMicros()).hasValue(SECOND);
     }
 
     @Test

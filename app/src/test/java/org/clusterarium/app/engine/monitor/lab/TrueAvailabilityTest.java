@@ -49,8 +49,8 @@ class TrueAvailabilityTest {
             "All slots are served", shards -> shards == KEYS.size(),
             "16,384 slots answer again", shards -> shards == KEYS.size(),
             "All 16,384 slots stop answering", shards -> shards == 0,
-            "16,384 slots refuse commands", shards -> shards == 0,
-            "5,461 slots refuse commands", shards -> shards < KEYS.size(),
+            "16,384 slots are not served", shards -> shards == 0,
+            "5,461 slots are not served", shards -> shards < KEYS.size(),
             "no node serves", shards -> shards < KEYS.size(),
             "but refuses writes", shards -> shards < KEYS.size());
 
