@@ -21,6 +21,12 @@ public final class StatusLog {
     private final Map<String, StatusLog> masters = new HashMap<>();
     private Optional<HealthState> state = Optional.empty();
     private long sinceMicros;
+    private long verdictMicros;
+
+    /** Whether the state is the first troubled one. It is then dated by its incident, but after {@link #earliestMicros}. */
+    private boolean beginsTrouble;
+
+    private long earliestMicros;
     private List<Incident> recorded = List.of();
 
     /** Adds the slices and incidents recorded in the history. */
@@ -65,17 +71,19 @@ public final class StatusLog {
         HealthState next = verdict.health().state();
         day.note(now.timeMicros(), next, figures.commandsPerSecond());
         if (!state.equals(Optional.of(next))) {
-            // the verdict comes seconds after the failure that began the trouble
-            boolean begins = next != HealthState.HEALTHY
+            beginsTrouble = next != HealthState.HEALTHY
                     && state.filter(UNTROUBLED::contains).isPresent();
-            long earliest = state.equals(Optional.of(HealthState.HEALTHY)) ? sinceMicros : Long.MIN_VALUE;
-            sinceMicros = incidents.stream()
-                    .filter(incident -> begins && incident.endMicros().isEmpty() && incident.startMicros() > earliest)
-                    .mapToLong(Incident::startMicros)
-                    .filter(start -> now.timeMicros() - start <= MAX_VERDICT_DELAY_MICROS)
-                    .reduce(now.timeMicros(), Math::min);
+            earliestMicros = state.equals(Optional.of(HealthState.HEALTHY)) ? sinceMicros : Long.MIN_VALUE;
+            verdictMicros = now.timeMicros();
+            sinceMicros = verdictMicros;
             state = Optional.of(next);
         }
+        // the verdict comes seconds after the failure that began the trouble, and its incident can come later still
+        sinceMicros = incidents.stream()
+                .filter(incident -> beginsTrouble && incident.endMicros().isEmpty())
+                .mapToLong(Incident::startMicros)
+                .filter(start -> start > earliestMicros && verdictMicros - start <= MAX_VERDICT_DELAY_MICROS)
+                .reduce(sinceMicros, Math::min);
         return new DeploymentStatus(name, verdict, sinceMicros, now, figures, day.slices(), incidents, recorded, parts);
     }
 
