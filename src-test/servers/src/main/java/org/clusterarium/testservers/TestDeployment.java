@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -88,7 +89,23 @@ public final class TestDeployment implements AutoCloseable {
             }
             String complete = ",slaves=" + (servers.size() - 1) + ",sentinels=" + count;
             sentinels.forEach(sentinel -> awaitReply(sentinel, complete, "INFO", "sentinel"));
+            sentinels.forEach(TestDeployment::awaitLinkedReplicas);
         });
+    }
+
+    /** A Sentinel lists a replica before it has connected to it and read its INFO. Until then, it would not promote that replica. */
+    private static void awaitLinkedReplicas(RedisProcess sentinel) {
+        Await.until(sentinel.address().hostAndPort() + " has read the INFO of all replicas", () -> {
+            List<NodeReply> replicas =
+                    sentinel.send("SENTINEL", "SLAVES", MASTER_NAME).items();
+            return !replicas.isEmpty() && replicas.stream().allMatch(TestDeployment::isLinked);
+        });
+    }
+
+    private static boolean isLinked(NodeReply replica) {
+        Map<String, NodeReply> fields = replica.fields();
+        return fields.getOrDefault("master-link-status", replica).exact().equals("ok")
+                && !fields.getOrDefault("flags", replica).exact().contains("disconnected");
     }
 
     public RedisProcess server(int index) {
