@@ -51,13 +51,16 @@ public final class NotificationPolicy {
 
     /** The short gap in a planned failover is recorded, but raises no alarm. */
     private static HealthState stateOf(Incident incident, DeploymentStatus now) {
-        if (incident.isHandover(now.snapshot().timeMicros())) {
-            boolean lasts = incident.facts().stream()
-                    .anyMatch(fact -> fact instanceof IncidentFact.Lasting lasting
-                            && lasting.untilMicros().isEmpty());
-            return !lasts ? HealthState.HEALTHY : now.state() == HealthState.OUTAGE ? HealthState.AT_RISK : now.state();
+        if (!incident.isHandover(now.snapshot().timeMicros())) {
+            return incident.worst() == HealthState.OUTAGE ? HealthState.OUTAGE : now.state();
         }
-        return incident.worst() == HealthState.OUTAGE ? HealthState.OUTAGE : now.state();
+        boolean lasts = incident.facts().stream()
+                .anyMatch(fact -> fact instanceof IncidentFact.Lasting lasting
+                        && lasting.untilMicros().isEmpty());
+        if (!lasts) {
+            return HealthState.HEALTHY;
+        }
+        return now.state() == HealthState.OUTAGE ? HealthState.AT_RISK : now.state();
     }
 
     private static boolean isCalm(DeploymentStatus now) {

@@ -201,13 +201,14 @@ public final class SnapshotAssembler {
 
     /** A node that is cut off suspects all others, which still serve their clients. So the suspicion of a few proves nothing. */
     private static boolean isSuspectedByMost(ClusterNode node, List<NodeObservation> recent) {
-        return node.has(NodeFlag.PFAIL)
-                && 2
-                                * recent.stream()
-                                        .flatMap(observation -> observation.view().node(node.id()).stream())
-                                        .filter(seen -> seen.has(NodeFlag.PFAIL) || seen.has(NodeFlag.FAIL))
-                                        .count()
-                        >= recent.size();
+        if (!node.has(NodeFlag.PFAIL)) {
+            return false;
+        }
+        long suspicions = recent.stream()
+                .flatMap(observation -> observation.view().node(node.id()).stream())
+                .filter(seen -> seen.has(NodeFlag.PFAIL) || seen.has(NodeFlag.FAIL))
+                .count();
+        return 2 * suspicions >= recent.size();
     }
 
     /**

@@ -61,8 +61,7 @@ public final class IncidentWords {
                 .filter(IncidentFact.WritesRefused.class::isInstance)
                 .count();
         // each further master that has failed needs a sentence for itself and one for its slots
-        long sentences =
-                MAX_SUMMARY_SENTENCES + (refusals > 1 ? 2 * Math.min(refusals, MAX_LISTED) - MAX_SUMMARY_SENTENCES : 0);
+        long sentences = Math.max(MAX_SUMMARY_SENTENCES, 2 * Math.min(refusals, MAX_LISTED));
         long from = incident.outage()
                 .map(outage -> outage.timeMicros() - EXACT_MICROS)
                 .orElse(Long.MIN_VALUE);
