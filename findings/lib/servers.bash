@@ -9,6 +9,7 @@ package() {
     valkey-8.1.1) echo trixie valkey-tools=8.1.1+dfsg1-3+deb13u3 valkey ;;
     redis-8.6.3) echo experimental+sid redis-tools=5:8.6.3-1 redis ;;
     redis-8.0.6) echo sid redis-tools=5:8.0.6-3 redis ;;
+    redis-7.0.15) echo bookworm redis-tools=5:7.0.15-1~deb12u7 redis ;;
     *) not_tried "no package is known for $1" ;;
   esac
 }
@@ -48,7 +49,8 @@ install() {
   local suite package brand root=$cache/$1
   read -r suite package brand <<<"$(package "$1")"
   [ -x "$root/server" ] && return
-  unpack "$suite" "$root" "$package" libc6 libatomic1 libjemalloc2 liblzf1 libssl3t64 libsystemd0 libstdc++6 libgcc-s1 libcap2 libzstd1 zlib1g liblua5.1-0 libhiredis1.1.0
+  if [ "$suite" = bookworm ]; then unpack --complete "$suite" "$root" "$package"   # its libraries have other names
+  else unpack "$suite" "$root" "$package" libc6 libatomic1 libjemalloc2 liblzf1 libssl3t64 libsystemd0 libstdc++6 libgcc-s1 libcap2 libzstd1 zlib1g liblua5.1-0 libhiredis1.1.0; fi
   local tool program
   for tool in cli server sentinel; do   # server and sentinel are the program that also checks RDB files, under another name
     program=$root/files/usr/bin/$brand-$tool; [ -e "$program" ] || program=$root/files/usr/bin/$brand-check-rdb

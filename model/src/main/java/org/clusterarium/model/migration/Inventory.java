@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.ReportedVersion;
 
@@ -12,6 +13,7 @@ import org.clusterarium.model.parse.ReportedVersion;
  * The data, versions and capabilities of one side of a migration.
  *
  * @param versions of its masters
+ * @param abilities that all of its masters have
  * @param keys by database
  * @param databases how many databases it supports
  * @param modules names of those that are loaded
@@ -28,6 +30,7 @@ public record Inventory(
         String name,
         Layout layout,
         List<ReportedVersion> versions,
+        Abilities abilities,
         ValueFormats formats,
         List<Memory> memory,
         SortedMap<Integer, Long> keys,
@@ -68,9 +71,9 @@ public record Inventory(
      */
     public record Memory(String server, int slots, long dataBytes, long usedBytes, long mostBytes, boolean evicts) {}
 
-    /** Whether no master is too old for this. */
+    /** Whether all masters have this ability. */
     public boolean has(Ability ability) {
-        return versions.stream().noneMatch(ability::isMissingIn);
+        return abilities.has(ability);
     }
 
     public long allKeys() {

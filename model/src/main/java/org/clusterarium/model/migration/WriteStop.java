@@ -1,8 +1,7 @@
 package org.clusterarium.model.migration;
 
-import java.util.List;
+import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
-import org.clusterarium.model.parse.ReportedVersion;
 
 /** How a switch stops the applications' writes to the side that they leave. */
 public enum WriteStop {
@@ -19,11 +18,10 @@ public enum WriteStop {
     /** Before 6.0, with scripts, in a cluster: the masters give up their slots. That stops reads too. */
     UNASSIGN;
 
-    /** @param versions of the masters */
-    public static WriteStop of(
-            List<ReportedVersion> versions, boolean hasRunScripts, boolean isCluster, boolean hasSentinels) {
-        if (versions.stream().noneMatch(Ability.ACL::isMissingIn)) {
-            return versions.stream().anyMatch(Ability.PAUSE_WRITES::isMissingIn) ? ACL : PAUSE;
+    /** @param abilities that all masters have */
+    public static WriteStop of(Abilities abilities, boolean hasRunScripts, boolean isCluster, boolean hasSentinels) {
+        if (abilities.has(Ability.ACL)) {
+            return abilities.has(Ability.PAUSE_WRITES) ? PAUSE : ACL;
         } else if (!hasRunScripts) {
             return MIN_REPLICAS;
         }

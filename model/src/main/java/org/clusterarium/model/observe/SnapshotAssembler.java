@@ -52,9 +52,13 @@ public final class SnapshotAssembler {
             Surroundings around,
             long timeMicros,
             OwnViews views) {
+        // a poller keeps the last answer of a paused node until its next question times out
+        List<NodeObservation> running = answered.stream()
+                .filter(observation -> !isPaused(observation, around))
+                .toList();
         Map<NodeId, NodeObservation> byId = new LinkedHashMap<>();
-        answered.forEach(observation -> observation.id().ifPresent(id -> byId.put(id, observation)));
-        List<NodeObservation> recent = NodeObservation.recent(answered);
+        running.forEach(observation -> observation.id().ifPresent(id -> byId.put(id, observation)));
+        List<NodeObservation> recent = NodeObservation.recent(running);
         ClusterTopology topology = topology(previous.topology(), recent, byId, around);
         Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>();
         for (ClusterNode node : topology.nodes()) {
@@ -68,6 +72,14 @@ public final class SnapshotAssembler {
                 health(topology, nodes, recent, previous.health()),
                 around.probe(),
                 views.of(byId));
+    }
+
+    private static boolean isPaused(NodeObservation observation, Surroundings around) {
+        return observation
+                .id()
+                .map(around.processes()::get)
+                .filter(node -> node.state() == ProcessState.PAUSED)
+                .isPresent();
     }
 
     private static ClusterTopology topology(

@@ -46,6 +46,7 @@ public final class SlotMigration {
         LIST_IN_THE_WAY,
         CHECK_TARGET,
         TELL_TARGET,
+        AWAIT_BUS,
         TELL_SOURCE,
         TELL_OTHERS,
         DONE,
@@ -57,8 +58,10 @@ public final class SlotMigration {
      *
      * @param others all other masters. One that is not reached learns of the new owner by the bus.
      * @param migrate sends keys from the source to the target
+     * @param awaitsBus whether a slot that the target broadcasts must reach the other masters by the bus first: see {@link
+     *     org.clusterarium.model.parse.KnownDefect#STALE_UNCLAIMED_MARK}
      */
-    public record Nodes(NodeId source, NodeId target, List<NodeId> others, MigrateCommand migrate) {}
+    public record Nodes(NodeId source, NodeId target, List<NodeId> others, MigrateCommand migrate, boolean awaitsBus) {}
 
     /**
      * Commands that must arrive together at one node.
@@ -75,17 +78,28 @@ public final class SlotMigration {
         }
     }
 
+    /** The broadcast usually arrives within a few round trips, so this many polls follow each other without a pause. */
+    private static final int QUICK_BUS_POLLS = 4;
+
+    /** After so many polls, about 1.5 s, the source is told anyway: its link to the target may be down. */
+    private static final int MAX_BUS_POLLS = 8;
+
     private final int slot;
     private final NodeId source;
     private final NodeId target;
     private final List<NodeId> others;
     private final MigrateCommand migrate;
     private final MoveOptions options;
+    private final boolean awaitsBus;
     private Phase phase;
     /** The database that the listed keys belong to. */
     private int database;
 
     private boolean isImporting;
+    /** Whether only the bus tells the other masters of the new owner. */
+    private boolean isLeftToBus;
+
+    private int busPolls;
     private int notifiedOthers;
     private int attempt;
     private int movedKeys;
@@ -107,6 +121,7 @@ public final class SlotMigration {
         this.others = ends.others();
         this.migrate = ends.migrate();
         this.options = options;
+        this.awaitsBus = ends.awaitsBus();
         // a resumed move finds copies that the one before left behind
         boolean isOpen = situation == SlotSituation.OPEN || situation == SlotSituation.COPYING;
         mayHaveCopies = isOpen && options.ownCopies();
@@ -153,9 +168,13 @@ public final class SlotMigration {
      */
     List<Request> next(BatchSize size, boolean quietly) {
         int maxKeys = size.limits().listedKeys();
+        if (phase == Phase.TELL_TARGET) {
+            isLeftToBus = awaitsBus && !quietly;
+        }
         return switch (phase) {
             case OPEN_TARGET -> to(target, setSlot("IMPORTING", source));
-            case OPEN_SOURCE -> to(source, setSlot("MIGRATING", target));
+            // a source accepts this for as long as it takes itself for the owner
+            case OPEN_SOURCE, AWAIT_BUS -> to(source, setSlot("MIGRATING", target));
             case LIST ->
                 IntStream.range(0, options.databases())
                         .mapToObj(one -> listKeys(source, one, maxKeys))
@@ -266,6 +285,8 @@ public final class SlotMigration {
         boolean isEmptied = phase == Phase.TELL_SOURCE && answer.complaint().contains("SETSLOT only with");
         if (phase == Phase.LIST_LEFT || phase == Phase.LIST_IN_THE_WAY) {
             nameForeignKey(answer.texts());
+        } else if (phase == Phase.AWAIT_BUS) {
+            awaitBus(answer.isOk());
         } else if (phase == Phase.TELL_OTHERS) {
             notifiedOthers++;
             phase = notifiedOthers == others.size() ? Phase.DONE : phase;
@@ -319,10 +340,18 @@ public final class SlotMigration {
                 }
                 listed = listed.subList(batch, listed.size());
             }
-            case TELL_TARGET -> phase = Phase.TELL_SOURCE;
-            case TELL_SOURCE -> phase = others.isEmpty() ? Phase.DONE : Phase.TELL_OTHERS;
-            case TELL_OTHERS, DONE, FAILED -> throw new IllegalStateException("No answer is awaited: " + phase);
+            case TELL_TARGET -> phase = isLeftToBus ? Phase.AWAIT_BUS : Phase.TELL_SOURCE;
+            case TELL_SOURCE -> phase = others.isEmpty() || isLeftToBus ? Phase.DONE : Phase.TELL_OTHERS;
+            case AWAIT_BUS, TELL_OTHERS, DONE, FAILED ->
+                throw new IllegalStateException("No answer is awaited: " + phase);
         }
+    }
+
+    private void awaitBus(boolean isSourceStillOwner) {
+        busPolls++;
+        boolean waits = isSourceStillOwner && busPolls < MAX_BUS_POLLS;
+        attempt = waits ? Math.max(0, busPolls + 1 - QUICK_BUS_POLLS) : 0;
+        phase = waits ? Phase.AWAIT_BUS : Phase.TELL_SOURCE;
     }
 
     /** Lists keys again after all listed keys should have left the node. Fails if the same keys keep coming back. */

@@ -4,8 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What servers from Redis 4.0 on learned later, with the release that brought it. Most of these are options or behaviour, which COMMAND does not list. So the
- * version that a server reports in INFO decides. Whether an operator has renamed or forbidden a command is another question.
+ * What servers from Redis 4.0 on learned later, with the release that brought it. {@link Abilities} asks a server which of them it has.
  */
 public enum Ability {
     /** REPLICAOF and the other names with "replica". Older servers know only those with "slave". */
@@ -17,7 +16,7 @@ public enum Ability {
     /** Users with rights. */
     ACL(6, 0, "acl"),
     /** CLIENT PAUSE WRITE and CLIENT UNPAUSE. */
-    PAUSE_WRITES(6, 2),
+    PAUSE_WRITES(6, 2, "client|unpause"),
     /** FAILOVER, by which a master hands over to its replica. */
     FAILOVER(6, 2, "failover"),
     /** CLUSTER FAILOVER works while the master has not sent its replicas anything yet. */
@@ -27,7 +26,7 @@ public enum Ability {
     /** PEXPIRETIME. Replicas get each expiry as a point in time. */
     EXPIRY_TIME(7, 0, "pexpiretime"),
     /** ACL DRYRUN. */
-    ACL_DRYRUN(7, 0),
+    ACL_DRYRUN(7, 0, "acl|dryrun"),
     /** FUNCTION and FCALL. */
     FUNCTIONS(7, 0, "function");
 
@@ -56,23 +55,21 @@ public enum Ability {
                 .findFirst();
     }
 
-    /** Whether the server is too old for this. */
-    public boolean isMissingIn(ReportedVersion server) {
+    /** The command that gives this ability, as COMMAND INFO names it; empty for options and behaviour. */
+    Optional<String> command() {
+        return Optional.of(command).filter(name -> !name.isEmpty());
+    }
+
+    /** A data command that came with the same release. Operators have no reason to disable it. */
+    String commandOfSameRelease() {
+        return switch (major) {
+            case 5 -> "zpopmin";
+            case 6 -> minor == 0 ? "lpos" : "getex";
+            default -> "lmpop";
+        };
+    }
+
+    boolean isNewerThan(ReportedVersion server) {
         return server.product() == ReportedVersion.Product.REDIS && !server.isAtLeast(major, minor);
-    }
-
-    /** @param version such as {@code redis 5.0.4}; a server that reports none is not known to be too old */
-    public boolean isMissingIn(String version) {
-        return ReportedVersion.named(version).filter(this::isMissingIn).isPresent();
-    }
-
-    /** @param info with the server section */
-    public boolean isMissingIn(InfoReply info) {
-        return ReportedVersion.of(info).filter(this::isMissingIn).isPresent();
-    }
-
-    /** The first release of Redis that has it, such as {@code 6.2}. */
-    public String since() {
-        return major + "." + minor;
     }
 }

@@ -3,7 +3,7 @@ package org.clusterarium.model.parse;
 import org.clusterarium.model.parse.ReportedVersion.Product;
 
 /**
- * Server bugs that this program works around, each with the first affected version. No fixed version is known, so all later ones count as affected. Checked where
+ * Server bugs that this program works around, each with the first affected version. If no fixed version is known, all later ones count as affected. Checked where
  * a workaround is chosen. Limits that servers report themselves do not belong here.
  */
 public enum KnownDefect {
@@ -51,6 +51,19 @@ public enum KnownDefect {
      * Source: seen on Valkey 8.1.1.
      */
     SETSLOT_WAITS(Product.VALKEY, 8, 0),
+    /**
+     * A master that hears of a slot's new owner by CLUSTER SETSLOT before the bus can mark the slot as unclaimed for good. If the slot moves to that master later, a
+     * late message of the source takes it away again and deletes its keys. Workaround: the last slot of each wave is announced only by the bus, which clears the
+     * marks. Source: seen on Redis 7.0.15: findings/slot-that-moves-back-loses-its-keys.sh. By {@code cluster.c}, it affects 7.0.13 to 7.0.15 and 7.2.0 to 7.2.3.
+     */
+    STALE_UNCLAIMED_MARK(Product.REDIS, 7, 0) {
+        @Override
+        public boolean affects(ReportedVersion server) {
+            return super.affects(server)
+                    && server.major() == 7
+                    && (server.minor() == 0 && server.patch() >= 13 || server.minor() == 2 && server.patch() <= 3);
+        }
+    },
     /**
      * CLUSTER MIGRATESLOTS makes a target that evicts keys evict all of its own keys for a slot that does not fit, and then fails. Workaround: keys are moved by
      * SETSLOT and MIGRATE if the target evicts keys and could not hold all data of the source as well. Source: seen on Valkey 9.1.2:

@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.clusterarium.model.migration.Notice.Kind;
+import org.clusterarium.model.parse.Abilities;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,7 @@ class MigrationPreviewTest {
                 name,
                 new Layout(true, List.of(master), List.of()),
                 List.of(),
+                new Abilities(Set.of(Ability.values())),
                 new ValueFormats(List.of(), false, false),
                 List.of(),
                 new TreeMap<>(),

@@ -2,8 +2,8 @@ package org.clusterarium.model.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.stream.Stream;
+import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,11 +21,11 @@ class WriteStopTest {
     })
     void theOldestMasterDecides(
             String oldest, boolean hasRunScripts, boolean isCluster, boolean hasSentinels, WriteStop expected) {
-        List<ReportedVersion> versions = Stream.of("redis 8.8.0", oldest)
+        Abilities shared = Abilities.sharedBy(Stream.of("redis 8.8.0", oldest)
                 .flatMap(text -> ReportedVersion.named(text).stream())
-                .toList();
+                .map(Abilities::ofRelease)
+                .toList());
 
-        assertThat(WriteStop.of(versions, hasRunScripts, isCluster, hasSentinels))
-                .isEqualTo(expected);
+        assertThat(WriteStop.of(shared, hasRunScripts, isCluster, hasSentinels)).isEqualTo(expected);
     }
 }

@@ -72,6 +72,20 @@ class SnapshotAssemblerTest {
     }
 
     @Test
+    void theLastAnswerOfAPausedMasterCoversNoSlots() {
+        Surroundings paused = Surroundings.ofLab(
+                HOSTS, List.of(process(A, 0, 7000, ProcessState.PAUSED, 1_500)), List.of(), true, ProbeReport.NONE);
+        List<NodeObservation> answered = List.of(
+                observation("127.0.0.11", 7000, view(WHOLE, A), 3, true, 100),
+                observation("127.0.0.12", 7000, view(WHOLE, B), 3, true, 100));
+
+        DeploymentSnapshot snapshot = SnapshotAssembler.assemble(whole(), answered, paused, 2_000);
+
+        assertThat(snapshot.health().coveredSlots())
+                .isEqualTo(snapshot.topology().slotsOf(B));
+    }
+
+    @Test
     void slotsThatStayTheSameAreKeptOnce() {
         DeploymentSnapshot before = whole();
         DeploymentSnapshot after = SnapshotAssembler.assemble(

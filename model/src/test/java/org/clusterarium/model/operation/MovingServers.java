@@ -44,7 +44,12 @@ final class MovingServers {
             List.of(Clusters.id(2)),
             new MigrateCommand(
                     NodeAddress.of("10.0.0.1", 7_001),
-                    List.of("AUTH".getBytes(StandardCharsets.UTF_8), "pw".getBytes(StandardCharsets.UTF_8))));
+                    List.of("AUTH".getBytes(StandardCharsets.UTF_8), "pw".getBytes(StandardCharsets.UTF_8))),
+            false);
+
+    /** {@link #ENDS} for servers that must hear of a new owner by the bus first. */
+    static final SlotMigration.Nodes ENDS_THAT_AWAIT_BUS =
+            new SlotMigration.Nodes(ENDS.source(), ENDS.target(), ENDS.others(), ENDS.migrate(), true);
 
     private static final int DATABASES = 2;
 

@@ -45,6 +45,7 @@ class SlotMigrationTest {
         Seeds.each(300, random -> {
             int window = random.nextInt(1, 17);
             boolean relays = random.nextBoolean();
+            SlotMigration.Nodes ends = random.nextBoolean() ? ENDS : MovingServers.ENDS_THAT_AWAIT_BUS;
             SlotSet moving = slotsOfKeys();
             MovingServers servers = new MovingServers(relays ? 1 : 2, SlotSet.ALL.minus(REST), SlotSet.EMPTY, REST);
             for (int i = 0; i < KEYS; i++) {
@@ -55,7 +56,7 @@ class SlotMigrationTest {
             while (!complete && crashes++ < 60) {
                 MoveOptions options = new MoveOptions(relays ? 1 : 2, false, 6, true).withRelay(relays, relays);
                 SlotMigrationPipeline move =
-                        new SlotMigrationPipeline(moving, ENDS, slot -> situation(servers, slot), options, window);
+                        new SlotMigrationPipeline(moving, ends, slot -> situation(servers, slot), options, window);
                 complete = run(servers, move, random, random.nextInt(4) > 0 ? random.nextInt(120) : 100_000);
                 servers.settle();
             }
@@ -64,6 +65,36 @@ class SlotMigrationTest {
             assertThat(servers.hasOpenSlots()).isFalse();
             assertThat(servers.slots(1)).isEqualTo(moving);
         });
+    }
+
+    /** @param polls after which the broadcast of the target arrives; with 100 it never does */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 100})
+    void theLastSlotOfAWaveIsLeftToTheBus(int polls) {
+        MovingServers servers = new MovingServers(1, SlotSet.ALL.minus(REST), SlotSet.EMPTY, REST);
+        SlotMigrationPipeline move = new SlotMigrationPipeline(
+                SlotSet.of(new SlotRange(0, 3)),
+                MovingServers.ENDS_THAT_AWAIT_BUS,
+                slot -> SlotSituation.FRESH,
+                MoveOptions.DEFAULT,
+                4);
+        List<NodeId> told = new ArrayList<>();
+        int asked = 0;
+        while (!move.isFinished()) {
+            for (Request request : move.take(SIZE)) {
+                boolean isAssignment = request.commands().getLast().text(3).equals("NODE");
+                if (request.slot() == 3 && isAssignment) {
+                    told.add(request.node());
+                } else if (request.slot() == 3 && !told.isEmpty() && asked++ == polls) {
+                    servers.gossip(id(1), 3);
+                }
+                move.answered(request, servers.execute(request, new SplittableRandom(1)));
+            }
+        }
+        assertThat(asked).isEqualTo(Math.min(polls + 1, 8));
+        assertThat(told).containsExactly(id(1), id(0));
+        assertThat(move.isComplete()).isTrue();
+        assertThat(servers.hasOpenSlots()).isFalse();
     }
 
     /** Moves until done, failed, or dead after so many commands; true if done. */

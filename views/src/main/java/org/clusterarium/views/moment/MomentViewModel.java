@@ -105,7 +105,7 @@ public final class MomentViewModel {
         return timeMicros.getReadOnlyProperty();
     }
 
-    /** Whether the moment waits for the messages of an election, as {@link SlowMotion} says. The present of real servers never waits. */
+    /** Whether the moment waits for the messages of an election, as {@link SlowMotion} says. The present of real servers waits only for Sentinels. */
     public BooleanProperty slowsElections() {
         return slowsElections;
     }
@@ -415,9 +415,12 @@ public final class MomentViewModel {
     }
 
     private boolean isSlowed() {
+        // real Sentinels publish each step with its time. The election of a real cluster is only inferred afterwards
+        boolean isRealPresent =
+                live.get() && deployment.get().flatMap(Deployment::remote).isPresent();
         return slowsElections.get()
                 && snapshot.get().nodes().size() <= SlowMotion.MAX_NODES
-                && !(live.get() && deployment.get().flatMap(Deployment::remote).isPresent());
+                && (!isRealPresent || !snapshot.get().sentinels().isEmpty());
     }
 
     private void show(Timeline timeline, long micros) {

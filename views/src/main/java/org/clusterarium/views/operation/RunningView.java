@@ -206,7 +206,9 @@ final class RunningView extends VBox {
                 .map(words::failure)
                 .orElse("");
         boolean interrupted = operation.phase() == OperationPhase.INTERRUPTED;
-        String awaited = operation.progress().awaited().map(words::reason).orElse("");
+        String awaited = operation.isOver()
+                ? ""
+                : operation.progress().awaited().map(words::reason).orElse("");
         String problem = operation.progress().problem().map(words::failure).orElse("");
         List<Finding> keysLeft = model.strayKeys().get();
         Optional<NodeAddress> sentinel = operation.sentinelToRestart();

@@ -87,7 +87,8 @@ final class HostSwitches extends Group {
         button.setContentDisplay(button.getText().isEmpty() ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.LEFT);
         button.setGraphic(new FontIcon(
                 switch (one.kind()) {
-                    case KILL, BOOT -> "mdi2p-power";
+                    case KILL -> "mdi2p-power";
+                    case BOOT -> "mdi2p-play";
                     case MENU -> "mdi2d-dots-vertical";
                     case ADD_NODE, ADD_HOST -> "mdi2p-plus";
                     case CUT -> "mdi2c-content-cut";

@@ -23,6 +23,8 @@ import org.clusterarium.model.migration.Migrations;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.ValueFormats;
 import org.clusterarium.model.migration.WriteStop;
+import org.clusterarium.model.parse.Abilities;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** All ports of a migration. It notes what it is asked, and the test gives the answers. */
@@ -55,6 +57,7 @@ final class FakeMigrations implements Migrations, Migrations.Sides, Migration {
                 name,
                 new Layout(false, List.of(), List.of()),
                 List.of(),
+                new Abilities(Set.of(Ability.values())),
                 new ValueFormats(List.of(), false, false),
                 List.of(),
                 new TreeMap<>(Map.of(0, 1_000L)),

@@ -21,6 +21,7 @@ import org.clusterarium.model.migration.Transaction;
 import org.clusterarium.model.migration.ValueFormats;
 import org.clusterarium.model.migration.WriteCommands;
 import org.clusterarium.model.migration.WriteStop;
+import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -62,9 +63,12 @@ final class InventoryReader {
             info.keysByDatabase().forEach((database, count) -> keys.merge(database, count, Long::sum));
             expiringHashes += expiringHashes(info);
         }
+        Abilities abilities = Abilities.sharedBy(layout.addresses().stream()
+                .map(master -> Abilities.of(links.send(master, Abilities.QUESTIONS)))
+                .toList());
         WriteStop writeStop = WriteStop.of(
-                versions,
-                versions.stream().anyMatch(Ability.ACL::isMissingIn) && hasRunScripts(links, layout),
+                abilities,
+                !abilities.has(Ability.ACL) && hasRunScripts(links, layout),
                 layout.isCluster(),
                 side.hasSentinels());
         ValueFormats formats = FormatInspection.of(
@@ -73,6 +77,7 @@ final class InventoryReader {
                 side.name(),
                 layout,
                 versions,
+                abilities,
                 formats,
                 memory,
                 keys,
@@ -88,7 +93,7 @@ final class InventoryReader {
                 // in a snapshot, a value in an unknown format hides all keys after it; DUMP can pass such values on
                 // without parsing them
                 formats.isNewer() ? Optional.of("its RDB format is newer than this program") : refusedReplication(),
-                refusedSwitch(writeStop, versions),
+                refusedSwitch(writeStop, abilities),
                 writeStop,
                 links.parameter(first, "repl-backlog-size").orElse(0),
                 links.parameter(first, "min-slaves-to-write").orElse(0) > 0,
@@ -221,7 +226,7 @@ final class InventoryReader {
     }
 
     /** Returns the first command of a switch that the server refuses. The commands are only queued in a transaction, which checks the permissions, and never run. */
-    private Optional<String> refusedSwitch(WriteStop stop, List<ReportedVersion> versions) {
+    private Optional<String> refusedSwitch(WriteStop stop, Abilities abilities) {
         Stream<String> rights = Stream.of(
                 "CLIENT KILL ID 1", "ACL USERS", "ACL GETUSER default", "ACL DELUSER default", "ACL SETUSER default");
         Stream<String> needed = switch (stop) {
@@ -232,7 +237,7 @@ final class InventoryReader {
             case DETACH -> Stream.of("CLIENT KILL ID 1", "CONFIG SET min-slaves-to-write 0", "SLAVEOF NO ONE");
             case UNASSIGN -> Stream.of("CONFIG SET cluster-require-full-coverage no", "CLUSTER ADDSLOTS 0");
         };
-        boolean hasDryRun = versions.stream().noneMatch(Ability.ACL_DRYRUN::isMissingIn);
+        boolean hasDryRun = abilities.has(Ability.ACL_DRYRUN);
         links.ask(first, Transaction.MULTI);
         Optional<String> refused = Stream.concat(
                         needed, Stream.of("ACL DRYRUN default PING").filter(any -> hasDryRun))

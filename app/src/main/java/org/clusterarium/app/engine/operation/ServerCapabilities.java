@@ -9,18 +9,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.monitor.survey.KeyFormat;
-import org.clusterarium.app.engine.monitor.survey.MasterProbes;
 import org.clusterarium.app.engine.operation.NodeRoutes.PeerPorts;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
-import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.operation.MigrateCommand.BigKeys;
 import org.clusterarium.model.operation.MoveDriver;
 import org.clusterarium.model.operation.Operation;
@@ -29,9 +26,7 @@ import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion.Product;
-import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -140,10 +135,10 @@ public final class ServerCapabilities {
                 .map(Route::target)
                 .distinct()
                 .forEach(target -> asked.noteUnreadable(context.gateway(), addresses, target, replicas));
-        steps.forEach(step -> asked.requireFeasible(context, step, addresses, now));
-        routes.forEach(route -> asked.requireKeys(route, plan.kind(), replicas));
-        copies.forEach(asked::requireDatabases);
-        copies.forEach(route -> asked.requireFormat(PlanObstacle.DATA_TOO_NEW, route, RdbVersions::canFollow));
+        TransferChecks checks = new TransferChecks(asked, context.gateway(), addresses, now);
+        steps.forEach(step -> checks.requireFeasible(step, asked.ports));
+        routes.forEach(route -> checks.requireKeys(route, plan.kind(), replicas));
+        copies.forEach(checks::requireFullSync);
         relays.entrySet()
                 .removeIf(route -> !route.getValue().join()
                         || !hasFewKeys(
@@ -174,64 +169,6 @@ public final class ServerCapabilities {
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
-    /** Refuses a step that the servers cannot carry out. Checked up front, so that it does not fail while a slot is open. */
-    private void requireFeasible(OperationContext context, PlanStep step, NodeRoutes addresses, ClusterTopology now) {
-        if (step instanceof PlanStep.MoveSlots moved) {
-            if (!driver(moved.move()).isAtomic()) {
-                ports.between(
-                        addresses.addressOf(moved.move().source()),
-                        addresses.addressOf(moved.move().target()));
-            } else {
-                requireNoHiddenKeys(context, moved.move().target(), addresses, now);
-            }
-            requireWrites(moved.move().source(), moved.move().target());
-        } else if (step instanceof PlanStep.MoveKeys moved) {
-            requireWrites(moved.source(), moved.owner());
-        } else if (step instanceof PlanStep.ImportKeys keys) {
-            List<NodeAddress> masters = masters(addresses, now);
-            KeyFormat.require(context.gateway(), keys.source(), masters);
-            masters.forEach(master -> ports.between(keys.source(), master));
-        }
-    }
-
-    /** Refuses if the target counts keys that none of its slots shows. Atomic migration would delete them, and a client may have written them. */
-    private void requireNoHiddenKeys(
-            OperationContext context, NodeId target, NodeRoutes addresses, ClusterTopology now) {
-        long hidden = now.node(target)
-                .flatMap(node -> of(target)
-                        .version()
-                        .map(version ->
-                                MasterProbes.hiddenKeys(context.gateway(), addresses.addressOf(target), node, version)))
-                .orElse(0L);
-        if (hidden > 0) {
-            throw new RefusedException(PlanObstacle.KEYS_HIDDEN, target, hidden);
-        }
-    }
-
-    /** Refuses if an end rejects writes: MIGRATE writes at both. Full memory counts only at the target, because a full master gives slots away to make room. */
-    private void requireWrites(NodeId source, NodeId target) {
-        requireWrites(target, of(target).refusals());
-        if (of(source).keys() > 0) {
-            Set<WriteObstacle> others = new TreeSet<>(of(source).refusals());
-            others.remove(WriteObstacle.MEMORY);
-            requireWrites(source, others);
-        }
-    }
-
-    private static void requireWrites(NodeId node, Set<WriteObstacle> refusals) {
-        refusals.stream().findFirst().ifPresent(why -> {
-            throw new RefusedException(
-                    switch (why) {
-                        case SNAPSHOT, APPEND_ONLY_FILE -> PlanObstacle.CANNOT_SAVE;
-                        case REPLICAS -> PlanObstacle.LACKS_REPLICAS;
-                        case MEMORY -> PlanObstacle.MEMORY_FULL;
-                        case PAUSED, CLIENTS_WAIT, CONNECTIONS, LOADING, UNTOLD, AOF_REWRITE, AOF_MISSING ->
-                            PlanObstacle.WRITES_PAUSED;
-                    },
-                    node);
-        });
-    }
-
     /** The addresses of all servers that send or receive keys. */
     private static Set<NodeAddress> peers(
             Set<Route> routes, List<PlanStep> steps, NodeRoutes addresses, ClusterTopology now) {
@@ -247,7 +184,7 @@ public final class ServerCapabilities {
         return peers;
     }
 
-    private static List<NodeAddress> masters(NodeRoutes addresses, ClusterTopology now) {
+    static List<NodeAddress> masters(NodeRoutes addresses, ClusterTopology now) {
         return now.masters().stream()
                 .map(master -> addresses.addressOf(master.id()))
                 .toList();
@@ -260,7 +197,7 @@ public final class ServerCapabilities {
     }
 
     /** The source and target of a key migration or a full sync. */
-    private record Route(NodeId source, NodeId target) {}
+    record Route(NodeId source, NodeId target) {}
 
     private static Map<NodeId, ServerFeatures> ask(
             OperationContext context, NodeRoutes addresses, Stream<Route> routes) {
@@ -277,46 +214,8 @@ public final class ServerCapabilities {
         return features;
     }
 
-    private ServerFeatures of(NodeId node) {
+    ServerFeatures of(NodeId node) {
         return features.getOrDefault(node, ServerFeatures.UNKNOWN);
-    }
-
-    private void requireKeys(Route route, PlanKind kind, TargetReplicas replicas) {
-        ServerFeatures source = of(route.source());
-        ServerFeatures target = of(route.target());
-        if (target.tells() && source.filled() > target.databases()) {
-            throw new RefusedException(
-                    PlanObstacle.TOO_FEW_DATABASES, route.source(), source.filled() - 1, route.target());
-        }
-        if (source.keys() > 0) {
-            requireFormat(PlanObstacle.KEYS_TOO_NEW, route, RdbVersions::acceptsKeysOf);
-            // a repair or a roll-back must be able to close slots. An old replica must not prevent that
-            if (kind != PlanKind.FIX && kind != PlanKind.UNDO) {
-                replicas.requireFormat(route.source(), source.format(), route.target());
-            }
-        }
-    }
-
-    /** Refuses a replica with fewer databases than its master. It would exit on the first key of a database that it lacks. */
-    private void requireDatabases(Route route) {
-        ServerFeatures master = of(route.source());
-        ServerFeatures replica = of(route.target());
-        if (replica.tells() && master.databases() > replica.databases()) {
-            throw new RefusedException(
-                    PlanObstacle.FEWER_DATABASES,
-                    route.target(),
-                    replica.databases(),
-                    route.source(),
-                    master.databases());
-        }
-    }
-
-    private void requireFormat(PlanObstacle obstacle, Route route, BiPredicate<RdbVersions, RdbVersions> reads) {
-        KeyFormat source = format(route.source());
-        KeyFormat target = format(route.target());
-        if (target.cannotRead(source, reads)) {
-            throw new RefusedException(obstacle, route.source(), source.name(), route.target(), target.name());
-        }
     }
 
     /** The format in which the node sends keys. */
@@ -417,6 +316,13 @@ public final class ServerCapabilities {
                                 && of(node).version()
                                         .filter(KnownDefect.SETSLOT_WAITS::affects)
                                         .isPresent());
+    }
+
+    /** Whether one of the servers that were asked has this defect. */
+    public boolean anyHas(KnownDefect defect) {
+        return features.values().stream()
+                .flatMap(server -> server.version().stream())
+                .anyMatch(defect::affects);
     }
 
     /** Whether {@link #canRelay} holds for any move. */

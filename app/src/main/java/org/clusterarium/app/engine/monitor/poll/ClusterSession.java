@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.SlotRounds;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.CommandLog;
@@ -15,6 +16,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
@@ -295,7 +297,13 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         int covered = snapshot.health().coveredSlots().size();
         if (covered != latest.health().coveredSlots().size()) {
             // slots lose their coverage when their master stops answering, which may have been before this poll
-            long since = changes.stream().mapToLong(TraceEvent::timeMicros).reduce(snapshot.timeMicros(), Math::min);
+            Stream<TraceEvent> stops = timeline.events(latest.timeMicros(), snapshot.timeMicros()).stream()
+                    .filter(event ->
+                            event instanceof TraceEvent.ProcessChanged change && change.state() != ProcessState.RUNNING)
+                    .filter(any -> covered < latest.health().coveredSlots().size());
+            long since = Stream.concat(changes.stream(), stops)
+                    .mapToLong(TraceEvent::timeMicros)
+                    .reduce(snapshot.timeMicros(), Math::min);
             coverageMicros = Math.max(coverageMicros, since);
             timeline.append(new TraceEvent.CoverageChanged(coverageMicros, covered));
         }

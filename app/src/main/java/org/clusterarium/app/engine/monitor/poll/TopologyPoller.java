@@ -1,9 +1,7 @@
 package org.clusterarium.app.engine.monitor.poll;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,8 +21,6 @@ import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
 import org.clusterarium.app.engine.monitor.survey.Survey.ReaderContext;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.observe.NodeObservation;
@@ -32,7 +28,6 @@ import org.clusterarium.model.observe.NodeReader;
 import org.clusterarium.model.observe.OwnViews;
 import org.clusterarium.model.observe.SnapshotAssembler;
 import org.clusterarium.model.observe.Surroundings;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -203,6 +198,7 @@ public final class TopologyPoller implements AutoCloseable {
         }
         if (!SurveyResult.isAlike(before, snapshot) || !inFlight.isEmpty()) {
             changeMicros = snapshot.timeMicros();
+            heartbeat.forget();
         }
         if (!closed) {
             sink.accept(snapshot);
@@ -293,68 +289,5 @@ public final class TopologyPoller implements AutoCloseable {
         }
         boolean aftermath = now.timeMicros() - lastAlarmMicros < TimeUnit.NANOSECONDS.toMicros(AFTERMATH.toNanos());
         return plan.rhythm().interval(aftermath, resting, now.topology().nodes().size());
-    }
-
-    /**
-     * Sends each server one short command between the polls of a deployment that no view shows. A heartbeat is much cheaper than a poll. It detects within a second
-     * that a server has stopped, or that roles or the cluster state have changed. Not thread-safe.
-     */
-    static final class Heartbeat {
-        private static final NodeCommand OF_MEMBERS = NodeCommand.of("CLUSTER", "INFO");
-        private static final NodeCommand OF_OTHERS = NodeCommand.of("INFO", "replication");
-        /** Beginnings of the lines that stay the same while nothing happens. */
-        private static final List<String> STEADY = List.of(
-                "cluster_state",
-                "cluster_slots_",
-                "cluster_known_nodes",
-                "cluster_current_epoch",
-                "role",
-                "master_host",
-                "master_port",
-                "master_link_status",
-                "connected_slaves");
-
-        private final ClusterGateway gateway;
-        private Map<NodeAddress, List<String>> last = Map.of();
-
-        Heartbeat(ClusterGateway gateway) {
-            this.gateway = gateway;
-        }
-
-        /** Whether all servers reply in time, with the same state as at the last heartbeat. Blocks for at most {@code timeout}. */
-        boolean isSteady(Collection<NodeObservation> servers, Duration timeout) {
-            Map<NodeAddress, List<String>> currentLines = new ConcurrentHashMap<>();
-            CompletableFuture.allOf(servers.stream()
-                            .map(server -> gateway.send(
-                                            server.address(),
-                                            server.shape().has(Capability.BUS) ? OF_MEMBERS : OF_OTHERS)
-                                    .thenAccept(reply -> {
-                                        if (reply.answered()) {
-                                            currentLines.put(server.address(), steadyLines(reply));
-                                        }
-                                    })
-                                    .toCompletableFuture())
-                            .toArray(CompletableFuture[]::new))
-                    .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
-            Map<NodeAddress, List<String>> before = last;
-            last = Map.copyOf(currentLines);
-            return last.size() == servers.size() && last.equals(before);
-        }
-
-        /** Returns the lines of the reply that stay the same while nothing happens. They are only compared, so they need no sanitizing. */
-        private static List<String> steadyLines(NodeReply reply) {
-            List<String> lines = new ArrayList<>();
-            if (reply instanceof NodeReply.Text text) {
-                for (String line : new String(text.bytes(), StandardCharsets.ISO_8859_1).split("\n")) {
-                    for (String start : STEADY) {
-                        if (line.startsWith(start)) {
-                            lines.add(line);
-                        }
-                    }
-                }
-            }
-            return lines;
-        }
     }
 }

@@ -17,6 +17,7 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.operation.ServerTask;
+import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.KnownDefect;
@@ -116,10 +117,10 @@ public final class MasterProbes {
         }
         NodeAddress node = master.address();
         boolean isPaused = known.contains(WriteObstacle.CLIENTS_WAIT) && has(questions, node, PAUSED, "CLIENT", "LIST")
-                // an older server cannot pause only writers, and a migration would take our script for one of its
-                // clients
-                || !Ability.PAUSE_WRITES.isMissingIn(master.info().version())
-                        && has(questions, node, PAUSED_ONCE, "INFO", "commandstats")
+                || has(questions, node, PAUSED_ONCE, "INFO", "commandstats")
+                        // an older server cannot pause only writers, and a migration would take our script for a
+                        // client's
+                        && canPauseWrites(questions, node)
                         && isHeldBack(questions, node);
         if (!isPaused) {
             return known;
@@ -127,6 +128,13 @@ public final class MasterProbes {
         Set<WriteObstacle> all = EnumSet.of(WriteObstacle.PAUSED);
         all.addAll(known);
         return all;
+    }
+
+    private static boolean canPauseWrites(NodeQueries questions, NodeAddress node) {
+        return Abilities.of(Abilities.QUESTIONS.stream()
+                        .map(question -> questions.ask(node, question))
+                        .toList())
+                .has(Ability.PAUSE_WRITES);
     }
 
     /** Whether the ACL of a server has refused a write command within the last minute. False also if the server does not report it. */

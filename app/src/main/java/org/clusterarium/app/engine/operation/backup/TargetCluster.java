@@ -15,6 +15,7 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
@@ -69,7 +70,10 @@ public record TargetCluster(ClusterGateway gateway, List<NodeAddress> nodes) {
                         master.id(),
                         master.address(),
                         runId,
-                        !Ability.ABSOLUTE_RESTORE.isMissingIn(InfoReply.of(infoReplies.get(i))));
+                        Abilities.of(ServerQuery.send(gateway, master.address(), Abilities.QUESTIONS)
+                                        .toCompletableFuture()
+                                        .join())
+                                .has(Ability.ABSOLUTE_RESTORE));
                 master.slots().stream().forEach(slot -> owners[slot] = owner);
                 missing = missing.minus(master.slots());
             }

@@ -9,8 +9,8 @@ import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
-import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
@@ -110,7 +110,7 @@ final class NodeRights {
         // the script needs 7.0 too, and a migration would take it for one of the server's clients
         if (!unanswered.isEmpty()
                 && replies.stream().noneMatch(NodeRights::isDenied)
-                && Ability.ACL_DRYRUN.isMissingIn(serverInfo())) {
+                && !abilities().has(Ability.ACL_DRYRUN)) {
             undetermined.addAll(unanswered);
         } else {
             askByScript(database, unanswered);
@@ -175,12 +175,12 @@ final class NodeRights {
     /** The steps do without the commands that a server is too old for. */
     private void dropThoseOfLaterVersions() {
         unknown.removeIf(right -> Ability.ofCommand(right)
-                .filter(ability -> ability.isMissingIn(serverInfo()))
+                .filter(ability -> !abilities().has(ability))
                 .isPresent());
     }
 
-    private InfoReply serverInfo() {
-        return InfoReply.of(send(0, List.of(NodeCommand.of("INFO", "server"))).getFirst());
+    private Abilities abilities() {
+        return Abilities.of(send(0, Abilities.QUESTIONS));
     }
 
     private static boolean isDenied(NodeReply reply) {

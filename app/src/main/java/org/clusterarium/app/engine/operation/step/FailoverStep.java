@@ -79,8 +79,8 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
      */
     private void leaveOffsetZero(StepIo io) {
         io.info(step.replica())
-                .filter(replica -> replica.replicationOffset() == 0
-                        && Ability.FAILOVER_AT_OFFSET_ZERO.isMissingIn(replica.version()))
+                .filter(replica ->
+                        replica.replicationOffset() == 0 && !io.has(step.replica(), Ability.FAILOVER_AT_OFFSET_ZERO))
                 .ifPresent(any -> io.ask(step.master(), NodeCommand.of("WAIT", Integer.MAX_VALUE, 1)));
     }
 

@@ -25,6 +25,7 @@ import org.clusterarium.model.operation.SlotMigrationPipeline;
 import org.clusterarium.model.operation.SlotMigrationPipeline.MoveOptions;
 import org.clusterarium.model.operation.SlotSituation;
 import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -238,7 +239,8 @@ final class MigrateSlotsStep implements Step {
                 move.source(),
                 move.target(),
                 routes.otherMasters(move.source(), move.target()),
-                routes.migrateTo(move.target(), source()));
+                routes.migrateTo(move.target(), source()),
+                capabilities.anyHas(KnownDefect.STALE_UNCLAIMED_MARK));
         return new SlotMigrationPipeline(
                 move.slots(),
                 nodes,

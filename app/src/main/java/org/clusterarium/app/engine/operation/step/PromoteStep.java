@@ -137,7 +137,7 @@ final class PromoteStep implements Step {
             return;
         }
         requireAnswer(old, step.master());
-        if (Ability.FAILOVER.isMissingIn(InfoReply.of(old.reply())) && (old.isMaster() || old.follows(replica))) {
+        if ((old.isMaster() || old.follows(replica)) && !io.has(step.master(), Ability.FAILOVER)) {
             handOverWithoutFailover(io, old, candidate);
             return;
         }

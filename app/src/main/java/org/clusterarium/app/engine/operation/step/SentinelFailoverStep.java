@@ -132,7 +132,7 @@ final class SentinelFailoverStep implements Step {
             return true;
         }
         InfoReply ofMaster = InfoReply.of(poll.replies().get(1));
-        if (Ability.PAUSE_WRITES.isMissingIn(ofMaster)) {
+        if (!io.has(master, Ability.PAUSE_WRITES)) {
             return stepDownAndFailOver(io, poll, ofMaster);
         }
         if (sendCoordinatedFailover(io)) {

@@ -43,7 +43,7 @@ final class StepDown {
                             StepIo.INFO,
                             NodeCommand.of("CLIENT", "PAUSE", LAST_WRITES_MILLIS),
                             KILL,
-                            Ability.REPLICA_NAMES.isMissingIn(info) ? OldNames.of(follow) : follow));
+                            io.has(master, Ability.REPLICA_NAMES) ? follow : OldNames.of(follow)));
             // if a command was refused, only the offset after the last one proves anything
             acknowledged = offset(
                     InfoReply.of(StepIo.refusal(replies).isEmpty() ? replies.get(1) : io.ask(master, StepIo.INFO)));

@@ -19,6 +19,8 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.OldNames;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.parse.Abilities;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -198,6 +200,11 @@ public final class StepIo {
     /** The first reply that is an error, or missing. */
     static Optional<NodeReply> refusal(List<NodeReply> replies) {
         return replies.stream().filter(reply -> !reply.isOk()).findFirst();
+    }
+
+    /** Asks a node whether it has an ability. */
+    boolean has(NodeId node, Ability ability) {
+        return Abilities.of(ask(node, Abilities.QUESTIONS)).has(ability);
     }
 
     /** What a node answers to INFO; empty if it does not answer. */

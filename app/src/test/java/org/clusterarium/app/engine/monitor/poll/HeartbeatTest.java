@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
@@ -15,10 +16,13 @@ import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The clock of the poller runs ahead, so that the deployment has been calm for long enough. */
 class HeartbeatTest {
@@ -31,6 +35,37 @@ class HeartbeatTest {
 
     @Test
     void heartbeatsReplacePollsAndStillReportWhenAServerStopped() {
+        whileOnlyHeartbeatsAreSent(cluster -> {
+            long alive = clock.get();
+            cluster.server(1).kill();
+
+            Await.until("the death is seen", () -> !silent().isEmpty());
+            assertThat(silent())
+                    .singleElement()
+                    .extracting(NodeStatus::asOfMicros)
+                    .isEqualTo(alive);
+        });
+    }
+
+    /** The clock stands still, so no poll is due: only a heartbeat can cause one. */
+    @ParameterizedTest
+    @CsvSource({"maxmemory, 1, MEMORY", "min-replicas-to-write, 1, REPLICAS"})
+    void aHeartbeatNoticesThatAMasterRefusesWrites(String setting, String value, WriteObstacle expected) {
+        whileOnlyHeartbeatsAreSent(cluster -> {
+            cluster.send(1, "CONFIG", "SET", setting, value);
+            Await.until("the refusal is seen", () -> isSeen(expected));
+
+            cluster.send(1, "CONFIG", "SET", setting, "0");
+            Await.until("its end is seen", () -> !isSeen(expected));
+        });
+    }
+
+    private boolean isSeen(WriteObstacle obstacle) {
+        return polls.getLast().nodes().values().stream()
+                .anyMatch(node -> node.obstacles().contains(obstacle));
+    }
+
+    private void whileOnlyHeartbeatsAreSent(Consumer<TestDeployment> test) {
         try (TestDeployment cluster = TestDeployment.cluster(2, 0, "--cluster-node-timeout", "60000");
                 ServerGateway gateway = new ServerGateway(
                         ConnectionMode.OBSERVE,
@@ -50,15 +85,7 @@ class HeartbeatTest {
                 awaitHeartbeats(cluster, 20);
                 return polls.size() == before;
             });
-            long alive = clock.get();
-
-            cluster.server(1).kill();
-
-            Await.until("the death is seen", () -> !silent().isEmpty());
-            assertThat(silent())
-                    .singleElement()
-                    .extracting(NodeStatus::asOfMicros)
-                    .isEqualTo(alive);
+            test.accept(cluster);
         }
     }
 

@@ -1,0 +1,98 @@
+package org.clusterarium.app.engine.monitor.poll;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.NodeAddress;
+
+/**
+ * Asks each server for its state between the polls of a deployment that no view shows. A heartbeat is much cheaper than a poll: it reads no CLUSTER NODES and makes
+ * no snapshot. It detects that a server has stopped or refuses writes, or that roles or the cluster state have changed. Not thread-safe.
+ */
+final class Heartbeat {
+    private static final NodeCommand INFO = NodeCommand.of("INFO");
+    private static final List<NodeCommand> OF_MEMBERS = List.of(INFO, NodeCommand.of("CLUSTER", "INFO"));
+
+    /** Beginnings of the fields that stay the same while nothing happens. */
+    private static final List<String> STEADY = List.of(
+            "cluster_state",
+            "cluster_slots_",
+            "cluster_known_nodes",
+            "cluster_current_epoch",
+            "run_id",
+            "role",
+            "master_host",
+            "master_port",
+            "master_link_status",
+            "connected_slaves",
+            "min_slaves_good_slaves");
+
+    private final ClusterGateway gateway;
+    private Map<NodeAddress, State> last = Map.of();
+
+    private record State(Map<String, String> fields, Set<WriteObstacle> obstacles) {}
+
+    Heartbeat(ClusterGateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** Whether all servers reply in time, with the same state as at the last heartbeat. Blocks for at most {@code timeout}. */
+    boolean isSteady(Collection<NodeObservation> servers, Duration timeout) {
+        // INFO does not show how many replicas min-replicas-to-write asks for. Only a poll reads that
+        if (servers.stream().anyMatch(server -> server.info().goodReplicas() >= 0)) {
+            return false;
+        }
+        Map<NodeAddress, State> current = new ConcurrentHashMap<>();
+        CompletableFuture.allOf(
+                        servers.stream().map(server -> ask(server, current)).toArray(CompletableFuture[]::new))
+                .exceptionally(malformed -> null)
+                .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+        Map<NodeAddress, State> before = last;
+        last = Map.copyOf(current);
+        return last.size() == servers.size() && last.equals(before);
+    }
+
+    /** Call this when a poll has seen a change. Otherwise a return to the state of the last heartbeat would look like no change. */
+    void forget() {
+        last = Map.of();
+    }
+
+    private CompletableFuture<Void> ask(NodeObservation server, Map<NodeAddress, State> states) {
+        return gateway.sendAll(server.address(), server.shape().has(Capability.BUS) ? OF_MEMBERS : List.of(INFO))
+                .thenAccept(replies -> {
+                    if (replies.stream().allMatch(NodeReply::answered)) {
+                        states.put(
+                                server.address(),
+                                state(replies.stream().map(InfoReply::of).toList()));
+                    }
+                })
+                .toCompletableFuture();
+    }
+
+    private static State state(List<InfoReply> replies) {
+        Map<String, String> fields = new HashMap<>();
+        replies.forEach(reply -> fields.putAll(reply.fields()));
+        fields.keySet().removeIf(name -> STEADY.stream().noneMatch(name::startsWith));
+        Set<WriteObstacle> obstacles =
+                new HashSet<>(NodeInfo.of(replies.getFirst()).obstacles());
+        // workers that wait for jobs come and go all the time
+        obstacles.remove(WriteObstacle.CLIENTS_WAIT);
+        return new State(fields, obstacles);
+    }
+}
