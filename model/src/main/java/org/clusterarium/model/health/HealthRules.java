@@ -33,18 +33,19 @@ public final class HealthRules {
 
     /** Returns all findings, in the order of the checks. {@link Health#of} sorts them and gives the state. */
     public static List<Finding> findings(HealthEvidence evidence) {
-        List<Finding> findings = new ArrayList<>(
-                WriteCheck.withRefusals(ofServers(evidence), evidence.topology(), evidence.troubles, evidence.routes));
-        evidence.polled.ifPresent(polled -> refine(
+        List<Finding> findings = new ArrayList<>(WriteCheck.withRefusals(
+                findingsOfServers(evidence), evidence.topology(), evidence.troubles, evidence.routes));
+        evidence.polled.ifPresent(polled -> correctByPolls(
                 findings,
                 polled,
                 evidence.servers.map(ClusterObservation::views).orElse(List.of())));
-        findings.addAll(ofFiles(evidence));
+        findings.addAll(findingsOfStoredState(evidence));
         findings.addAll(evidence.strayKeys);
         evidence.slowNodes.forEach((node, slowness) -> findings.add(slowNode(node, slowness)));
         if (evidence.wantsAdvice) {
             evidence.servers.ifPresent(known -> findings.addAll(BestPracticeCheck.check(known)));
         }
+        // These two run last, because they replace findings that a migration or a provider explains.
         evidence.servers.ifPresent(known -> FenceCheck.adapt(findings, known));
         evidence.servers.ifPresent(known -> ProviderCheck.adapt(findings, known, evidence.sentinels));
         return findings;
@@ -54,7 +55,8 @@ public final class HealthRules {
         return new MembershipFinding.SlowNode(node, slowness.micros() / 1_000);
     }
 
-    private static List<Finding> ofServers(HealthEvidence evidence) {
+    /** Checks the latest poll if a monitor runs, and else the survey alone. An earlier survey then shows what has made no progress. */
+    private static List<Finding> findingsOfServers(HealthEvidence evidence) {
         List<Finding> findings = evidence.polled
                 .map(polled -> SnapshotCheck.check(polled.now(), evidence.servers))
                 .orElseGet(() -> HealthCheck.check(evidence.servers, evidence.sentinels).stream()
@@ -71,7 +73,7 @@ public final class HealthRules {
                 && RivalOwners.isHandover(claim, evidence.earlier.get(), evidence.servers.orElseThrow());
     }
 
-    private static List<Finding> ofFiles(HealthEvidence evidence) {
+    private static List<Finding> findingsOfStoredState(HealthEvidence evidence) {
         List<Finding> findings = new ArrayList<>();
         evidence.stored
                 .operations()
@@ -92,19 +94,20 @@ public final class HealthRules {
                 .anyMatch(reachable -> reachable.hostAndPort().equals(address));
     }
 
-    private static void refine(List<Finding> findings, HealthEvidence.Polled polled, List<NodeView> views) {
-        findings.replaceAll(finding -> refined(finding, polled, views));
+    private static void correctByPolls(List<Finding> findings, HealthEvidence.Polled polled, List<NodeView> views) {
+        findings.replaceAll(finding -> correctedByPolls(finding, polled, views));
         findings.removeIf(finding -> finding instanceof SlotFinding.SlotsWithoutOwner holes
                 && holes.slots().isEmpty());
-        addCut(findings, polled.now(), polled.timeline());
+        applyLabPartition(findings, polled.now(), polled.timeline());
     }
 
-    private static Finding refined(Finding finding, HealthEvidence.Polled polled, List<NodeView> views) {
+    private static Finding correctedByPolls(Finding finding, HealthEvidence.Polled polled, List<NodeView> views) {
         return switch (finding) {
-            // a single topology does not show which nodes reported a failure
+            // Name no reporters, because a single topology does not show them.
             case MembershipFinding.NodeFailed down
             when polled.hasSingleView() -> new MembershipFinding.NodeFailed(down.node(), List.of());
-            // a master that has restarted does not remember its replica, and a replay has no survey
+            // The timeline can prove a split brain where the servers cannot: a restarted master has forgotten its
+            // replica.
             case ReplicationFinding.SeveralMasters several
             when SplitBrain.isAmong(several.masters(), polled.now(), polled.timeline()) ->
                 new ReplicationFinding.SplitMasters(
@@ -112,7 +115,7 @@ public final class HealthRules {
             case SlotFinding.SlotsWithoutOwner holes ->
                 new SlotFinding.SlotsWithoutOwner(
                         SlotHoles.confirmed(holes.slots(), views, polled.now(), polled.timeline()));
-            // the last survey is seconds old, and the display computes the duration of the silence itself
+            // Set the length of the silence to 0. The survey is seconds old, and the display counts the time itself.
             case MembershipFinding.MasterSilent silent ->
                 new MembershipFinding.MasterSilent(silent.master(), silent.replicas(), 0, silent.withinSeconds());
             default -> finding;
@@ -120,7 +123,7 @@ public final class HealthRules {
     }
 
     /** Reports a lab's network partition before its nodes notice it. Drops failure findings about nodes that are merely on the other side. */
-    private static void addCut(List<Finding> findings, DeploymentSnapshot now, Timeline timeline) {
+    private static void applyLabPartition(List<Finding> findings, DeploymentSnapshot now, Timeline timeline) {
         Set<String> hosts = LastingFaults.at(timeline, now.timeMicros()).cutOff();
         if (!hosts.isEmpty()) {
             findings.removeIf(finding -> finding instanceof MembershipFinding.NodeFailed down

@@ -206,7 +206,8 @@ final class RunningView extends VBox {
                 .map(words::failure)
                 .orElse("");
         boolean interrupted = operation.phase() == OperationPhase.INTERRUPTED;
-        String awaited = operation.isOver()
+        boolean hasEnded = operation.isOver() || operation.phase() == OperationPhase.FAILED;
+        String awaited = hasEnded
                 ? ""
                 : operation.progress().awaited().map(words::reason).orElse("");
         String problem = operation.progress().problem().map(words::failure).orElse("");

@@ -51,14 +51,14 @@ public record WizardSubject(
                 .toList();
     }
 
-    /** Masters that replicas can follow: not dead, and with data or slots of their own. */
+    /** The masters that a replica could follow. They have not failed, and in a cluster they own slots. */
     public List<NodeOption> followableMasters() {
         return nodesWhere(picture().topology()::isServing).stream()
                 .filter(NodeOption::usable)
                 .toList();
     }
 
-    /** Nodes that can follow another master. */
+    /** The nodes that could become the replica of another master. */
     public List<NodeOption> followers() {
         return nodesWhere(picture().topology()::canFollow).stream()
                 .filter(NodeOption::usable)
@@ -75,7 +75,7 @@ public record WizardSubject(
         return nodes(node -> node.isMaster() && node.usable());
     }
 
-    /** The Sentinels of a lab that answer, by name. The program cannot stop those of real servers. */
+    /** The Sentinels that a wizard can stop, sorted by name. Only a lab has such Sentinels, and they must answer. */
     public List<NodeOption> labSentinels() {
         return picture().watching().reports().all().stream()
                 .filter(sentinel -> lab.isPresent() && sentinel.answers())

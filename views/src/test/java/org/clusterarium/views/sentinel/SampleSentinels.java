@@ -94,7 +94,7 @@ public final class SampleSentinels {
         return new NodeAddress("10.0.0." + host, 26379, 0);
     }
 
-    private static NodeId id(int sentinel) {
+    static NodeId id(int sentinel) {
         return new NodeId(Integer.toString(sentinel).repeat(NodeId.LENGTH));
     }
 }

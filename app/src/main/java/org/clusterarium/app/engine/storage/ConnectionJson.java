@@ -23,7 +23,14 @@ import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** A saved connection in the settings file, without secrets. Reading is lenient: what cannot be understood is left out. */
+/**
+ * A saved connection in the settings file, without secrets. Reading is lenient: what cannot be understood is left out.
+ *
+ * @param lastKnown the addresses of its nodes when it was last connected
+ * @param connects whether the program connects to it at startup
+ * @param history the address of the source of its history
+ * @param workUntil the end of planned maintenance, in microseconds since 1970; 0 for none
+ */
 record ConnectionJson(
         String name,
         ConnectionLabel label,
