@@ -28,6 +28,7 @@ public final class InventedNames {
     /** RFC 2544 keeps 198.18.0.0/15 for tests: it is no address of a real host. */
     private static final String ADDRESS = "198.18.%d.%d";
 
+    /** Matches names and addresses that identify no real host: empty, invented or loopback. */
     private static final String INVENTED = "|host\\d+|127\\..*|::1|localhost|198\\.18\\..*";
     /** What may be a name or an address within a text. IPv6 comes first, because a colon ends any other name. */
     private static final Pattern WORD =
@@ -38,8 +39,8 @@ public final class InventedNames {
 
     private final Map<String, String> names = new HashMap<>();
     private final Set<String> hosts = new LinkedHashSet<>();
-    private int number;
-    private int groups;
+    private int hostCount;
+    private int masterCount;
 
     private InventedNames() {}
 
@@ -53,26 +54,27 @@ public final class InventedNames {
                 .filter(Host.class::isInstance)
                 .map(Host.class::cast)
                 .forEach(host -> invented.add(host.name(), host.address()));
-        parts.forEach(invented::note);
+        parts.forEach(invented::inventNamesFor);
         return invented;
     }
 
-    private void note(Record part) {
+    private void inventNamesFor(Record part) {
         switch (part) {
             case NodeAddress address -> add(address.host(), address.host());
             case ClusterNode node -> add(node.hostname(), node.address().host());
-            case ReplicationTwin.Monitor monitor -> names.computeIfAbsent(monitor.name(), first -> "master" + ++groups);
-            case MasterReport master -> names.computeIfAbsent(master.name(), first -> "master" + ++groups);
+            case ReplicationTwin.Monitor monitor ->
+                names.computeIfAbsent(monitor.name(), first -> "master" + ++masterCount);
+            case MasterReport master -> names.computeIfAbsent(master.name(), first -> "master" + ++masterCount);
             default -> {}
         }
     }
 
     private void add(String name, String address) {
         if (!name.isEmpty() && hosts.add(name)) {
-            number++;
-            names.put(name, String.format(Locale.ROOT, "host%02d", number));
+            hostCount++;
+            names.put(name, String.format(Locale.ROOT, "host%02d", hostCount));
             if (!address.isEmpty() && hosts.add(address)) {
-                names.put(address, ADDRESS.formatted(number / BYTE, number % BYTE));
+                names.put(address, ADDRESS.formatted(hostCount / BYTE, hostCount % BYTE));
             }
         }
     }

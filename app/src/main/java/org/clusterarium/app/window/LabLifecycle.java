@@ -16,7 +16,9 @@ final class LabLifecycle implements AutoCloseable {
     private final RunningLabs running;
     private final LabStarter starter;
 
+    /** The thread that starts the lab, or closes a cancelled one; null while neither happens. */
     private @Nullable Thread starting;
+
     private @Nullable LabSession lab;
     private boolean isShown;
     private boolean closed;
@@ -116,7 +118,7 @@ final class LabLifecycle implements AutoCloseable {
                 return;
             }
         }
-        // keep the loading page until then: it is more useful than a window without nodes
+        // keep the loading page until the first snapshot: it is more useful than a window without nodes
         session.cluster().onFirstSnapshot(() -> window.onWindowThread(() -> show(session)));
     }
 

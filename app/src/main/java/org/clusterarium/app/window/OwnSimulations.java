@@ -67,7 +67,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
 
     private final RunningLabs running;
     private final Map<Deployment, SimulatedSession> sessions = new ConcurrentHashMap<>();
-    private final AtomicInteger generation = new AtomicInteger();
+    private final AtomicInteger forecastCancellations = new AtomicInteger();
     private volatile @Nullable Forecaster forecaster;
 
     OwnSimulations(RunningLabs running) {
@@ -131,9 +131,9 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
 
     /** Supplies a deployment's name, or its last known name once it is gone. Holds it weakly, so that a copy does not keep its history in memory. */
     private static Supplier<String> nameOf(Deployment deployment) {
-        WeakReference<Deployment> there = new WeakReference<>(deployment);
+        WeakReference<Deployment> reference = new WeakReference<>(deployment);
         String last = deployment.name();
-        return () -> Optional.ofNullable(there.get()).map(Deployment::name).orElse(last);
+        return () -> Optional.ofNullable(reference.get()).map(Deployment::name).orElse(last);
     }
 
     @Override
@@ -147,6 +147,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
         return copy;
     }
 
+    /** Builds the scenario that copies a deployment at a moment. Blocks while it reads the servers' settings; without them, it uses a lab's node timeout. */
     private static Scenario copyOf(Deployment shown, DeploymentSnapshot moment) {
         Map<NodeId, Map<String, String>> assumed = new HashMap<>();
         shown.lab()
@@ -156,7 +157,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
                         .keySet()
                         .forEach(node -> assumed.put(node, Map.of(Twin.NODE_TIMEOUT, Long.toString(millis)))));
         Map<NodeId, Map<String, String>> configuration = shown.inspection()
-                // the nodes of a paused simulation do not answer
+                // skip the survey in a paused simulation, because its nodes do not answer
                 .filter(work ->
                         shown.clock().filter(clock -> clock.speed() == 0).isEmpty())
                 .map(work -> work.survey(Set.of())
@@ -261,12 +262,12 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
 
     private static Fault fault(WhatIfQuestion question, String name) {
         return node(question, name)
-                .map(node -> isCluster(question) ? node.id() : AddressId.of(copy(question, node)))
+                .map(node -> isCluster(question) ? node.id() : AddressId.of(addressInCopy(question, node)))
                 .<Fault>map(Fault.KillNode::new)
                 .orElseGet(() -> new Fault.KillHost(name));
     }
 
-    private static NodeAddress copy(WhatIfQuestion question, ClusterNode node) {
+    private static NodeAddress addressInCopy(WhatIfQuestion question, ClusterNode node) {
         return TwinAddresses.of(question.moment(), node.address());
     }
 
@@ -281,7 +282,7 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
         return new InjectedFault(
                 killed.stream()
                         .map(name -> node(question, name)
-                                .map(node -> copy(question, node).hostAndPort())
+                                .map(node -> addressInCopy(question, node).hostAndPort())
                                 .orElse(name))
                         .toList(),
                 question.lost().stream().filter(name -> !killed.contains(name)).toList());
@@ -333,12 +334,12 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
     @Override
     public CompletionStage<Forecast> forecast(WhatIfQuestion question, int runs, Consumer<Forecast> updates) {
         cancel();
-        int mine = generation.get();
+        int cancellationsAtStart = forecastCancellations.get();
         CompletableFuture<Forecast> done = new CompletableFuture<>();
         Thread.ofVirtual().name("forecast-waiter").start(() -> {
             try (Forecaster made = forecaster(question, runs, new ThrottledUpdates(updates))) {
                 forecaster = made;
-                if (mine != generation.get()) {
+                if (cancellationsAtStart != forecastCancellations.get()) {
                     // it was cancelled while the cluster was still being copied
                     made.close();
                 }
@@ -377,10 +378,10 @@ final class OwnSimulations implements Simulations, Challenge.Judge {
 
     @Override
     public void cancel() {
-        generation.incrementAndGet();
-        Forecaster under = forecaster;
-        if (under != null) {
-            under.close();
+        forecastCancellations.incrementAndGet();
+        Forecaster current = forecaster;
+        if (current != null) {
+            current.close();
         }
     }
 

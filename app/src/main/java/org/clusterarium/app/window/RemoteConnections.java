@@ -68,7 +68,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
 
     private final WindowMigrations migrations;
 
-    /** Saved ones are read at once. */
+    /** Reads the saved connections from the settings file, without opening them. */
     public RemoteConnections(WindowViewModel window, Properties properties, Map<String, String> environment) {
         this.window = window;
         this.access = new Environment(properties, environment, InputStream.nullInputStream());
@@ -305,7 +305,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
             }
         }
         if (session == null) {
-            // one that was closed a moment ago may still be writing
+            // wait for the queued tasks: a session that was closed a moment ago may still be writing
             return CompletableFuture.runAsync(() -> {}, writing);
         }
         window.onWindowThread(() -> window.remove(session));

@@ -69,7 +69,7 @@ final class WindowJob {
      */
     int run(LabOptions options, Function<Settings, Opening> choice) {
         CompletableFuture<SettingsFile.Loaded> loading = file.thenApply(SettingsFile::load);
-        // what is measured is the start of a lab
+        // always open a lab for a start report, because the report measures the start of a lab
         CompletableFuture<Opening> opening =
                 loading.thenApply(known -> report.isPresent() ? new Opening.Lab() : choice.apply(known.settings()));
         WindowHost host;
@@ -313,7 +313,7 @@ final class WindowJob {
         private final Consumer<UnaryOperator<Settings>> save;
         private final ExecutorService writing =
                 Executors.newSingleThreadExecutor(Thread.ofVirtual().factory());
-        private boolean isDue;
+        private boolean isSaveScheduled;
 
         /** @param save applies a change to the settings file; called on a thread that may block */
         SettingsKeeper(WindowViewModel window, Consumer<UnaryOperator<Settings>> save) {
@@ -323,15 +323,15 @@ final class WindowJob {
         }
 
         private synchronized void changed() {
-            if (!isDue) {
-                isDue = true;
+            if (!isSaveScheduled) {
+                isSaveScheduled = true;
                 CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, writing)
                         .execute(() -> window.onWindowThread(this::write));
             }
         }
 
         private synchronized void write() {
-            isDue = false;
+            isSaveScheduled = false;
             JsonNode now = WindowSettingsJson.write(window.settings());
             if (!writing.isShutdown()) {
                 writing.execute(

@@ -37,16 +37,16 @@ public final class BeliefMatrix {
         this.views = views;
         beliefs = new byte[nodes.size() * nodes.size()];
         Arrays.fill(beliefs, (byte) Belief.UNASKED.ordinal());
-        // of a thousand members, often only a few answer
-        Map<Integer, Map<NodeId, ClusterNode>> asked = new TreeMap<>();
+        // visit only the rows that have a view: of a thousand members, often only a few answer
+        Map<Integer, Map<NodeId, ClusterNode>> viewsByRow = new TreeMap<>();
         for (int observer = 0; observer < nodes.size(); observer++) {
             Map<NodeId, ClusterNode> view = views.get(nodes.get(observer));
             if (view != null) {
-                asked.put(observer, view);
+                viewsByRow.put(observer, view);
             }
         }
         for (int subject = 0; subject < nodes.size(); subject++) {
-            fill(subject, asked);
+            fillColumn(subject, viewsByRow);
         }
     }
 
@@ -66,7 +66,7 @@ public final class BeliefMatrix {
         @Nullable List<ClusterNode> first = null;
         @Nullable ClusterTopology before = null;
         for (ClusterTopology view : views.values()) {
-            // equal views are usually one object
+            // skip the comparison for the same object; equal views usually share one
             if (view == before) {
                 continue;
             }
@@ -115,43 +115,46 @@ public final class BeliefMatrix {
                 && one.slots().equals(other.slots());
     }
 
-    private void fill(int subject, Map<Integer, Map<NodeId, ClusterNode>> asked) {
-        List<@Nullable ClusterNode> kinds = new ArrayList<>();
-        List<BitSet> holders = new ArrayList<>();
-        asked.forEach((observer, view) -> {
+    /** Records each observer's belief about the subject, and groups the observers that describe it equally. */
+    private void fillColumn(int subject, Map<Integer, Map<NodeId, ClusterNode>> viewsByRow) {
+        List<@Nullable ClusterNode> descriptions = new ArrayList<>();
+        List<BitSet> observersOf = new ArrayList<>();
+        viewsByRow.forEach((observer, view) -> {
             ClusterNode described = view.get(nodes.get(subject));
             beliefs[index(observer, subject)] = (byte) liveness(described).ordinal();
-            int kind = indexOf(kinds, described);
-            if (kind == kinds.size()) {
-                kinds.add(described);
-                holders.add(new BitSet());
+            int kind = indexOf(descriptions, described);
+            if (kind == descriptions.size()) {
+                descriptions.add(described);
+                observersOf.add(new BitSet());
             }
-            holders.get(kind).set(observer);
+            observersOf.get(kind).set(observer);
         });
-        judge(subject, kinds, holders);
+        markDeviations(subject, descriptions, observersOf);
     }
 
-    private static int indexOf(List<@Nullable ClusterNode> kinds, @Nullable ClusterNode described) {
-        for (int i = 0; i < kinds.size(); i++) {
-            if (isSame(kinds.get(i), described)) {
+    private static int indexOf(List<@Nullable ClusterNode> descriptions, @Nullable ClusterNode described) {
+        for (int i = 0; i < descriptions.size(); i++) {
+            if (isSame(descriptions.get(i), described)) {
                 return i;
             }
         }
-        return kinds.size();
+        return descriptions.size();
     }
 
-    private void judge(int subject, List<@Nullable ClusterNode> kinds, List<BitSet> holders) {
+    private void markDeviations(int subject, List<@Nullable ClusterNode> descriptions, List<BitSet> observersOf) {
         int commonest = 0;
-        for (int i = 1; i < kinds.size(); i++) {
-            int more = holders.get(i).cardinality() - holders.get(commonest).cardinality();
-            boolean isMilder = more == 0 && liveness(kinds.get(i)).compareTo(liveness(kinds.get(commonest))) < 0;
+        for (int i = 1; i < descriptions.size(); i++) {
+            int more = observersOf.get(i).cardinality()
+                    - observersOf.get(commonest).cardinality();
+            boolean isMilder =
+                    more == 0 && liveness(descriptions.get(i)).compareTo(liveness(descriptions.get(commonest))) < 0;
             commonest = more > 0 || isMilder ? i : commonest;
         }
-        common.add(kinds.isEmpty() ? null : kinds.get(commonest));
-        for (int i = 0; i < kinds.size(); i++) {
+        common.add(descriptions.isEmpty() ? null : descriptions.get(commonest));
+        for (int i = 0; i < descriptions.size(); i++) {
             if (i != commonest) {
                 disputed.set(subject);
-                holders.get(i).stream().forEach(observer -> deviating.set(index(observer, subject)));
+                observersOf.get(i).stream().forEach(observer -> deviating.set(index(observer, subject)));
             }
         }
     }

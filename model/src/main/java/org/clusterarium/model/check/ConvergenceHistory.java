@@ -15,9 +15,9 @@ public final class ConvergenceHistory {
     /** When agreement began (true) or ended (false). */
     private final TreeMap<Long, Boolean> changes = new TreeMap<>();
 
-    private Map<NodeId, ClusterTopology> compared = Map.of();
+    private Map<NodeId, ClusterTopology> previousViews = Map.of();
     private boolean agreed;
-    private long readTo = Long.MIN_VALUE;
+    private long nextReadMicros = Long.MIN_VALUE;
     private long revision = -1;
 
     public ConvergenceHistory(Timeline timeline) {
@@ -31,10 +31,10 @@ public final class ConvergenceHistory {
         if (change == null) {
             return Optional.empty();
         }
-        return Optional.of(new Convergence(change.getValue(), change.getKey(), last(change)));
+        return Optional.of(new Convergence(change.getValue(), change.getKey(), lastDisagreementMicros(change)));
     }
 
-    private OptionalLong last(Map.Entry<Long, Boolean> change) {
+    private OptionalLong lastDisagreementMicros(Map.Entry<Long, Boolean> change) {
         Long end = change.getValue() ? change.getKey() : changes.lowerKey(change.getKey());
         Long begin = end == null ? null : changes.lowerKey(end);
         return begin == null ? OptionalLong.empty() : OptionalLong.of(end - begin);
@@ -45,8 +45,8 @@ public final class ConvergenceHistory {
             return;
         }
         revision = timeline.revision();
-        for (DeploymentSnapshot snapshot : timeline.snapshots(readTo, Long.MAX_VALUE)) {
-            readTo = snapshot.timeMicros() + 1;
+        for (DeploymentSnapshot snapshot : timeline.snapshots(nextReadMicros, Long.MAX_VALUE)) {
+            nextReadMicros = snapshot.timeMicros() + 1;
             if (!snapshot.views().isEmpty()) {
                 read(snapshot);
             }
@@ -54,17 +54,17 @@ public final class ConvergenceHistory {
     }
 
     private void read(DeploymentSnapshot snapshot) {
-        boolean now = isCompared(snapshot.views()) ? agreed : BeliefMatrix.isAgreed(snapshot.views());
+        boolean now = areUnchanged(snapshot.views()) ? agreed : BeliefMatrix.isAgreed(snapshot.views());
         if (now != agreed || changes.isEmpty()) {
             changes.put(snapshot.timeMicros(), now);
         }
         agreed = now;
-        compared = snapshot.views();
+        previousViews = snapshot.views();
     }
 
-    private boolean isCompared(Map<NodeId, ClusterTopology> views) {
-        return views.size() == compared.size()
-                && views.entrySet().stream().allMatch(view -> compared.get(view.getKey()) == view.getValue());
+    private boolean areUnchanged(Map<NodeId, ClusterTopology> views) {
+        return views.size() == previousViews.size()
+                && views.entrySet().stream().allMatch(view -> previousViews.get(view.getKey()) == view.getValue());
     }
 
     /**

@@ -97,7 +97,7 @@ public final class HealthCheck {
     }
 
     private static List<Finding> checkState(ClusterObservation observation, ClusterTopology merged) {
-        // a master without slots refuses no client; one that has just joined reports fail for some seconds
+        // ignore masters without slots: they refuse no client, and a new one reports fail for some seconds
         Set<NodeId> idle = merged.assignedSlots().isEmpty()
                 ? Set.of()
                 : merged.masters().stream()

@@ -34,16 +34,16 @@ public final class MembershipCheck {
 
     static List<Finding> check(List<NodeView> views, ClusterTopology merged) {
         MembershipCheck check = new MembershipCheck(views, merged);
-        check.checkHealth();
+        check.checkFailureFlags();
         check.checkMajority();
-        check.checkKnowledge();
+        check.checkWhoListsEachNode();
         check.checkHandshakes();
         check.checkLinks();
         check.checkRedirects();
         return check.findings;
     }
 
-    private void checkHealth() {
+    private void checkFailureFlags() {
         Map<NodeId, List<NodeId>> failedFor = seenWith(NodeFlag.FAIL);
         Map<NodeId, List<NodeId>> suspectedBy = seenWith(NodeFlag.PFAIL);
         for (ClusterNode node : merged.nodes()) {
@@ -88,9 +88,9 @@ public final class MembershipCheck {
         }
     }
 
-    private void checkKnowledge() {
+    private void checkWhoListsEachNode() {
         Map<NodeId, List<NodeId>> knownBy = new HashMap<>();
-        Map<NodeId, List<NodeId>> lostBy = new HashMap<>();
+        Map<NodeId, List<NodeId>> addressLostBy = new HashMap<>();
         for (NodeView view : views) {
             for (ClusterNode node : view.topology().nodes()) {
                 if (node.has(NodeFlag.HANDSHAKE)) {
@@ -98,7 +98,9 @@ public final class MembershipCheck {
                 }
                 knownBy.computeIfAbsent(node.id(), id -> new ArrayList<>()).add(view.observer());
                 if (node.has(NodeFlag.NOADDR) || hasStaleAddress(node, view, merged)) {
-                    lostBy.computeIfAbsent(node.id(), id -> new ArrayList<>()).add(view.observer());
+                    addressLostBy
+                            .computeIfAbsent(node.id(), id -> new ArrayList<>())
+                            .add(view.observer());
                 }
             }
         }
@@ -107,7 +109,7 @@ public final class MembershipCheck {
                 findings.add(new MembershipFinding.Ghost(node, knowing));
                 return;
             }
-            List<NodeId> losing = lostBy.getOrDefault(node, List.of());
+            List<NodeId> losing = addressLostBy.getOrDefault(node, List.of());
             if (!losing.isEmpty()) {
                 findings.add(new MembershipFinding.AddressLost(
                         node,
@@ -160,7 +162,7 @@ public final class MembershipCheck {
     /** Nodes that answer and have all their own links, while most others cannot connect to the address that they announce. */
     public static List<MembershipFinding.BusPortClosed> closedBusPorts(List<NodeView> views, ClusterTopology merged) {
         Map<NodeId, List<ClusterNode>> unlinked = new TreeMap<>();
-        Set<NodeId> linking = new TreeSet<>();
+        Set<NodeId> withAllOwnLinks = new TreeSet<>();
         for (NodeView view : views) {
             List<ClusterNode> down = unlinked(view);
             down.stream()
@@ -172,12 +174,12 @@ public final class MembershipCheck {
                                     .filter(ClusterNode::isReached)
                                     .count()
                             > 1) {
-                linking.add(view.observer());
+                withAllOwnLinks.add(view.observer());
             }
         }
         return unlinked.entrySet().stream()
-                .filter(node ->
-                        linking.contains(node.getKey()) && 2 * node.getValue().size() > views.size() - 1)
+                .filter(node -> withAllOwnLinks.contains(node.getKey())
+                        && 2 * node.getValue().size() > views.size() - 1)
                 .map(node -> new MembershipFinding.BusPortClosed(
                         node.getKey(), node.getValue().get(0).address().busPort()))
                 .toList();
@@ -228,7 +230,7 @@ public final class MembershipCheck {
     static List<Finding> addresses(ClusterObservation observation, ClusterTopology merged) {
         Map<String, List<NodeId>> nodes = new TreeMap<>();
         for (ClusterNode node : merged.nodes()) {
-            // a failed node may be the previous user of the address
+            // skip failed nodes, because a new node may have taken over the address
             boolean isLost = node.has(NodeFlag.HANDSHAKE) || node.has(NodeFlag.NOADDR) || node.has(NodeFlag.FAIL);
             String address = clientEndpoint(node, observation);
             if (!isLost && !address.isEmpty()) {
@@ -274,8 +276,8 @@ public final class MembershipCheck {
                 observation.views().stream().map(NodeView::observer).collect(Collectors.toSet());
         Map<NodeId, List<NodeId>> silent = new LinkedHashMap<>();
         for (ClusterNode master : merged.masters()) {
-            boolean isAgreed = master.has(NodeFlag.FAIL) || master.has(NodeFlag.NOADDR);
-            if (answering.contains(master.id()) || master.slots().isEmpty() || isAgreed) {
+            boolean isAlreadyFlagged = master.has(NodeFlag.FAIL) || master.has(NodeFlag.NOADDR);
+            if (answering.contains(master.id()) || master.slots().isEmpty() || isAlreadyFlagged) {
                 continue;
             }
             List<NodeId> replicas = merged.replicasOf(master.id()).stream()

@@ -24,7 +24,7 @@ public final class ProviderCheck {
      */
     public static void adapt(List<Finding> findings, ClusterObservation servers, SentinelReports sentinels) {
         ProviderCheck check = new ProviderCheck(servers);
-        // a master that reports a replica as online knows better than a program that cannot reach it
+        // trust a master that reports an online replica, even if this program cannot reach that replica
         findings.removeIf(finding -> finding instanceof PlacementFinding.MasterWithoutReplica lone
                 && check.unaskedReplicas(lone.master()) > 0);
         if (sentinels.isEmpty() && check.isManaged()) {
@@ -46,6 +46,7 @@ public final class ProviderCheck {
         return new ProviderCheck(servers).isManaged();
     }
 
+    /** Counts the replicas that a master reports as online, but that have not answered this program; 0 in a cluster. */
     private int unaskedReplicas(NodeId master) {
         long asked = topology.replicasOf(master).stream()
                 .filter(replica -> servers.facts().containsKey(replica.id()))
@@ -55,7 +56,10 @@ public final class ProviderCheck {
                 : (int) Math.max(0, servers.factsOf(master).platform().onlineReplicas() - asked);
     }
 
-    /** Operators take CONFIG away too. So it takes a second sign: replicas that clients cannot reach, or one address for a whole cluster. */
+    /**
+     * Whether a master has online replicas, and either INFO names a managed service or all servers lack CONFIG.
+     * Operators disable CONFIG too, so that case needs a second sign: replicas that we cannot reach, or one host for a whole cluster.
+     */
     private boolean isManaged() {
         Collection<ServerState> asked = servers.facts().values();
         if (topology.masters().stream()

@@ -39,35 +39,36 @@ public final class ReplicationCheck {
             if (master == null || own == null || replica.has(NodeFlag.FAIL)) {
                 continue;
             }
-            ServerState masters = facts.get(master);
-            ServerState known = facts.getOrDefault(master, ServerState.UNKNOWN);
-            boolean isTooOld = !RdbVersions.canCopy(own.version(), known.version());
+            ServerState masterState = facts.get(master);
+            ServerState masterOrUnknown = facts.getOrDefault(master, ServerState.UNKNOWN);
+            boolean isTooOld = !RdbVersions.canCopy(own.version(), masterOrUnknown.version());
             if (isTooOld) {
                 findings.add(new ReplicationFinding.ReplicaTooOld(
                         replica.id(),
                         ReportedVersion.displayText(own.version()),
                         master,
-                        ReportedVersion.displayText(known.version())));
+                        ReportedVersion.displayText(masterOrUnknown.version())));
             }
-            if (own.isTooSmallFor(known)) {
+            if (own.isTooSmallFor(masterOrUnknown)) {
                 findings.add(new ReplicationFinding.ReplicaTooSmall(
-                        replica.id(), master, own.maxMemoryBytes(), known.usedMemoryBytes()));
+                        replica.id(), master, own.maxMemoryBytes(), masterOrUnknown.usedMemoryBytes()));
             }
             if (!own.masterLinkUp()) {
                 if (!isLost(master, merged)) {
                     boolean isCopying = own.isSyncing() && !isTooOld && hasSyncingReplica(master, facts, merged);
-                    findings.add(cutOff(replica.id(), master, observation, isCopying));
+                    findings.add(linkDownFinding(replica.id(), master, observation, isCopying));
                 }
-            } else if (masters != null
-                    && masters.replicationOffset() - own.replicationOffset() > NodeStatus.NORMAL_LAG_BYTES) {
+            } else if (masterState != null
+                    && masterState.replicationOffset() - own.replicationOffset() > NodeStatus.NORMAL_LAG_BYTES) {
                 findings.add(new ReplicationFinding.ReplicaLags(
-                        replica.id(), master, masters.replicationOffset() - own.replicationOffset()));
+                        replica.id(), master, masterState.replicationOffset() - own.replicationOffset()));
             }
             long refused = own.info().map(NodeInfo::refusedWrites).orElse(0L);
-            if (refused > 0 && !isMiscountedByDefect(own, masters)) {
+            if (refused > 0 && !isMiscountedByDefect(own, masterState)) {
                 findings.add(new ReplicationFinding.ReplicaRefusesWrites(replica.id(), master, refused));
-            } else if (own.lacksKeysOf(known)) {
-                findings.add(new ReplicationFinding.ReplicaLacksKeys(replica.id(), master, own.keys(), known.keys()));
+            } else if (own.lacksKeysOf(masterOrUnknown)) {
+                findings.add(new ReplicationFinding.ReplicaLacksKeys(
+                        replica.id(), master, own.keys(), masterOrUnknown.keys()));
             }
         }
         return findings;
@@ -77,11 +78,12 @@ public final class ReplicationCheck {
      * The finding for a replica whose link is down. Assumes a sync loop if the master has started too many full syncs and its replica buffer is small or has
      * overflowed.
      */
-    private static Finding cutOff(NodeId replica, NodeId master, ClusterObservation observation, boolean isCopying) {
-        ServerState masters = observation.factsOf(master);
+    private static Finding linkDownFinding(
+            NodeId replica, NodeId master, ClusterObservation observation, boolean isCopying) {
+        ServerState masterState = observation.factsOf(master);
         ReplicationFinding.CopyRepeats repeats = ReplicationFinding.CopyRepeats.of(replica, master, observation);
         boolean hasCause = repeats.overflows() > 0 || repeats.bufferBytes() > 0;
-        if (hasCause && repeats.copies() > Math.max(1, masters.replicas().size()) * NORMAL_FULL_SYNCS) {
+        if (hasCause && repeats.copies() > Math.max(1, masterState.replicas().size()) * NORMAL_FULL_SYNCS) {
             return repeats;
         }
         long received = observation.factsOf(replica).syncStatistics().receivedBytes();
@@ -96,8 +98,8 @@ public final class ReplicationCheck {
                 .flatMap(replica -> Stream.ofNullable(facts.get(replica.id())))
                 .filter(ServerState::masterLinkUp)
                 .count();
-        ServerState masters = facts.get(master);
-        return masters == null || masters.replicas().size() > linked;
+        ServerState masterState = facts.get(master);
+        return masterState == null || masterState.replicas().size() > linked;
     }
 
     /** The masters that share a replication id with another master, and so were once a master and its replica. */
@@ -202,7 +204,7 @@ public final class ReplicationCheck {
             for (ClusterNode replica : replicas) {
                 Map<String, String> own = observation.settingsOf(replica.id());
                 int wanted = WriteCheck.wantedReplicas(own);
-                // if the master asks for as many, the finding is about the master
+                // skip the replica if its master requires as many replicas: the master gets its own finding
                 if (wanted >= replicas.size() && wanted > WriteCheck.wantedReplicas(masters)) {
                     findings.add(
                             new ReplicationFinding.ReplicaNeedsReplicas(replica.id(), wanted, replicas.size() - 1));

@@ -59,7 +59,7 @@ public final class SentinelCheck {
         servers.ifPresent(check::checkUnwatched);
         check.checkNames();
         check.checkSentinels();
-        // Sentinels with one id give equal findings
+        // remove duplicates: Sentinels that share an id give equal findings
         return check.findings.stream().distinct().toList();
     }
 
@@ -69,7 +69,7 @@ public final class SentinelCheck {
         checkOutlook(name, master);
         checkAddresses(name, opinions);
         checkServers(name, master, opinions);
-        checkNumber(name, master);
+        checkCountAndQuorum(name, master);
         checkVoters(name, opinions);
         checkSettings(name, opinions);
     }
@@ -80,7 +80,7 @@ public final class SentinelCheck {
         }
     }
 
-    /** Finds masters that no Sentinel monitors. One that Sentinels know by another address announces that address or shows their connections. */
+    /** Finds masters that no Sentinel monitors. A master also counts as monitored if it announces an address that Sentinels know, or has their connections. */
     private void checkUnwatched(ClusterObservation seen) {
         Map<NodeId, NodeAddress> known = reports.addresses();
         for (ClusterNode master : MergedView.of(seen.views()).masters()) {
@@ -111,12 +111,12 @@ public final class SentinelCheck {
             reported.put(address, one.master());
         }
         if (byServer.size() > 1 && !reports.isSwitching(name)) {
-            boolean isApart = reported.values().stream()
+            boolean areUnrelated = reported.values().stream()
                     .anyMatch(one -> reported.values().stream()
                             .noneMatch(other ->
                                     other != one && one.servers().stream().anyMatch(other::has)));
             findings.add(
-                    isApart
+                    areUnrelated
                             ? new SentinelFinding.NameUsedTwice(name, byServer)
                             : new SentinelFinding.Disagree(
                                     name,
@@ -130,7 +130,7 @@ public final class SentinelCheck {
         FailoverOutlook outlook = FailoverOutlook.of(reports, name);
         switch (outlook.hindrance()) {
             case NO_QUORUM -> {
-                // checkNumber reports a quorum above the number of Sentinels
+                // skip a quorum above the number of Sentinels: checkCountAndQuorum reports it
                 if (outlook.quorum() <= master.voters()) {
                     findings.add(new SentinelFinding.QuorumLost(name, outlook.usable(), outlook.quorum()));
                 }
@@ -154,10 +154,11 @@ public final class SentinelCheck {
         Map<NodeId, List<NodeId>> refusing = new TreeMap<>();
         Map<NodeId, List<NodeId>> hiding = new TreeMap<>();
         for (Opinion one : opinions) {
-            note(one, one.master().instance(), one.master().infoMillis(), refusing, hiding);
+            collectProblem(one, one.master().instance(), one.master().infoMillis(), refusing, hiding);
             one.master()
                     .replicas()
-                    .forEach(replica -> note(one, replica.instance(), replica.infoMillis(), refusing, hiding));
+                    .forEach(
+                            replica -> collectProblem(one, replica.instance(), replica.infoMillis(), refusing, hiding));
         }
         refusing.forEach((server, by) -> findings.add(new SentinelFinding.Refuses(name, server, by)));
         hiding.forEach((server, by) -> findings.add(new SentinelFinding.HidesInfo(name, server, by)));
@@ -168,7 +169,7 @@ public final class SentinelCheck {
         boolean isIp = IpText.isAddress(master.instance().address().host());
         for (ReplicaReport replica : master.replicas()) {
             replica.master()
-                    // a name and an IP address may be those of one server
+                    // never compare a host name with an IP address: both may mean the same server
                     .filter(followed -> IpText.isAddress(followed.host()) == isIp)
                     .filter(followed -> !known.contains(followed.hostAndPort()) && replica.linkDownMillis() == 0)
                     .ifPresent(followed -> findings.add(new SentinelFinding.FollowsOutsider(
@@ -190,7 +191,8 @@ public final class SentinelCheck {
         }
     }
 
-    private static void note(
+    /** Adds the Sentinel to {@code refusing} if the server refuses it, or to {@code hiding} if the server is usable but its INFO is missing. */
+    private static void collectProblem(
             Opinion by,
             InstanceReport server,
             long infoMillis,
@@ -234,12 +236,12 @@ public final class SentinelCheck {
                 .isPresent();
     }
 
-    private void checkNumber(String name, MasterReport master) {
+    private void checkCountAndQuorum(String name, MasterReport master) {
         Set<String> hosts = master.sentinels().stream()
                 .map(other -> other.address().host())
                 .collect(Collectors.toCollection(TreeSet::new));
         reports.opinions(name).forEach(one -> hosts.add(one.sentinel().address().host()));
-        // on localhost the clients would fail with the host too
+        // accept a single host if it is localhost, because the clients would fail with it too
         boolean isLocal = hosts.stream().allMatch(NodeAddress::isLoopback);
         boolean isTooHigh = master.settings().quorum() > master.voters();
         if (!isTooHigh && (master.voters() < MIN_SENTINELS || hosts.size() < MIN_SENTINELS && !isLocal)) {
@@ -282,7 +284,7 @@ public final class SentinelCheck {
             NodeId id = sentinelId(other);
             Optional<SentinelReport> idle = reports.nonVoting(other, master);
             if (idle.isPresent()) {
-                // checkAddresses names one that watches another server under this name
+                // skip a Sentinel that watches another server under this name: checkAddresses reports it
                 if (idle.get().master(name).isEmpty()) {
                     findings.add(new SentinelFinding.Idle(idle.get().key(), name));
                 }
@@ -419,8 +421,8 @@ public final class SentinelCheck {
 
     /** Returns the Sentinel's {@link SentinelReport#key}. Before Redis 6.2, a Sentinel does not report its own id, though the others list it. */
     private NodeId sentinelId(InstanceReport sentinel) {
-        boolean isNameless = answering.containsKey(AddressId.of(sentinel.address()));
-        return !isNameless && NodeId.isValid(sentinel.id())
+        boolean isKeyedByAddress = answering.containsKey(AddressId.of(sentinel.address()));
+        return !isKeyedByAddress && NodeId.isValid(sentinel.id())
                 ? new NodeId(sentinel.id())
                 : AddressId.of(sentinel.address());
     }

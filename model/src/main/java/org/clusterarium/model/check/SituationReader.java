@@ -24,7 +24,7 @@ import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
-/** Finds the {@link Situation} of one moment. */
+/** Derives a cluster's {@link Situation} at one moment from its snapshot and the steps of its latest failover. */
 final class SituationReader {
     /** A takeover counts as overdue after this time. A replica requests votes within a second of FAIL, plus a second for each better replica. */
     private static final long MAX_TAKEOVER_MICROS = 5_000_000;
@@ -60,7 +60,7 @@ final class SituationReader {
         }
         LossForecast forecast = LossForecast.of(shown, dead);
         if (!forecast.shards().isEmpty()) {
-            return forecast.hasMajority() ? ofLost(forecast) : new Situation.NoMajority(forecast.votes());
+            return forecast.hasMajority() ? whenMastersLost(forecast) : new Situation.NoMajority(forecast.votes());
         }
         SlotSet holes = SlotSet.ALL.minus(topology.assignedSlots());
         if (holes.size() == HashSlot.COUNT && topology.nodes().size() > 1 && shown.knowEachOther()) {
@@ -74,7 +74,7 @@ final class SituationReader {
             return new Situation.Refused(refused);
         }
         List<NodeId> refusing = List.copyOf(shown.refusals().keySet());
-        return refusing.isEmpty() ? served() : new Situation.ReadOnly(refusing);
+        return refusing.isEmpty() ? whenAllSlotsServed() : new Situation.ReadOnly(refusing);
     }
 
     private Situation split(RivalOwners rivals) {
@@ -86,7 +86,7 @@ final class SituationReader {
     }
 
     /** The situation when masters are lost. A running failover takes precedence over shards that cannot recover. */
-    private Situation ofLost(LossForecast forecast) {
+    private Situation whenMastersLost(LossForecast forecast) {
         List<ShardOutcome> waiting = forecast.shards().stream()
                 .filter(fate -> !fate.candidates().isEmpty())
                 .toList();
@@ -110,30 +110,30 @@ final class SituationReader {
 
     private Situation beforeElection(List<ShardOutcome> waiting, Voters voters) {
         List<NodeId> failed = masters(waiting).stream()
-                .filter(master -> agreement(master).isPresent() || has(master, NodeFlag.FAIL))
+                .filter(master -> failAgreedStep(master).isPresent() || has(master, NodeFlag.FAIL))
                 .toList();
         if (!failed.isEmpty()) {
-            boolean isOverdue = agreement(failed.getFirst())
+            boolean isOverdue = failAgreedStep(failed.getFirst())
                     .filter(step -> now - step.timeMicros() > MAX_TAKEOVER_MICROS)
                     .isPresent();
             return isOverdue
                     ? new Situation.Overdue(failed)
-                    : new Situation.Agreed(failed, agreed(failed.getFirst()), voters);
+                    : new Situation.Agreed(failed, agreeingVoters(failed.getFirst()), voters);
         }
         List<NodeId> suspected = masters(waiting).stream()
-                .filter(master -> suspicion(master).isPresent() || has(master, NodeFlag.PFAIL))
+                .filter(master -> firstSuspicion(master).isPresent() || has(master, NodeFlag.PFAIL))
                 .toList();
         return suspected.isEmpty()
                 ? new Situation.Silent(masters(waiting), voters)
                 : new Situation.Suspected(
-                        suspected, suspicion(suspected.getFirst()).flatMap(StoryStep::actor), voters);
+                        suspected, firstSuspicion(suspected.getFirst()).flatMap(StoryStep::actor), voters);
     }
 
     private Situation ofElection(StoryStep last, NodeId master, LossForecast forecast) {
         NodeId candidate = last.actor().orElseThrow();
         if (last.kind() == StoryKind.ELECTION_SCHEDULED) {
             long rest = Math.max(0, last.timeMicros() + last.durationMicros() - now);
-            return new Situation.Scheduled(List.of(master), agreed(master), forecast.votes(), candidate, rest);
+            return new Situation.Scheduled(List.of(master), agreeingVoters(master), forecast.votes(), candidate, rest);
         }
         Set<NodeId> voted = steps.stream()
                 .filter(step -> step.kind() == StoryKind.VOTE
@@ -146,11 +146,11 @@ final class SituationReader {
                 .filter(voter -> !voted.contains(voter) && !forecast.lost().contains(voter))
                 .toList();
         int needed = forecast.votes().needed();
-        // the candidate stops counting when it has won, and so does the story
+        // show no more votes than needed, because the candidate stops counting when it has won
         return new Situation.Voting(candidate, Math.min(voted.size(), needed), needed, awaited);
     }
 
-    private Situation served() {
+    private Situation whenAllSlotsServed() {
         Optional<StoryStep> promotion = last(step -> step.kind() == StoryKind.PROMOTED
                 && step.subject().filter(dead::contains).isPresent());
         if (promotion.isPresent()) {
@@ -190,29 +190,29 @@ final class SituationReader {
 
     /** Whether a master came back after it was flagged FAIL. */
     private boolean hasReturned(NodeId master) {
-        long failedAt = agreement(master).map(StoryStep::timeMicros).orElse(Long.MAX_VALUE);
+        long failedAt = failAgreedStep(master).map(StoryStep::timeMicros).orElse(Long.MAX_VALUE);
         return !dead.contains(master)
                 && last(step -> (step.kind() == StoryKind.REPAIR || step.kind() == StoryKind.ANSWERS)
                                 && step.timeMicros() > failedAt)
                         .isPresent();
     }
 
-    private int agreed(NodeId master) {
-        return agreement(master).map(StoryStep::count).orElse(0);
+    private int agreeingVoters(NodeId master) {
+        return failAgreedStep(master).map(StoryStep::count).orElse(0);
     }
 
-    private Optional<StoryStep> agreement(NodeId master) {
-        return about(StoryKind.FAIL_AGREED, master);
+    private Optional<StoryStep> failAgreedStep(NodeId master) {
+        return lastStepAbout(StoryKind.FAIL_AGREED, master);
     }
 
-    private Optional<StoryStep> suspicion(NodeId master) {
+    private Optional<StoryStep> firstSuspicion(NodeId master) {
         // the first suspicion, which the picture shows too
         return steps.stream()
                 .filter(step -> step.kind() == StoryKind.PFAIL && step.subject().equals(Optional.of(master)))
                 .findFirst();
     }
 
-    private Optional<StoryStep> about(StoryKind kind, NodeId subject) {
+    private Optional<StoryStep> lastStepAbout(StoryKind kind, NodeId subject) {
         return last(step ->
                 step.kind() == kind && step.subject().filter(subject::equals).isPresent());
     }

@@ -97,7 +97,7 @@ public final class SlotCheck {
     /** redis-cli's clusterManagerIsConfigConsistent: all views name the same owners for the same slots. */
     private void checkAgreement() {
         Map<Map<NodeId, SlotSet>, List<NodeId>> groups = new LinkedHashMap<>();
-        // nodes that agree share one view
+        // compute the owners once per view object, because nodes that agree share one
         Map<ClusterTopology, List<NodeId>> groupOf = new IdentityHashMap<>();
         for (NodeView view : views) {
             groupOf.computeIfAbsent(

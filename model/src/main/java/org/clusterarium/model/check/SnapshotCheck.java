@@ -110,8 +110,8 @@ public final class SnapshotCheck {
             now.sentinels().reportingDown(silent.address()).forEach(sentinel -> witnesses.add(sentinel.key()));
         }
         if (witnesses.isEmpty()) {
-            // after a failover, Sentinels list the dead master as a replica, and start its down-after-milliseconds
-            // again
+            // also accept a missing link: after a failover, Sentinels list the dead master as a replica,
+            // and start its down-after-milliseconds again
             now.sentinels().withoutLinkToReplica(silent.address()).forEach(sentinel -> witnesses.add(sentinel.key()));
         }
         return witnesses;
@@ -138,10 +138,11 @@ public final class SnapshotCheck {
         for (String name : reports.masterNames()) {
             reports.leading(name).ifPresent(leading -> {
                 NodeId server = AddressId.of(leading.master().instance().address());
-                boolean isMissed = now.nodes().containsKey(server)
-                        && !now.answers(server)
-                        && findings.removeIf(ServiceFinding.NoMaster.class::isInstance);
-                if (isMissed && !findings.contains(new MembershipFinding.NotAsked(server))) {
+                if (!now.nodes().containsKey(server) || now.answers(server)) {
+                    return;
+                }
+                boolean hadNoMasterFinding = findings.removeIf(ServiceFinding.NoMaster.class::isInstance);
+                if (hadNoMasterFinding && !findings.contains(new MembershipFinding.NotAsked(server))) {
                     findings.add(WatchedServerCheck.down(reports, name, leading.master()));
                 }
             });

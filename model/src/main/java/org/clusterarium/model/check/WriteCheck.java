@@ -205,7 +205,7 @@ public final class WriteCheck {
                         .findFirst()
                         .ifPresent(node -> {
                             all.remove(new MembershipFinding.NotAsked(node.id()));
-                            // Sentinels get the same errors, also with the right password
+                            // drop Refuses too: Sentinels get the same error even with the right password
                             all.removeIf(finding -> finding instanceof SentinelFinding.Refuses refused
                                     && refused.server().equals(node.id()));
                             all.add(refusal(node, topology, trouble.detail()));

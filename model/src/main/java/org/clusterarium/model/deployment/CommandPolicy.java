@@ -213,8 +213,9 @@ public final class CommandPolicy {
 
     /** Whether a plan step may send the command in this mode. Argument limits do not apply, because steps size their batches by the server's response time. */
     public static boolean permitsStep(ConnectionMode mode, NodeCommand command) {
-        boolean isBare = !command.name().equals("SHUTDOWN") || command.size() == 1;
-        return isListed(mode, command) || mode == ConnectionMode.OPERATE && isNamed(STEPS, command) && isBare;
+        boolean hasNoShutdownOptions = !command.name().equals("SHUTDOWN") || command.size() == 1;
+        return isListed(mode, command)
+                || mode == ConnectionMode.OPERATE && isNamed(STEPS, command) && hasNoShutdownOptions;
     }
 
     /** Whether a person who has asked to see or change a single key may send the command. The program chooses how much of a value it reads. */
@@ -258,9 +259,14 @@ public final class CommandPolicy {
                 || command.subcommand().equals("HELP")
                 || isMigrationStatus(command)
                 || subscribesToSentinelChannels(command)
-                || command.name().equals("EVAL")
-                        && command.text(1).equals(AclRights.SCRIPT)
-                        && command.text(2).equals("0");
+                || isRightsScript(command);
+    }
+
+    /** Whether this is EVAL of the program's own {@link AclRights#SCRIPT}, without keys. */
+    private static boolean isRightsScript(NodeCommand command) {
+        return command.name().equals("EVAL")
+                && command.text(1).equals(AclRights.SCRIPT)
+                && command.text(2).equals("0");
     }
 
     /** ACL LOG RESET. */
@@ -283,11 +289,11 @@ public final class CommandPolicy {
             case "PSUBSCRIBE" -> Set.copyOf(SentinelChannels.EVENTS);
             default -> Set.of();
         };
-        boolean isOnly = command.size() > 1;
+        boolean areAllPermitted = command.size() > 1;
         for (int i = 1; i < command.size(); i++) {
-            isOnly &= channels.contains(command.text(i));
+            areAllPermitted &= channels.contains(command.text(i));
         }
-        return isOnly;
+        return areAllPermitted;
     }
 
     /**
@@ -337,11 +343,12 @@ public final class CommandPolicy {
             for (int i = option.first();
                     i + 1 < command.size();
                     i += isFlag(command.text(i)) && !option.word().isEmpty() ? 1 : 2) {
-                boolean isMeant = option.word().isEmpty() || command.text(i).equalsIgnoreCase(option.word());
+                boolean isLimitedArgument =
+                        option.word().isEmpty() || command.text(i).equalsIgnoreCase(option.word());
                 int number = command.text(i + 1).matches("-?[0-9]{1,9}")
                         ? Integer.parseInt(command.text(i + 1))
                         : Integer.MAX_VALUE;
-                if (isMeant && (number < option.min() || number > max)) {
+                if (isLimitedArgument && (number < option.min() || number > max)) {
                     return Optional.of(new ArgumentLimit(option.word().isEmpty() ? "the count" : option.word(), max));
                 }
             }

@@ -32,7 +32,9 @@ public final class RespReader {
     /** Arrays that still lack items, the innermost first. */
     private final Deque<OpenArray> open = new ArrayDeque<>();
 
+    /** The received bytes; those from {@link #next} to {@link #end} are not parsed yet. */
     private byte[] buffer = NONE;
+
     private int next;
     private int end;
     /** What has arrived of a bulk string. */

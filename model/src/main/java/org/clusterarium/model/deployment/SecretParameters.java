@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public final class SecretParameters {
     private static final NodeReply HIDDEN = NodeReply.Text.of(SecretLabels.FIRST);
     /** Index of the command's arguments within a SLOWLOG entry. */
-    private static final int WORDS = 3;
+    private static final int SLOWLOG_ARGUMENTS = 3;
 
     private static final Set<String> REVEALING_COMMANDS = Set.of("ACL", "COMMANDLOG", "CONFIG", "SENTINEL", "SLOWLOG");
     private static final Pattern HASH = Pattern.compile("#([0-9a-f]{64})");
@@ -37,14 +37,14 @@ public final class SecretParameters {
         BitSet secret = new BitSet();
         switch (word(count, words, 0) + " " + word(count, words, 1)) {
             case "ACL SETUSER" -> secret.set(2, count);
-            case "CONFIG SET" -> values(secret, count, words, 2, isSecretParameter);
-            case "SENTINEL SET", "SENTINEL CONFIG" -> values(secret, count, words, 3, isSecretParameter);
-            default -> logins(secret, count, words);
+            case "CONFIG SET" -> markSecretValues(secret, count, words, 2, isSecretParameter);
+            case "SENTINEL SET", "SENTINEL CONFIG" -> markSecretValues(secret, count, words, 3, isSecretParameter);
+            default -> markLogins(secret, count, words);
         }
         return secret;
     }
 
-    private static void values(
+    private static void markSecretValues(
             BitSet secret, int count, IntFunction<String> words, int first, Predicate<String> isSecretParameter) {
         for (int i = first; i + 1 < count; i += 2) {
             secret.set(i + 1, isSecretParameter.test(words.apply(i)));
@@ -52,7 +52,7 @@ public final class SecretParameters {
     }
 
     /** AUTH [user] password, HELLO … AUTH user password, MIGRATE … AUTH password, MIGRATE … AUTH2 user password. */
-    private static void logins(BitSet secret, int count, IntFunction<String> words) {
+    private static void markLogins(BitSet secret, int count, IntFunction<String> words) {
         String command = word(count, words, 0);
         if (command.equals("AUTH")) {
             secret.set(1, count);
@@ -87,10 +87,10 @@ public final class SecretParameters {
             shown.set(
                     i,
                     switch (commands.get(i).words()) {
-                        case "ACL GETUSER", "CONFIG GET", "SENTINEL CONFIG" -> parameters(reply, labels);
+                        case "ACL GETUSER", "CONFIG GET", "SENTINEL CONFIG" -> maskParameters(reply, labels);
                         case "ACL LIST" -> each(reply, rule -> withoutHashes(rule, labels));
                         // servers before 6.2 keep passwords in their slow log
-                        case "SLOWLOG GET", "COMMANDLOG GET" -> each(reply, SecretParameters::entry);
+                        case "SLOWLOG GET", "COMMANDLOG GET" -> each(reply, SecretParameters::maskLogEntry);
                         default -> reply;
                     });
         }
@@ -109,22 +109,22 @@ public final class SecretParameters {
                 : rule;
     }
 
-    private static NodeReply entry(NodeReply entry) {
+    private static NodeReply maskLogEntry(NodeReply entry) {
         if (!(entry instanceof NodeReply.Array fields)
-                || fields.items().size() <= WORDS
-                || !(fields.items().get(WORDS) instanceof NodeReply.Array words)) {
+                || fields.items().size() <= SLOWLOG_ARGUMENTS
+                || !(fields.items().get(SLOWLOG_ARGUMENTS) instanceof NodeReply.Array words)) {
             return entry;
         }
         List<NodeReply> masked = new ArrayList<>(words.items());
         BitSet secret = in(masked.stream().map(word -> word.text().orElse("")).toList());
         secret.stream().forEach(word -> masked.set(word, HIDDEN));
         List<NodeReply> shown = new ArrayList<>(fields.items());
-        shown.set(WORDS, new NodeReply.Array(masked));
+        shown.set(SLOWLOG_ARGUMENTS, new NodeReply.Array(masked));
         return new NodeReply.Array(shown);
     }
 
     /** Masks secrets in a reply of alternating names and values. Empty values stay, to show that no password is set. */
-    private static NodeReply parameters(NodeReply reply, SecretLabels labels) {
+    private static NodeReply maskParameters(NodeReply reply, SecretLabels labels) {
         if (!(reply instanceof NodeReply.Array sequence)) {
             return reply;
         }

@@ -28,7 +28,9 @@ public final class DayLog {
     public record Slice(long startMicros, OptionalDouble commandsPerSecond, HealthState worst) {}
 
     private final Deque<Slice> complete = new ArrayDeque<>();
+    /** The start of the slice that is being filled; 0 before the first sample. The following fields describe that slice. */
     private long startMicros;
+
     private HealthState worst = HealthState.HEALTHY;
     private double sum;
     private int count;

@@ -99,14 +99,14 @@ public final class HealthJudge {
             boolean isPresent,
             Optional<Surveyed> last,
             Map<NodeId, Slowness> slow) {
-        Optional<Surveyed> valid = last.filter(one -> SurveyResult.isAlike(one.then(), shown));
+        Optional<Surveyed> upToDateSurvey = last.filter(one -> SurveyResult.isAlike(one.then(), shown));
         DeploymentSnapshot now = last.map(one -> withTrials(shown, one)).orElse(shown);
         Optional<ClusterObservation> surveyObservation =
                 last.map(one -> one.found().survey().observation());
         boolean hasSingleView = deployment.kind() == DeploymentKind.RECORDING
                 && now.views().isEmpty()
                 && now.topology().has(Capability.BUS);
-        Optional<ClusterObservation> observation = valid.isPresent()
+        Optional<ClusterObservation> observation = upToDateSurvey.isPresent()
                 ? surveyObservation.map(one -> one.withFiguresOf(now))
                 : hasSingleView
                         ? ClusterObservation.ofRecorded(now)
@@ -131,12 +131,12 @@ public final class HealthJudge {
             Map<Finding, Long> past = recent.with(findings, now.topology(), now.timeMicros());
             slow.forEach((node, slowness) -> past.put(HealthRules.slowNode(node, slowness), slowness.lastMicros()));
             return new Diagnosis(
-                    valid.map(one -> one.found().survey().timeMicros()).orElse(now.timeMicros()),
+                    upToDateSurvey.map(one -> one.found().survey().timeMicros()).orElse(now.timeMicros()),
                     observation,
                     findings,
                     past,
-                    valid.flatMap(one -> one.found().repair()),
-                    valid.map(one -> one.found().survey().troubles()).orElse(List.of()),
+                    upToDateSurvey.flatMap(one -> one.found().repair()),
+                    upToDateSurvey.map(one -> one.found().survey().troubles()).orElse(List.of()),
                     !now.sentinels().isEmpty(),
                     Set.of(),
                     !hasSingleView);
@@ -159,17 +159,17 @@ public final class HealthJudge {
             Diagnosis diagnosis, DeploymentSnapshot now, Optional<OperationState> underWay, Allowance allowance) {
         Diagnosis effective = underWay.map(diagnosis::during).orElse(diagnosis);
         boolean isSilent = SnapshotCheck.isSilent(now);
-        // a deployment of which no server was ever seen is not healthy
+        // stay unsure if no server was ever seen, so that such a deployment does not count as healthy
         boolean isUnsure = isSilent || now.nodes().isEmpty();
         Health.Circumstances usual = Health.Circumstances.of(allowance, now.timeMicros(), isUnsure);
         Health health = Health.of(
                 effective.findings(),
                 new Health.Circumstances(
                         isUnsure, usual.acceptedKinds(), usual.inMaintenance() || underWay.isPresent()));
-        // an operation passes through states that are a risk, and the state must not flip with each of them
-        boolean isWork = health.state() == HealthState.HEALTHY && underWay.isPresent();
+        // report maintenance during the whole operation, so that the state does not flip with each passing risk
+        boolean showsMaintenance = health.state() == HealthState.HEALTHY && underWay.isPresent();
         return new HealthVerdict(
-                isWork ? new Health(HealthState.MAINTENANCE, health.findings(), health.accepted()) : health,
+                showsMaintenance ? new Health(HealthState.MAINTENANCE, health.findings(), health.accepted()) : health,
                 allowance,
                 underWay.isPresent(),
                 isSilent

@@ -26,14 +26,14 @@ public final class Latencies {
     /** A node is slow if it had late replies in this many different seconds, and at least one in ten was late. Commands sent together share one delay. */
     private static final int MIN_SECONDS = 3;
 
-    private static final int ONE_IN = 10;
+    private static final int LATE_ONE_IN = 10;
     /** Up to this many slow nodes are always reported, even if they are the majority. */
-    private static final int FEW = 2;
+    private static final int ALWAYS_REPORTED_NODES = 2;
 
     /** A slow node stays on the list this long, because it is slow again whenever the long command recurs. */
     private static final long REMEMBER_MICROS = 60_000_000;
 
-    private final Map<NodeId, Slowness> remembered = new TreeMap<>();
+    private final Map<NodeId, Slowness> recentlySlow = new TreeMap<>();
     private Map<NodeId, Spread> latest = Map.of();
     private boolean wasLate;
 
@@ -52,7 +52,7 @@ public final class Latencies {
 
     /** Nodes of which one answer in ten, or more, took much longer than usual within the last minute; none if that was so for most. */
     public Map<NodeId, Slowness> slow() {
-        return Map.copyOf(remembered);
+        return Map.copyOf(recentlySlow);
     }
 
     /** Whether any recent answer took more than a tenth of a second. The node or this computer may be the cause. */
@@ -70,7 +70,7 @@ public final class Latencies {
         answers.forEach((node, own) -> spreads.put(node, spread(own)));
         wasLate = spreads.values().stream().anyMatch(spread -> spread.worst() > QUICK_MICROS);
         remember(outliers(answers, Spread.of(spreads.values().stream().mapToLong(Spread::median))), spreads, nowMicros);
-        // the earlier latencies of a node that hangs are out of date
+        // for a hanging node, report how long the poll has waited: its earlier latencies are out of date
         byId(waits(polls, nowMicros), topology)
                 .forEach((node, micros) -> spreads.put(node, new Spread(micros, micros, micros)));
         latest = spreads;
@@ -104,33 +104,34 @@ public final class Latencies {
     }
 
     private void remember(Set<NodeId> outliers, Map<NodeId, Spread> spreads, long nowMicros) {
-        remembered
+        recentlySlow
                 .values()
                 .removeIf(one -> one.lastMicros() > nowMicros || one.lastMicros() < nowMicros - REMEMBER_MICROS);
-        outliers.forEach(node -> remembered.merge(
+        outliers.forEach(node -> recentlySlow.merge(
                 node,
                 new Slowness(nowMicros, spreads.getOrDefault(node, Spread.NONE).p95()),
                 (before, again) -> new Slowness(nowMicros, Math.max(before.micros(), again.micros()))));
     }
 
     private static Set<NodeId> outliers(Map<NodeId, List<Answer>> byNode, Spread usual) {
-        // if all nodes were slow in the same second, this machine was the cause, as it is right after the start
-        Map<Long, Spread> ofSecond = byNode.values().stream()
+        // compare each answer with all answers of the same second: if all were slow, this machine was the cause
+        Map<Long, Spread> latencyBySecond = byNode.values().stream()
                 .flatMap(List::stream)
                 .collect(Collectors.groupingBy(
                         Answer::second, Collectors.collectingAndThen(Collectors.toList(), Latencies::spread)));
         Set<NodeId> outliers = new TreeSet<>();
         byNode.forEach((node, own) -> {
             List<Answer> late = own.stream()
-                    .filter(answer -> isLate(answer.micros(), usual, ofSecond.getOrDefault(answer.second(), usual)))
+                    .filter(answer ->
+                            isLate(answer.micros(), usual, latencyBySecond.getOrDefault(answer.second(), usual)))
                     .toList();
             long seconds = late.stream().map(Answer::second).distinct().count();
-            if (seconds >= MIN_SECONDS && late.size() * ONE_IN >= own.size()) {
+            if (seconds >= MIN_SECONDS && late.size() * LATE_ONE_IN >= own.size()) {
                 outliers.add(node);
             }
         });
         // if most nodes are slow, the network is the cause, and no node stands out
-        return outliers.size() > Math.max(FEW, byNode.size() / 2) ? Set.of() : outliers;
+        return outliers.size() > Math.max(ALWAYS_REPORTED_NODES, byNode.size() / 2) ? Set.of() : outliers;
     }
 
     private static boolean isLate(long micros, Spread usual, Spread then) {

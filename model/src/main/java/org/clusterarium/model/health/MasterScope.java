@@ -86,12 +86,12 @@ public final class MasterScope {
                         whole.silentSince().isPresent(),
                         whole.allowance().risks().keySet(),
                         whole.isOperating() || whole.allowance().hasWorkAt(nowMicros)));
-        // the findings do not tell which master an operation works on
-        boolean isWork = whole.isOperating()
+        // show maintenance for every healthy master: the findings do not tell which one an operation works on
+        boolean showsMaintenance = whole.isOperating()
                 && whole.health().state() == HealthState.MAINTENANCE
                 && health.state() == HealthState.HEALTHY;
         return new HealthVerdict(
-                isWork ? new Health(HealthState.MAINTENANCE, health.findings(), health.accepted()) : health,
+                showsMaintenance ? new Health(HealthState.MAINTENANCE, health.findings(), health.accepted()) : health,
                 whole.allowance(),
                 whole.isOperating(),
                 whole.silentSince());
@@ -139,6 +139,7 @@ public final class MasterScope {
         return named.isEmpty() || named.stream().anyMatch(own::contains);
     }
 
+    /** Flattens a finding or fact into the values of its components, which include master names and node ids. */
     private static Stream<Object> parts(Object value) {
         if (value instanceof Finding || value instanceof IncidentFact) {
             return parts(Records.parts(value));

@@ -38,7 +38,9 @@ public final class Monitor {
     private final Consumer<Runnable> analysis;
     private final HealthJudge judge = new HealthJudge();
 
-    private Optional<SharedSurveys.Run> followed;
+    /** The last shared survey that this monitor has awaited or skipped. */
+    private Optional<SharedSurveys.Run> followedRun;
+
     private Optional<CompletableFuture<SurveyResult>> pending = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private List<Finding> strayKeys = List.of();
@@ -52,7 +54,7 @@ public final class Monitor {
         this.analysis = analysis;
         shared = deployment.surveys().orElseGet(SharedSurveys::new);
         // skip a finished survey: it may be a minute old
-        followed = shared.latest().filter(run -> run.result().isDone());
+        followedRun = shared.latest().filter(run -> run.result().isDone());
     }
 
     /** Returns the judge, which evaluates snapshots together with the latest survey. */
@@ -95,7 +97,7 @@ public final class Monitor {
         if (takeResult()) {
             return true;
         }
-        if (pending.isEmpty() && shared.latest().isPresent() && !shared.latest().equals(followed)) {
+        if (pending.isEmpty() && shared.latest().isPresent() && !shared.latest().equals(followedRun)) {
             follow(shared.latest().orElseThrow());
         } else if (pending.isEmpty() && isDue(now, state, isAttended)) {
             start(now, !strayKeys.isEmpty());
@@ -116,7 +118,7 @@ public final class Monitor {
         boolean isUnchanged = judge.isUpToDate(run.startSnapshot());
         riskPauseMicros = isUnchanged ? Math.min(CALM_PAUSE_MICROS, 2 * riskPauseMicros) : TROUBLE_PAUSE_MICROS;
         List<Finding> known = strayKeys;
-        followed = Optional.of(run);
+        followedRun = Optional.of(run);
         pending = Optional.of(run.result()
                 .thenApplyAsync(survey -> SurveyResult.of(survey, run.countsKeys(), known), analysis::accept));
         failure = Optional.empty();
@@ -130,7 +132,7 @@ public final class Monitor {
             return false;
         }
         pending = Optional.empty();
-        DeploymentSnapshot then = followed.orElseThrow().startSnapshot();
+        DeploymentSnapshot then = followedRun.orElseThrow().startSnapshot();
         hasSeenServers |= isAnswering(then);
         try {
             judge.acceptSurvey(then, ended.join());
@@ -158,7 +160,7 @@ public final class Monitor {
         }
         return switch (state) {
             case HEALTHY -> hasHiddenReplicas(now) ? MAX_ATTENDED_PAUSE_MICROS : CALM_PAUSE_MICROS;
-            // each survey counts known stray keys again
+            // survey rarely while stray keys are known, because each survey counts them again
             case AT_RISK ->
                 !strayKeys.isEmpty()
                         ? CALM_PAUSE_MICROS
@@ -167,7 +169,7 @@ public final class Monitor {
         };
     }
 
-    /** Polls do not show the replicas that only their master reaches. Only a survey notices that one is gone. */
+    /** Whether masters report replicas that polls do not show. Only a survey notices that such a replica is gone. */
     private boolean hasHiddenReplicas(DeploymentSnapshot now) {
         return now.topology().nodes().stream().noneMatch(ClusterNode::isReplica)
                 && judge.latest().stream()
@@ -175,7 +177,7 @@ public final class Monitor {
                         .anyMatch(facts -> facts.platform().onlineReplicas() > 0);
     }
 
-    /** A migration can make its source read-only at any time, also from another process. Only a survey shows that. */
+    /** Whether a migration runs, in this or another process. It can make its source read-only at any time, and only a survey shows that. */
     private boolean isMigrating() {
         return deployment.remote().filter(RemoteConnection::isMigrating).isPresent()
                 || judge.latest().stream()

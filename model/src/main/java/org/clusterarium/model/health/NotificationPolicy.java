@@ -14,9 +14,9 @@ import org.clusterarium.model.incident.IncidentFact;
  */
 public final class NotificationPolicy {
     /** A risk that passes sooner is recorded, but not announced. */
-    private static final long RISK_MICROS = 10_000_000;
-    /** With the usual timeouts, a cluster or its Sentinels have decided by then whether a silent master has failed. */
-    private static final long UNKNOWN_MICROS = 35_000_000;
+    private static final long RISK_DELAY_MICROS = 10_000_000;
+    /** An unknown state is announced after this time. With the usual timeouts, a cluster or its Sentinels have decided by then whether a master has failed. */
+    private static final long UNKNOWN_DELAY_MICROS = 35_000_000;
 
     private record Key(String deployment, long startMicros) {}
 
@@ -28,17 +28,18 @@ public final class NotificationPolicy {
         for (Incident incident : now.incidents()) {
             Key key = new Key(now.name(), incident.startMicros());
             if (incident.endMicros().isPresent()) {
-                // after a sleep, only the present state tells whether an incident is over
+                // use the present state if the end was not seen, for example because the computer slept
                 boolean isOver = incident.isResolved() || isCalm(now);
-                if (isOver && announced.remove(key) != null) {
+                if (isOver && announced.containsKey(key)) {
+                    announced.remove(key);
                     due.add(new Notification(Notification.Kind.RECOVERED, now.name(), now.state(), incident));
                 }
                 continue;
             }
-            HealthState state = stateOf(incident, now);
+            HealthState state = stateToAnnounce(incident, now);
             boolean isNews = state == HealthState.OUTAGE ? announced.get(key) != state : !announced.containsKey(key);
             if (isNews && isDue(incident, state, now)) {
-                // the end of this incident is also the all-clear for one whose end was missed
+                // forget incidents whose end was missed: this incident's recovery notification will cover them too
                 now.incidents().stream()
                         .filter(old -> old.endMicros().isPresent() && !old.isResolved())
                         .forEach(old -> announced.remove(new Key(now.name(), old.startMicros())));
@@ -49,15 +50,15 @@ public final class NotificationPolicy {
         return due;
     }
 
-    /** The short gap in a planned failover is recorded, but raises no alarm. */
-    private static HealthState stateOf(Incident incident, DeploymentStatus now) {
+    /** Returns the state to announce for an ongoing incident. The short gap in a planned failover does not count as an outage. */
+    private static HealthState stateToAnnounce(Incident incident, DeploymentStatus now) {
         if (!incident.isHandover(now.snapshot().timeMicros())) {
             return incident.worst() == HealthState.OUTAGE ? HealthState.OUTAGE : now.state();
         }
-        boolean lasts = incident.facts().stream()
+        boolean hasOngoingFact = incident.facts().stream()
                 .anyMatch(fact -> fact instanceof IncidentFact.Lasting lasting
                         && lasting.untilMicros().isEmpty());
-        if (!lasts) {
+        if (!hasOngoingFact) {
             return HealthState.HEALTHY;
         }
         return now.state() == HealthState.OUTAGE ? HealthState.AT_RISK : now.state();
@@ -79,8 +80,8 @@ public final class NotificationPolicy {
         }
         return switch (state) {
             case OUTAGE -> true;
-            case UNKNOWN -> age >= UNKNOWN_MICROS;
-            case AT_RISK -> age >= RISK_MICROS;
+            case UNKNOWN -> age >= UNKNOWN_DELAY_MICROS;
+            case AT_RISK -> age >= RISK_DELAY_MICROS;
             case MAINTENANCE, HEALTHY -> false;
         };
     }

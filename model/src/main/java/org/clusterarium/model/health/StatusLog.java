@@ -14,14 +14,14 @@ import org.clusterarium.model.incident.Incident;
 public final class StatusLog {
     private static final Set<HealthState> UNTROUBLED = Set.of(HealthState.HEALTHY, HealthState.UNKNOWN);
 
-    /** Twice the default node timeout. */
+    /** A state is backdated to its incident by at most this time: twice the default node timeout. */
     private static final long MAX_VERDICT_DELAY_MICROS = 30_000_000;
 
     private final DayLog day = new DayLog();
     private final Map<String, StatusLog> masters = new HashMap<>();
     private Optional<HealthState> state = Optional.empty();
     private long sinceMicros;
-    private long verdictMicros;
+    private long stateChangeMicros;
 
     /** Whether the state is the first troubled one. It is then dated by its incident, but after {@link #earliestMicros}. */
     private boolean beginsTrouble;
@@ -74,15 +74,16 @@ public final class StatusLog {
             beginsTrouble = next != HealthState.HEALTHY
                     && state.filter(UNTROUBLED::contains).isPresent();
             earliestMicros = state.equals(Optional.of(HealthState.HEALTHY)) ? sinceMicros : Long.MIN_VALUE;
-            verdictMicros = now.timeMicros();
-            sinceMicros = verdictMicros;
+            stateChangeMicros = now.timeMicros();
+            sinceMicros = stateChangeMicros;
             state = Optional.of(next);
         }
-        // the verdict comes seconds after the failure that began the trouble, and its incident can come later still
+        // backdate the state to the start of its incident, because the verdict comes seconds after the failure.
+        // Do it on every call, because the incident can be reported later still
         sinceMicros = incidents.stream()
                 .filter(incident -> beginsTrouble && incident.endMicros().isEmpty())
                 .mapToLong(Incident::startMicros)
-                .filter(start -> start > earliestMicros && verdictMicros - start <= MAX_VERDICT_DELAY_MICROS)
+                .filter(start -> start > earliestMicros && stateChangeMicros - start <= MAX_VERDICT_DELAY_MICROS)
                 .reduce(sinceMicros, Math::min);
         return new DeploymentStatus(name, verdict, sinceMicros, now, figures, day.slices(), incidents, recorded, parts);
     }

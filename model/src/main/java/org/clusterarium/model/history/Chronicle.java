@@ -45,7 +45,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         List<Change.Operated> operations = history.operations(deployment, earliest - SHORTLY_BEFORE_MICROS, toMicros);
         List<Change> changes = new ArrayList<>(seenChanges(history, deployment, fromMicros, toMicros));
         changes.removeIf(change -> operations.stream().anyMatch(operation -> explains(operation, change))
-                || incidents.stream().anyMatch(incident -> tells(incident, change)));
+                || incidents.stream().anyMatch(incident -> reportsTakeover(incident, change)));
         operations.stream()
                 .filter(operation -> operation.toMicros() >= fromMicros)
                 .forEach(changes::add);
@@ -73,9 +73,9 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                                 before.get().timeMicros(),
                                 now.get().topology(),
                                 time)
-                        .forEach(change -> add(changes, change));
+                        .forEach(change -> addOrMerge(changes, change));
                 if (time - before.get().timeMicros() > POLL_LAG_MICROS) {
-                    // in the first state after a gap, some servers may not have been asked yet
+                    // compare with a slightly later state: right after a gap, some servers may not have been polled
                     DeploymentSnapshot settled = history.snapshotAt(deployment, time + POLL_LAG_MICROS)
                             .orElse(now.get());
                     changes.addAll(TopologyChanges.ofServers(before.get(), settled, time));
@@ -86,8 +86,8 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         return changes;
     }
 
-    /** The steps of one reshard become one change. */
-    private static void add(List<Change> changes, Change change) {
+    /** Adds a change. Merges slot moves that are less than a minute apart, so that one reshard becomes one change. */
+    private static void addOrMerge(List<Change> changes, Change change) {
         if (change instanceof Change.SlotsMoved more
                 && !changes.isEmpty()
                 && changes.getLast() instanceof Change.SlotsMoved first
@@ -106,7 +106,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                 && change.toMicros() <= operation.toMicros() + POLL_LAG_MICROS;
     }
 
-    private static boolean tells(Incident incident, Change change) {
+    private static boolean reportsTakeover(Incident incident, Change change) {
         return change instanceof Change.MasterReplaced
                 && incident.facts().stream()
                         .anyMatch(fact -> fact instanceof IncidentFact.TookOver

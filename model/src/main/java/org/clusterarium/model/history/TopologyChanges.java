@@ -30,7 +30,7 @@ final class TopologyChanges {
         TopologyChanges both = new TopologyChanges(before, now);
         int moved = 0;
         for (ClusterNode node : now.nodes()) {
-            Optional<ClusterNode> former = both.replacedBy(node);
+            Optional<ClusterNode> former = both.formerMasterOf(node);
             former.ifPresent(master ->
                     changes.add(new Change.MasterReplaced(fromMicros, toMicros, node.address(), master.address())));
             if (before.node(node.id()).isEmpty()) {
@@ -39,7 +39,7 @@ final class TopologyChanges {
             SlotSet had = before.slotsOf(former.map(ClusterNode::id).orElse(node.id()));
             moved += node.slots().minus(had).and(before.assignedSlots()).size();
         }
-        // outside a cluster, a server that is down is missing, too
+        // report removals only in a cluster: elsewhere, a server that is merely down is missing too
         before.nodes().stream()
                 .filter(node -> now.has(Capability.BUS) && now.node(node.id()).isEmpty())
                 .forEach(node -> changes.add(new Change.NodeRemoved(fromMicros, toMicros, node.address())));
@@ -66,8 +66,8 @@ final class TopologyChanges {
         }
         TopologyChanges both = new TopologyChanges(before.topology(), now.topology());
         for (ClusterNode master : now.topology().masters()) {
-            NodeStatus former =
-                    before.nodes().get(both.replacedBy(master).orElse(master).id());
+            NodeStatus former = before.nodes()
+                    .get(both.formerMasterOf(master).orElse(master).id());
             if (former != null && former.keys() > 0 && servesNoKeys(master, now)) {
                 changes.add(new Change.ShardEmptied(before.timeMicros(), toMicros, master.address(), former.keys()));
             }
@@ -75,7 +75,7 @@ final class TopologyChanges {
         return changes;
     }
 
-    /** A master that has given away its slots, or is still loading, has lost nothing. */
+    /** Whether a master is known to be empty. False if it has given away its slots or is still loading, because it has lost nothing then. */
     private static boolean servesNoKeys(ClusterNode master, DeploymentSnapshot now) {
         NodeStatus status = now.nodes().get(master.id());
         return status != null
@@ -85,7 +85,7 @@ final class TopologyChanges {
     }
 
     /** The master whose place a node has taken. A replica that was only detached from its master has taken none. */
-    private Optional<ClusterNode> replacedBy(ClusterNode node) {
+    private Optional<ClusterNode> formerMasterOf(ClusterNode node) {
         return before.node(node.id())
                 .filter(any -> node.isMaster())
                 .flatMap(ClusterNode::masterId)

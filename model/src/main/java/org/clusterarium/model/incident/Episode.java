@@ -24,6 +24,7 @@ final class Episode {
     private final List<Symptom> symptoms = new ArrayList<>();
     private final Map<NodeId, NodeAddress> addresses = new HashMap<>();
     private HealthState worst = HealthState.HEALTHY;
+    /** The start of the incident; empty until it is first reported. */
     private OptionalLong startMicros = OptionalLong.empty();
 
     void add(Symptom symptom) {
@@ -44,9 +45,10 @@ final class Episode {
 
     /** Notes the state of the deployment, and the addresses of servers that may be gone when the report is read. */
     void note(DeploymentSnapshot now, HealthState state) {
-        // every failure begins as unknown; the symptoms decide whether it stays so
-        boolean isUnexplained = state == HealthState.OUTAGE && symptoms.stream().noneMatch(Symptom::isCertain);
-        worst = worse(worst, state == HealthState.UNKNOWN || isUnexplained ? HealthState.AT_RISK : state);
+        // count an unknown state or an unconfirmed outage only as a risk; certain symptoms can make the incident worse
+        boolean isUnconfirmedOutage =
+                state == HealthState.OUTAGE && symptoms.stream().noneMatch(Symptom::isCertain);
+        worst = worse(worst, state == HealthState.UNKNOWN || isUnconfirmedOutage ? HealthState.AT_RISK : state);
         if (state == HealthState.OUTAGE && startMicros.isPresent()) {
             confirmCauseOfOutage();
         }
@@ -56,7 +58,7 @@ final class Episode {
                 .forEach(node -> addresses.putIfAbsent(node.id(), node.address().withoutBus()));
     }
 
-    /** A known incident becomes an outage at once, so its report cannot wait until the cause has lasted long enough. */
+    /** Confirms the ongoing outage symptoms unless one is certain already. A reported incident becomes an outage at once, and must then show the cause. */
     private void confirmCauseOfOutage() {
         List<Symptom> causes = symptoms.stream()
                 .filter(symptom -> symptom.impliedState() == HealthState.OUTAGE)

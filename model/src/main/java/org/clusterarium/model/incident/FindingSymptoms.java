@@ -38,7 +38,8 @@ final class FindingSymptoms {
     private final Map<Class<?>, Long> baseline = new HashMap<>();
 
     private final Map<Class<?>, Symptom> symptoms = new HashMap<>();
-    private long lossMicros = Long.MIN_VALUE / 2;
+    /** When a server was last seen to be lost; far in the past if never. */
+    private long lastLossMicros = Long.MIN_VALUE / 2;
 
     /**
      * @param startMicros when monitoring begins: risks present at that time cause no symptom, but an outage does
@@ -50,13 +51,15 @@ final class FindingSymptoms {
     }
 
     /**
+     * Begins, continues and ends symptoms according to the findings of one poll.
+     *
      * @param hasLoss whether a server is lost; most findings then only repeat that
      * @param isOperating whether this process runs an operation. One of another process shows in the findings
      */
     void note(Health health, boolean hasLoss, boolean isOperating, long nowMicros, long changeMicros) {
         Map<Class<?>, Finding> found = kinds(health);
-        lossMicros = hasLoss ? nowMicros : lossMicros;
-        if (nowMicros - startMicros < WARM_UP_MICROS && lossMicros < startMicros) {
+        lastLossMicros = hasLoss ? nowMicros : lastLossMicros;
+        if (nowMicros - startMicros < WARM_UP_MICROS && lastLossMicros < startMicros) {
             found.values().stream()
                     .filter(finding -> finding.state() != HealthState.OUTAGE)
                     .forEach(finding -> baseline.put(finding.getClass(), nowMicros));
@@ -70,18 +73,21 @@ final class FindingSymptoms {
                 symptom.end(changeMicros);
             }
         });
-        boolean isCalm = nowMicros - lossMicros >= Episode.SETTLE_MICROS;
-        boolean isWork = isOperating
+        boolean hasNoRecentLoss = nowMicros - lastLossMicros >= Episode.SETTLE_MICROS;
+        boolean isOperationRunning = isOperating
                 || health.findings().stream()
                         .anyMatch(finding ->
                                 finding instanceof ServiceFinding.OperationUnfinished open && open.isUnderWay());
         found.forEach((kind, finding) -> {
-            boolean isPassing = isWork && finding.state() != HealthState.OUTAGE && !symptoms.containsKey(kind);
-            if (!baseline.containsKey(kind) && !isPassing) {
+            boolean isRiskOfOperation =
+                    isOperationRunning && finding.state() != HealthState.OUTAGE && !symptoms.containsKey(kind);
+            if (!baseline.containsKey(kind) && !isRiskOfOperation) {
                 Symptom symptom = symptoms.computeIfAbsent(kind, unseen -> begin(finding, changeMicros));
                 symptom.resume();
                 boolean isOutage = finding.state() == HealthState.OUTAGE;
-                if (isOutage ? isCalm || !NODE_FINDINGS.contains(kind) : isCalm && !NODE_FINDINGS.contains(kind)) {
+                boolean isOwnKind = !NODE_FINDINGS.contains(kind);
+                boolean mayBecomeCertain = isOutage ? hasNoRecentLoss || isOwnKind : hasNoRecentLoss && isOwnKind;
+                if (mayBecomeCertain) {
                     symptom.seen(nowMicros);
                 }
             }

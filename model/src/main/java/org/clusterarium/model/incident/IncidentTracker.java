@@ -19,7 +19,7 @@ public final class IncidentTracker {
     /** After a longer time without a poll the program has slept, and does not know what happened. */
     private static final long MAX_PAUSE_MICROS = 30_000_000;
 
-    private static final int RECENT = 20;
+    private static final int MAX_RECENT_INCIDENTS = 20;
 
     private final Set<Episode> open = new LinkedHashSet<>();
     /** Ongoing and recent incidents, keyed by start time. */
@@ -42,7 +42,7 @@ public final class IncidentTracker {
 
         void note(PollResult now, Health health) {
             nowMicros = now.timeMicros();
-            long change = (last.timeMicros() + nowMicros) / 2;
+            long changeMicros = (last.timeMicros() + nowMicros) / 2;
             if (now.hasNoAnswer()) {
                 long since = now.estimatedStopMicros(last.timeMicros());
                 if (noAnswer.isEmpty()) {
@@ -52,13 +52,13 @@ public final class IncidentTracker {
                 }
                 noAnswer.get().seen(nowMicros);
             } else {
-                noAnswer.ifPresent(symptom -> symptom.end(change));
+                noAnswer.ifPresent(symptom -> symptom.end(changeMicros));
                 noAnswer = Optional.empty();
-                nodes.note(last, now, change);
-                // risks that the first answers show are no incidents
+                nodes.note(last, now, changeMicros);
+                // silence before the first answer is no loss, so that the first risks count as pre-existing
                 boolean hasLoss = nodes.hasLoss() || last.hasNoAnswer() && findings.isPresent();
                 findings = findings.or(() -> Optional.of(new FindingSymptoms(nowMicros, this::add)));
-                findings.orElseThrow().note(health, hasLoss, isOperating, nowMicros, change);
+                findings.orElseThrow().note(health, hasLoss, isOperating, nowMicros, changeMicros);
             }
             last = now;
         }
@@ -97,7 +97,8 @@ public final class IncidentTracker {
         open.forEach(episode -> episode.report(now.timeMicros()).ifPresent(one -> recent.put(one.startMicros(), one)));
         open.removeIf(episode -> episode.isOver(now.timeMicros()));
         recent.values().stream()
-                .filter(one -> recent.size() > RECENT && one.endMicros().isPresent())
+                .filter(one ->
+                        recent.size() > MAX_RECENT_INCIDENTS && one.endMicros().isPresent())
                 .findFirst()
                 .ifPresent(oldest -> recent.remove(oldest.startMicros()));
     }

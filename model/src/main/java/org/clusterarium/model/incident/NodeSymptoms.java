@@ -18,10 +18,12 @@ import org.clusterarium.model.topology.SlotSet;
 /** Finds servers that fail, and what follows for clients: refused writes, takeovers and masters without a replica. */
 final class NodeSymptoms {
     private final Consumer<Symptom> report;
+    /** The symptom of each lost server: one that does not answer, or that its peers report as down. */
     private final Map<NodeId, Symptom> lost = new HashMap<>();
     /** The lost master of each replica that could take over. */
     private final Map<NodeId, NodeId> successors = new HashMap<>();
 
+    /** Lost servers that have left the topology. Their symptom ends without a Returned fact. */
     private final Set<NodeId> removed = new HashSet<>();
     /** Symptoms of refused writes, keyed by the lost master as it was before its failure. */
     private final Map<ClusterNode, Symptom> unserved = new HashMap<>();
@@ -49,29 +51,30 @@ final class NodeSymptoms {
      * @param changeMicros when a change between them probably happened
      */
     void note(PollResult before, PollResult now, long changeMicros) {
-        noteLosses(before, now, changeMicros);
-        noteTakeovers(now, changeMicros);
-        keyCounts.losses(now, changeMicros).forEach(this::noteKeysLost);
-        noteService(now, changeMicros);
-        noteReturns(now, changeMicros);
-        noteReplicas(before, now, changeMicros);
+        detectLostServers(before, now, changeMicros);
+        detectTakeovers(now, changeMicros);
+        keyCounts.losses(now, changeMicros).forEach(this::reportKeysLost);
+        updateRefusedWrites(now, changeMicros);
+        updateLostServers(now, changeMicros);
+        updateMastersWithoutReplica(before, now, changeMicros);
     }
 
-    private void noteLosses(PollResult before, PollResult now, long changeMicros) {
+    private void detectLostServers(PollResult before, PollResult now, long changeMicros) {
         Map<NodeId, ClusterNode> earlier = before.topology().byId();
         for (ClusterNode node : now.topology().nodes()) {
             ClusterNode was = earlier.get(node.id());
             if (was == null || lost.containsKey(node.id())) {
                 continue;
             }
-            // after a time without any answer, connections come back one by one: a missing reply proves nothing yet
+            // after a poll without any answer, trust only the peers' reports: our connections come back one by one
             boolean isNewlyLost = before.hasNoAnswer()
                     ? now.isReportedDown(node) && !before.isReportedDown(was)
                     : now.isLost(node) && !before.isLost(was);
             if (isNewlyLost) {
                 boolean isSilent = now.isSilent(node);
                 long since = isSilent && !before.hasNoAnswer() ? now.stoppedMicros(node.id()) : changeMicros;
-                lose(hasHandedOver(was, node, now) ? node.withSlots(SlotSet.EMPTY) : was, before, isSilent, since);
+                reportLostServer(
+                        hasHandedOver(was, node, now) ? node.withSlots(SlotSet.EMPTY) : was, before, isSilent, since);
             }
         }
     }
@@ -81,14 +84,14 @@ final class NodeSymptoms {
         return !was.slots().isEmpty() && !now.isReportedDown(node) && now.serves(was.slots());
     }
 
-    private void noteKeysLost(IncidentFact.KeysLost loss) {
+    private void reportKeysLost(IncidentFact.KeysLost loss) {
         Optional.ofNullable(lost.get(loss.master())).ifPresent(Symptom::confirm);
         begin(Symptom.of(loss.timeMicros(), HealthState.OUTAGE, until -> loss))
                 .confirm()
                 .end(loss.timeMicros());
     }
 
-    private void lose(ClusterNode node, PollResult before, boolean isSilent, long since) {
+    private void reportLostServer(ClusterNode node, PollResult before, boolean isSilent, long since) {
         boolean wasServing = before.topology().isServing(node);
         NodeId id = node.id();
         IncidentFact failure = !isSilent
@@ -117,7 +120,7 @@ final class NodeSymptoms {
     }
 
     /** Records the replicas that have replaced a lost master. A planned failover is no incident, and is left out. */
-    private void noteTakeovers(PollResult now, long changeMicros) {
+    private void detectTakeovers(PollResult now, long changeMicros) {
         successors.values().removeIf(master -> !lost.containsKey(master));
         for (ClusterNode node : now.topology().masters()) {
             NodeId master = successors.get(node.id());
@@ -125,7 +128,7 @@ final class NodeSymptoms {
                 successors.values().removeIf(master::equals);
                 keyCounts.passOn(master, node.id());
                 if (hasFailed(master, now)) {
-                    noteTakeover(node.id(), master, changeMicros);
+                    reportTakeover(node.id(), master, changeMicros);
                 }
             }
         }
@@ -142,7 +145,7 @@ final class NodeSymptoms {
                 || now.timeMicros() - silence.sinceMicros() >= Symptom.CERTAIN_MICROS;
     }
 
-    private void noteTakeover(NodeId replica, NodeId master, long changeMicros) {
+    private void reportTakeover(NodeId replica, NodeId master, long changeMicros) {
         Objects.requireNonNull(lost.get(master)).confirm();
 
         unserved.forEach((node, symptom) -> {
@@ -159,16 +162,17 @@ final class NodeSymptoms {
                 .end(changeMicros);
     }
 
-    private void noteService(PollResult now, long changeMicros) {
+    private void updateRefusedWrites(PollResult now, long changeMicros) {
         Map<NodeId, ClusterNode> nodes = now.topology().byId();
         unserved.forEach((master, symptom) -> {
-            // a master that is only silent here may still serve its clients
+            // confirm only with evidence from peers or replicas: a master that is silent to us may still serve clients
             ClusterNode node = nodes.get(master.id());
             if (node != null && now.isSilent(node) && now.hasLostReplicaLinks(node)) {
                 unlinked.add(node.id());
             }
             if (node != null
-                    && (now.isReportedDown(node) || unlinked.contains(node.id()) && isNoHandover(node, symptom, now))) {
+                    && (now.isReportedDown(node)
+                            || unlinked.contains(node.id()) && rulesOutPlannedFailover(node, symptom, now))) {
                 symptom.confirm();
                 Optional.ofNullable(lost.get(master.id())).ifPresent(Symptom::confirm);
             }
@@ -181,11 +185,11 @@ final class NodeSymptoms {
                 changeMicros);
         unlinked.removeIf(
                 id -> unserved.keySet().stream().noneMatch(master -> master.id().equals(id)));
-        noteClusterState(now, changeMicros);
+        updateClusterDown(now, changeMicros);
     }
 
-    /** In a planned failover, an old server is paused and drops its replicas, too. But it answers again soon, and as a replica. */
-    private static boolean isNoHandover(ClusterNode master, Symptom silence, PollResult now) {
+    /** Whether the master stays silent too long, or answers as a master. A planned failover also silences it, but it soon answers as a replica. */
+    private static boolean rulesOutPlannedFailover(ClusterNode master, Symptom silence, PollResult now) {
         return now.isSilent(master)
                 ? now.timeMicros() - silence.sinceMicros() >= Symptom.CERTAIN_MICROS
                 : now.snapshot()
@@ -194,7 +198,7 @@ final class NodeSymptoms {
                         .isPresent();
     }
 
-    private void noteClusterState(PollResult now, long changeMicros) {
+    private void updateClusterDown(PollResult now, long changeMicros) {
         if (now.isClusterDown() && clusterDown.isEmpty()) {
             clusterDown = Optional.of(begin(Symptom.of(
                             changeMicros,
@@ -207,12 +211,12 @@ final class NodeSymptoms {
         }
     }
 
-    private void noteReturns(PollResult now, long changeMicros) {
+    private void updateLostServers(PollResult now, long changeMicros) {
         Map<NodeId, ClusterNode> nodes = now.topology().byId();
         lost.keySet().stream().filter(id -> !nodes.containsKey(id)).forEach(removed::add);
         endWhere(lost, (id, symptom) -> !nodes.containsKey(id) || !now.isLost(nodes.get(id)), changeMicros);
         lost.forEach((id, symptom) -> {
-            // a late answer proves nothing before its timeout: this program may be the slow one
+            // count the silence only after the request has failed: until then, this program may be the slow one
             if (!now.snapshot().answers(id)) {
                 symptom.seen(now.timeMicros());
             }
@@ -222,7 +226,7 @@ final class NodeSymptoms {
         });
     }
 
-    private void noteReplicas(PollResult before, PollResult now, long changeMicros) {
+    private void updateMastersWithoutReplica(PollResult before, PollResult now, long changeMicros) {
         ClusterTopology topology = now.topology();
         Set<NodeId> serving = new HashSet<>();
         for (ClusterNode master : topology.masters()) {

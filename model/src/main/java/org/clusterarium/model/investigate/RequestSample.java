@@ -22,12 +22,12 @@ public final class RequestSample {
     private static final String ESCAPES = "nrtab";
     private static final String ESCAPED = "\n\r\t\u0007\b";
 
-    private final KeyPositions places;
+    private final KeyPositions keyPositions;
     private final int maxCommands;
     private final Map<String, Map<String, Integer>> keys = new HashMap<>();
     private int commands;
-    private double first;
-    private double last;
+    private double firstCommandSeconds;
+    private double lastCommandSeconds;
 
     /** What stands before the arguments: time, database and client. */
     private final StringBuilder head = new StringBuilder();
@@ -39,8 +39,8 @@ public final class RequestSample {
     private final StringBuilder escape = new StringBuilder();
 
     /** @param maxCommands number of commands at which the sample is complete */
-    public RequestSample(KeyPositions places, int maxCommands) {
-        this.places = places;
+    public RequestSample(KeyPositions keyPositions, int maxCommands) {
+        this.keyPositions = keyPositions;
         this.maxCommands = maxCommands;
     }
 
@@ -105,15 +105,15 @@ public final class RequestSample {
         int bracket = head.indexOf("[");
         int space = head.indexOf(" ", Math.max(0, bracket));
         int end = head.lastIndexOf("]");
-        // the keys of a script are arguments of EVAL
+        // skip commands that a script runs: its keys are already counted as arguments of EVAL
         if (!words.isEmpty()
                 && bracket > 0
                 && end > space
                 && !head.substring(space + 1, end).equals("lua")) {
             count(head.substring(space + 1, end));
             String time = head.substring(1, bracket).strip();
-            last = time.matches("[0-9.]{1,20}") ? Double.parseDouble(time) : last;
-            first = first == 0 ? last : first;
+            lastCommandSeconds = time.matches("[0-9.]{1,20}") ? Double.parseDouble(time) : lastCommandSeconds;
+            firstCommandSeconds = firstCommandSeconds == 0 ? lastCommandSeconds : firstCommandSeconds;
         }
         head.setLength(0);
         words.clear();
@@ -129,7 +129,8 @@ public final class RequestSample {
         }
         NodeCommand command =
                 NodeCommand.of(words.getFirst(), words.stream().skip(1).limit(1).toArray(String[]::new));
-        places.in(command.words(), words)
+        keyPositions
+                .in(command.words(), words)
                 .forEach(place -> keys.computeIfAbsent(words.get(place), key -> new HashMap<>())
                         .merge(client, 1, Integer::sum));
     }
@@ -141,7 +142,7 @@ public final class RequestSample {
 
     /** @param listened how long MONITOR could run, in seconds */
     double seconds(double listened) {
-        return commands < maxCommands ? listened : last - first;
+        return commands < maxCommands ? listened : lastCommandSeconds - firstCommandSeconds;
     }
 
     /** How often each client has requested each key. */

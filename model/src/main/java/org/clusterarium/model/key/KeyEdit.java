@@ -14,6 +14,7 @@ import org.clusterarium.model.text.KeyName;
  * aborts if another client has changed the key.
  */
 public final class KeyEdit {
+    // positions in the replies to questions()
     private static final int TYPE = 2;
     private static final int EXPIRY = 3;
     private static final int MEMORY = 4;
@@ -31,13 +32,13 @@ public final class KeyEdit {
         this.change = change;
         if (hasSlots
                 && change instanceof KeyChange.Rename rename
-                && named(rename).slot() != key.slot()) {
+                && renamedKey(rename).slot() != key.slot()) {
             throw new KeyRefusedException(
-                    KeyProblem.OTHER_SLOT, key.slot(), named(rename).slot());
+                    KeyProblem.OTHER_SLOT, key.slot(), renamedKey(rename).slot());
         }
     }
 
-    private KeyId named(KeyChange.Rename rename) {
+    private KeyId renamedKey(KeyChange.Rename rename) {
         return new KeyId(rename.name(), key.database());
     }
 
@@ -75,7 +76,8 @@ public final class KeyEdit {
      */
     public List<NodeCommand> commands(List<NodeReply> state) {
         boolean exists = !state.get(TYPE).name().orElse("none").equals("none");
-        if (exists == change instanceof KeyChange.Restore) {
+        boolean mustExist = !(change instanceof KeyChange.Restore);
+        if (exists != mustExist) {
             throw new KeyRefusedException(exists ? KeyProblem.NAME_IS_TAKEN : KeyProblem.NO_SUCH_KEY);
         }
         return switch (change) {
@@ -86,7 +88,7 @@ public final class KeyEdit {
                                 : command("PEXPIRE", expire.inMillis()));
             case KeyChange.ExpireAt expire -> List.of(command("PEXPIREAT", requireFuture(expire.atMillis(), state)));
             case KeyChange.Rename rename ->
-                List.of(command("RENAMENX", named(rename).bytes()));
+                List.of(command("RENAMENX", renamedKey(rename).bytes()));
             case KeyChange.Delete delete -> deletion(state, delete.isFinal());
             case KeyChange.Restore restore ->
                 List.of(command(
@@ -199,6 +201,7 @@ public final class KeyEdit {
             }
         }
         long expiry = Math.max(KeyChange.NEVER, KeyQueries.integerOf(state.get(EXPIRY)));
+        // replies to DUMP and UNLINK: the key was deleted, and the undo restores the dump
         if (results.getFirst() instanceof NodeReply.Text dump && results.size() == 2) {
             return new KeyChange.Done(key, Optional.of(new KeyChange.Restore(dump, expiry)));
         }
@@ -209,7 +212,7 @@ public final class KeyEdit {
                 if (results.getFirst().equals(new NodeReply.Int(0))) {
                     throw new KeyRefusedException(KeyProblem.NAME_IS_TAKEN);
                 }
-                yield new KeyChange.Done(named(rename), Optional.of(new KeyChange.Rename(key.name())));
+                yield new KeyChange.Done(renamedKey(rename), Optional.of(new KeyChange.Rename(key.name())));
             }
             case KeyChange.Delete delete -> new KeyChange.Done(key, Optional.empty());
             case KeyChange.Restore restore -> new KeyChange.Done(key, Optional.of(new KeyChange.Delete(false)));

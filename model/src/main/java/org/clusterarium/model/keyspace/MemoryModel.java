@@ -103,12 +103,12 @@ public enum MemoryModel {
         return switch (this) {
             case REDIS_7, REDIS_8 -> ENTRY + OBJECT + Allocation.of(Allocation.text(name));
             case VALKEY_8 -> OBJECT;
-            default -> Allocation.of(named(name, expires));
+            default -> Allocation.of(objectWithName(name, expires));
         };
     }
 
     /** An object with the name of its key in it. */
-    private static long named(int name, boolean expires) {
+    private static long objectWithName(int name, boolean expires) {
         return OBJECT + 1 + (expires ? Long.BYTES : 0) + Allocation.text(name);
     }
 
@@ -118,7 +118,7 @@ public enum MemoryModel {
             return key;
         }
         long text = Allocation.value(value.length);
-        long joint = named(name, expires) + text;
+        long joint = objectWithName(name, expires) + text;
         return switch (this) {
             case REDIS_7, REDIS_8 ->
                 value.length <= MAX_EMBEDDED ? key - OBJECT + Allocation.of(OBJECT + text) : key + Allocation.of(text);
@@ -146,16 +146,19 @@ public enum MemoryModel {
         long entries = value.elements;
         long table = isValkey() ? buckets(entries) : TABLE + Long.BYTES * nextPowerOfTwo(Math.max(4, entries));
         if (type == KeyType.SORTED_SET) {
-            return table + (this == VALKEY_9 ? SORTED_9 : SORTED) + (isValkey() ? 0 : ENTRY * entries) + nodes(value);
+            return table
+                    + (this == VALKEY_9 ? SORTED_9 : SORTED)
+                    + (isValkey() ? 0 : ENTRY * entries)
+                    + skipListNodes(value);
         }
         return isValkey()
                 ? table + (type == KeyType.HASH ? value.pairMemory : value.textMemory) + EXPIRY_VALKEY * value.expiring
                 : table + ENTRY * entries + text(value) + EXPIRY * value.expiring;
     }
 
-    private long nodes(ValueSize value) {
-        boolean haveNames = this == REDIS_8_6 || this == VALKEY_9;
-        return haveNames
+    private long skipListNodes(ValueSize value) {
+        boolean embedsMembers = this == REDIS_8_6 || this == VALKEY_9;
+        return embedsMembers
                 ? value.nodeMemory + Math.round(value.elements * HIGHER_LEVELS)
                 : value.textMemory + Math.round(value.elements * SORTED_NODE);
     }

@@ -15,14 +15,15 @@ final class NamePrefix {
     /** Maximum length of a prefix. Longer ones are cut at the last separator that fits. */
     private static final int MAX_LENGTH = 120;
 
+    // Kinds of characters, as bits. A part is the text between two separators; partKinds combines its bits.
     private static final int DIGIT = 1;
     private static final int HEX = 2;
     private static final int LETTER = 4;
     private static final int SEPARATOR = 8;
     /** A part of at least this many hexadecimal digits is an id. */
-    private static final int HEX_ID = 8;
+    private static final int MIN_HEX_ID_LENGTH = 8;
     /** A part of at least this length is an id if it contains a digit. */
-    private static final int ANY_ID = 16;
+    private static final int MIN_MIXED_ID_LENGTH = 16;
 
     private static final long MIX = 0x9e3779b97f4a7c15L;
     private static final byte[] KINDS = kinds();
@@ -55,14 +56,14 @@ final class NamePrefix {
      */
     void beforeLast(byte[] name, int from, int to) {
         int part = to;
-        int seen = 0;
+        int partKinds = 0;
         while (part > from && KINDS[name[part - 1] & 0xff] != SEPARATOR) {
             part--;
-            seen |= KINDS[name[part] & 0xff];
+            partKinds |= KINDS[name[part] & 0xff];
         }
         text = name;
         start = from;
-        length = (seen == DIGIT || (seen & DIGIT) == 0 ? part : endOfWord(name, part, to, false)) - from;
+        length = (partKinds == DIGIT || (partKinds & DIGIT) == 0 ? part : endOfWord(name, part, to, false)) - from;
     }
 
     /** Sets this to the prefix of a name. The array must have eight more bytes after the name. */
@@ -70,21 +71,21 @@ final class NamePrefix {
         boolean hasId = false;
         boolean isAfterId = false;
         int part = from;
-        int seen = 0;
+        int partKinds = 0;
         for (int i = from; i < to; i++) {
             int kind = KINDS[name[i] & 0xff];
             if (kind == SEPARATOR) {
-                isAfterId = isId(seen, i - part);
+                isAfterId = isId(partKinds, i - part);
                 hasId |= isAfterId;
                 part = i + 1;
-                seen = 0;
+                partKinds = 0;
             } else {
-                seen |= kind;
+                partKinds |= kind;
             }
         }
-        int end = seen == DIGIT || seen != 0 && (seen & DIGIT) == 0 && !isAfterId
-                ? part
-                : endOfWord(name, part, to, isAfterId);
+        boolean isWordWithoutDigits = partKinds != 0 && (partKinds & DIGIT) == 0;
+        boolean dropsLastPart = partKinds == DIGIT || isWordWithoutDigits && !isAfterId;
+        int end = dropsLastPart ? part : endOfWord(name, part, to, isAfterId);
         if (hasId || end - from > MAX_LENGTH) {
             copyWithStars(name, from, end);
         } else {
@@ -94,8 +95,11 @@ final class NamePrefix {
         }
     }
 
-    private static boolean isId(int seen, int length) {
-        return (seen & DIGIT) != 0 && (seen == DIGIT || length >= HEX_ID && (seen & LETTER) == 0 || length >= ANY_ID);
+    private static boolean isId(int partKinds, int length) {
+        return (partKinds & DIGIT) != 0
+                && (partKinds == DIGIT
+                        || length >= MIN_HEX_ID_LENGTH && (partKinds & LETTER) == 0
+                        || length >= MIN_MIXED_ID_LENGTH);
     }
 
     /** Returns where the prefix ends in the last part. It keeps a word that follows an id or precedes a number; any other last part is dropped. */
@@ -118,16 +122,16 @@ final class NamePrefix {
         start = 0;
         length = 0;
         int part = from;
-        int seen = 0;
+        int partKinds = 0;
         for (int i = from; i < to; i++) {
             int kind = KINDS[name[i] & 0xff];
-            seen |= kind;
+            partKinds |= kind;
             if (kind == SEPARATOR || i == to - 1) {
                 int end = i + 1;
                 if (length + end - part > MAX_LENGTH) {
                     return;
                 }
-                boolean isId = kind == SEPARATOR && isId(seen & ~SEPARATOR, i - part);
+                boolean isId = kind == SEPARATOR && isId(partKinds & ~SEPARATOR, i - part);
                 if (isId) {
                     star(name, part, i);
                     part = i;
@@ -135,7 +139,7 @@ final class NamePrefix {
                 System.arraycopy(name, part, own, length, end - part);
                 length += end - part;
                 part = end;
-                seen = 0;
+                partKinds = 0;
             }
         }
     }

@@ -17,7 +17,7 @@ final class PrefixTable {
     private static final int SMALL = 2_000;
 
     /** Size of the Bloom filter that remembers merged prefixes, with two bits for each. */
-    private static final int FORGOTTEN_BITS = 1 << 26;
+    private static final int FILTER_BITS = 1 << 26;
 
     private final NamePrefix prefix = new NamePrefix();
     /** The open-addressing hash index: each entry is a row number plus one, or 0 if free. */
@@ -25,7 +25,7 @@ final class PrefixTable {
 
     private Rows rows = new Rows();
     private long total;
-    private long[] forgotten = {};
+    private long[] mergedFilter = {};
 
     /** The prefixes and their sums, in insertion order. */
     private static final class Rows {
@@ -59,7 +59,7 @@ final class PrefixTable {
     /** Adds a key, whose name is a part of the array. */
     void add(byte[] names, int from, int to, long memory) {
         total += memory;
-        // most names begin with a prefix that has no ids, and then they need not be taken apart
+        // try the fast path first: most names begin with a known prefix that has no ids
         prefix.beforeLast(names, from, to);
         int row = row(prefix.hash());
         if (row < 0) {
@@ -92,7 +92,7 @@ final class PrefixTable {
             prefix.set(text, 0, text.length);
         }
         long hash = wanted;
-        while (prefix.length > 0 && isForgotten(hash)) {
+        while (prefix.length > 0 && isMerged(hash)) {
             prefix.shorten();
             hash = prefix.hash();
             int row = row(hash);
@@ -108,23 +108,23 @@ final class PrefixTable {
         return rows.add(hash, prefix);
     }
 
-    private boolean isForgotten(long hash) {
-        return forgotten.length > 0 && isForgotten((int) (hash >>> 38)) && isForgotten((int) (hash >>> 12));
+    private boolean isMerged(long hash) {
+        return mergedFilter.length > 0 && isBitSet((int) (hash >>> 38)) && isBitSet((int) (hash >>> 12));
     }
 
-    private boolean isForgotten(int bit) {
-        return (forgotten[word(bit)] & 1L << bit) != 0;
+    private boolean isBitSet(int bit) {
+        return (mergedFilter[word(bit)] & 1L << bit) != 0;
     }
 
     private static int word(int bit) {
-        return (bit & FORGOTTEN_BITS - 1) / Long.SIZE;
+        return (bit & FILTER_BITS - 1) / Long.SIZE;
     }
 
-    private void forget(long hash) {
+    private void markMerged(long hash) {
         int first = (int) (hash >>> 38);
         int second = (int) (hash >>> 12);
-        forgotten[word(first)] |= 1L << first;
-        forgotten[word(second)] |= 1L << second;
+        mergedFilter[word(first)] |= 1L << first;
+        mergedFilter[word(second)] |= 1L << second;
     }
 
     /** Merges small prefixes into their parents: first the older ones, and all if that is not enough. */
@@ -141,8 +141,8 @@ final class PrefixTable {
      * @param spared how many of the newest rows stay
      */
     private void mergeSmall(long minBytes, int maxRows, int spared) {
-        if (forgotten.length == 0) {
-            forgotten = new long[FORGOTTEN_BITS / Long.SIZE];
+        if (mergedFilter.length == 0) {
+            mergedFilter = new long[FILTER_BITS / Long.SIZE];
         }
         int deepest = 0;
         for (int row = 0; row < rows.size; row++) {
@@ -151,7 +151,7 @@ final class PrefixTable {
         for (int depth = deepest; depth > 0 && rows.size > maxRows; depth--) {
             for (int row = 0; row < rows.size - spared; row++) {
                 if (rows.bytes[row] < minBytes && depth(row) == depth) {
-                    forget(rows.hashes[row]);
+                    markMerged(rows.hashes[row]);
                 }
             }
             rebuild();
@@ -185,12 +185,12 @@ final class PrefixTable {
     /** Adds the counts of another table. A prefix that either table has merged into its parent is merged in the result. */
     void add(PrefixTable other) {
         total += other.total;
-        if (other.forgotten.length > 0) {
-            long[] both = other.forgotten.clone();
-            for (int i = 0; i < forgotten.length; i++) {
-                both[i] |= forgotten[i];
+        if (other.mergedFilter.length > 0) {
+            long[] both = other.mergedFilter.clone();
+            for (int i = 0; i < mergedFilter.length; i++) {
+                both[i] |= mergedFilter[i];
             }
-            forgotten = both;
+            mergedFilter = both;
             rebuild();
         }
         addAll(other.rows);

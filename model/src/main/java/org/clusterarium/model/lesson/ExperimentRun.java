@@ -29,11 +29,13 @@ public final class ExperimentRun {
     private final Experiment experiment;
     private final Supplier<List<LabNode>> nodes;
     private final long startMicros;
-    private final ProbeReport before;
+    private final ProbeReport probeAtStart;
     private int next;
-    private long actedMicros;
-    private long stepMicros;
+    private long lastActionMicros;
+    private long stepStartMicros;
+    /** Since when the awaited condition has held without a break; {@code Long.MAX_VALUE} while it does not hold. */
     private long holdsSinceMicros = Long.MAX_VALUE;
+
     private Optional<End> end = Optional.empty();
     private final List<Typed> typed = new ArrayList<>();
     private boolean isTyping;
@@ -71,9 +73,9 @@ public final class ExperimentRun {
         this.experiment = experiment;
         this.nodes = nodes;
         this.startMicros = nowMicros;
-        this.before = now.probe();
-        actedMicros = nowMicros;
-        stepMicros = nowMicros;
+        this.probeAtStart = now.probe();
+        lastActionMicros = nowMicros;
+        stepStartMicros = nowMicros;
     }
 
     /**
@@ -99,27 +101,27 @@ public final class ExperimentRun {
             switch (experiment.steps().get(next)) {
                 case Experiment.Do step -> {
                     completeStep(nowMicros);
-                    actedMicros = nowMicros;
+                    lastActionMicros = nowMicros;
                     return Optional.of(step);
                 }
                 case Experiment.DoToNode step -> {
                     completeStep(nowMicros);
-                    actedMicros = nowMicros;
+                    lastActionMicros = nowMicros;
                     return Optional.of(new Experiment.Do(step.fault(nodes.get())));
                 }
                 case Experiment.Start step -> {
                     isStarting = true;
-                    actedMicros = nowMicros;
+                    lastActionMicros = nowMicros;
                     return Optional.of(step);
                 }
                 case Experiment.Type step -> {
                     Optional<String> line = resolved(step, now, nowMicros);
                     isTyping = line.isPresent();
-                    actedMicros = nowMicros;
+                    lastActionMicros = nowMicros;
                     return line.map(Experiment.Type::new);
                 }
                 case Experiment.Wait step -> {
-                    if (nowMicros - stepMicros < step.micros()) {
+                    if (nowMicros - stepStartMicros < step.micros()) {
                         return Optional.empty();
                     }
                 }
@@ -139,7 +141,7 @@ public final class ExperimentRun {
         try {
             return Optional.of(NodeReferences.resolve(step.line(), nodes.get(), now, started));
         } catch (IllegalArgumentException notThere) {
-            if (nowMicros - stepMicros < TIMEOUT_MICROS) {
+            if (nowMicros - stepStartMicros < TIMEOUT_MICROS) {
                 return Optional.empty();
             }
             throw notThere;
@@ -178,13 +180,13 @@ public final class ExperimentRun {
 
     private void completeStep(long nowMicros) {
         next++;
-        stepMicros = nowMicros;
+        stepStartMicros = nowMicros;
         holdsSinceMicros = Long.MAX_VALUE;
     }
 
     private boolean holds(Condition condition, DeploymentSnapshot now, Timeline timeline, long nowMicros) {
-        boolean isFresh = now.timeMicros() >= actedMicros + STALE_MICROS;
-        boolean holds = isFresh && condition.holds(timeline, actedMicros, nowMicros);
+        boolean isFresh = now.timeMicros() >= lastActionMicros + STALE_MICROS;
+        boolean holds = isFresh && condition.holds(timeline, lastActionMicros, nowMicros);
         if (!holds) {
             holdsSinceMicros = Long.MAX_VALUE;
             return false;
@@ -217,7 +219,7 @@ public final class ExperimentRun {
 
     /** Whole seconds since the current step began. */
     public int waitedSeconds(long nowMicros) {
-        return (int) ((nowMicros - stepMicros) / 1_000_000);
+        return (int) ((nowMicros - stepStartMicros) / 1_000_000);
     }
 
     /** The step that the run is waiting on; empty if there is none. */
@@ -234,7 +236,7 @@ public final class ExperimentRun {
         return new Result(
                 longest,
                 probe.isDown(),
-                probe.refused() - before.refused(),
+                probe.refused() - probeAtStart.refused(),
                 lost,
                 affectsAllSlots(probe, longest, until));
     }

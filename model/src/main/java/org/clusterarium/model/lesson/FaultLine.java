@@ -117,10 +117,12 @@ record FaultLine(Class<?> kind, String example, String usual) {
         return (word.matches("[0-9].*") ? TimeUnit.MILLISECONDS : TimeUnit.SECONDS).toMicros(Long.parseLong(word));
     }
 
+    /** Builds the step from the hosts and numbers of a line. Numbers that the line omits are 0. */
     private Step step(List<Object> parts) {
         if (isOfNode()) {
             return new DoToNode(kind.asSubclass(Fault.OfNode.class), (String) parts.get(0), (int) parts.get(1));
         } else if (countNumbers(example) == 0 && countNumbers(usual) > 0) {
+            // a syntax without the usual numbers means the fault that heals the usual one
             String host = parts.isEmpty() ? "" : (String) parts.getFirst();
             return new Do(
                     new FaultLine(kind, usual, usual).usual(host).healedBy().orElseThrow());

@@ -25,24 +25,24 @@ public final class CommandKeys {
     private static final Set<String> NEVER_REPLAYED =
             Set.of("RESTORE", "RESTORE-ASKING", "SORT", "MOVE", "COPY", "EVAL", "EVALSHA");
 
-    /** Servers before 7.0 pass these on as they came. In the target, the key would live longer by the delay of the migration. */
+    /** Commands that are not replayed, because the key would live longer by the delay of the migration. Servers before 7.0 replicate them unchanged. */
     private static final Set<String> RELATIVE_EXPIRY = Set.of("EXPIRE", "PEXPIRE", "SETEX", "PSETEX");
 
     private static final Pattern DECIMAL = Pattern.compile("-?[0-9]+(\\.[0-9]+)?");
 
     private final boolean hasKeepTtl;
     private final Map<String, Range> ranges = new HashMap<>();
-    private final KeyPositions places;
-    private final Set<String> ofTarget = new HashSet<>();
+    private final KeyPositions keyPositions;
+    private final Set<String> targetCommands = new HashSet<>();
 
     /** @param last counts from the end if it is negative */
     private record Range(int first, int last, int step) {}
 
     /** Creates the lookup from the COMMAND replies of source and target. */
     public CommandKeys(NodeReply source, NodeReply target) {
-        // ACL categories came with Redis 6.0, as KEEPTTL did
+        // detect KEEPTTL by the ACL categories in COMMAND, because both came with Redis 6.0
         hasKeepTtl = source.items().stream().anyMatch(command -> command.items().size() > STEP + 1);
-        places = KeyPositions.parse(source);
+        keyPositions = KeyPositions.parse(source);
         for (NodeReply command : source.items()) {
             List<NodeReply> fields = command.items();
             boolean isMovable = fields.size() <= STEP
@@ -51,7 +51,7 @@ public final class CommandKeys {
                 ranges.put(name(command), new Range(number(fields, FIRST), number(fields, LAST), number(fields, STEP)));
             }
         }
-        target.items().forEach(command -> ofTarget.add(name(command)));
+        target.items().forEach(command -> targetCommands.add(name(command)));
     }
 
     private static String name(NodeReply command) {
@@ -69,12 +69,12 @@ public final class CommandKeys {
     /** Whether the command has the same effect in the target as it had in the source. */
     boolean canReplay(NodeCommand command, Replay.Expiring expiring) {
         String name = command.name();
-        if (!ofTarget.contains(name) || NEVER_REPLAYED.contains(name) || RELATIVE_EXPIRY.contains(name)) {
+        if (!targetCommands.contains(name) || NEVER_REPLAYED.contains(name) || RELATIVE_EXPIRY.contains(name)) {
             return false;
         } else if (!name.equals("SET")) {
             return true;
         } else if (command.size() == 3) {
-            // before 6.0, INCRBYFLOAT arrives as a SET, although the key has kept its expiry
+            // do not replay a SET that may be an INCRBYFLOAT: before 6.0 it arrives so, and would remove the expiry
             return hasKeepTtl
                     || expiring == Replay.Expiring.NOTHING
                     || !DECIMAL.matcher(command.text(2)).matches();
@@ -84,9 +84,9 @@ public final class CommandKeys {
                 .noneMatch(option -> option.equalsIgnoreCase("EX") || option.equalsIgnoreCase("PX"));
     }
 
-    /** The target has refused the command, for example because of an option that is too new. */
+    /** Stops replaying a command that the target has refused, for example because of an option that is too new. */
     public void refused(String name) {
-        ofTarget.remove(name);
+        targetCommands.remove(name);
     }
 
     /** Returns the keys that a command reads or writes; none for commands such as FLUSHALL. */
@@ -97,10 +97,10 @@ public final class CommandKeys {
         if (range == null) {
             List<String> words =
                     IntStream.range(0, command.size()).mapToObj(command::text).toList();
-            Set<Integer> found = new TreeSet<>(places.in(name, words));
-            found.addAll(places.in(name + " " + command.text(1), words));
+            Set<Integer> found = new TreeSet<>(keyPositions.in(name, words));
+            found.addAll(keyPositions.in(name + " " + command.text(1), words));
             if (name.equals("SORT")) {
-                found.addAll(after(command, "STORE"));
+                found.addAll(positionsAfter(command, "STORE"));
             }
             found.forEach(position -> keys.add(Key.of(database, command.word(position))));
             return keys;
@@ -112,14 +112,14 @@ public final class CommandKeys {
         if (name.equals("MOVE")) {
             keys.add(Key.of(Integer.parseInt(command.text(2)), command.word(1)));
         } else if (name.equals("COPY")) {
-            after(command, "DB")
+            positionsAfter(command, "DB")
                     .forEach(position -> keys.add(Key.of(Integer.parseInt(command.text(position)), command.word(2))));
         }
         return keys;
     }
 
     /** Positions of the words that follow an option. */
-    private static List<Integer> after(NodeCommand command, String option) {
+    private static List<Integer> positionsAfter(NodeCommand command, String option) {
         int firstOption = command.name().equals("COPY") ? 3 : 2;
         return IntStream.range(firstOption, command.size() - 1)
                 .filter(position -> command.text(position).equalsIgnoreCase(option))
@@ -132,7 +132,7 @@ public final class CommandKeys {
         return switch (command.name()) {
             case "HINCRBY", "HINCRBYFLOAT" -> List.of(command.word(2));
             case "HSETEX" ->
-                after(command, "FIELDS").stream()
+                positionsAfter(command, "FIELDS").stream()
                         .limit(1)
                         .flatMapToInt(count -> IntStream.iterate(count + 1, at -> at < command.size(), at -> at + 2))
                         .mapToObj(command::word)

@@ -49,18 +49,18 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         }
         from.unnamedMaster().ifPresent(master -> notices.add(Notice.of(Kind.SOURCE_IS_REPLICA, from.name(), master)));
         clockAhead(to, from).or(() -> clockAhead(from, to)).ifPresent(notices::add);
-        age(from, to, notices);
-        protection(from, to, notices);
-        memory(from, to, notices);
-        content(from, to, notices);
-        formats(from, to, notices);
-        replication(from, notices);
+        checkVersions(from, to, notices);
+        checkProtection(from, to, notices);
+        checkMemory(from, to, notices);
+        checkContent(from, to, notices);
+        checkFormats(from, to, notices);
+        checkReplication(from, notices);
         notices.sort(
                 Comparator.comparing((Notice notice) -> notice.kind().level()).reversed());
         return new MigrationPreview(from, to, isResumed, notices);
     }
 
-    /** Expiry is copied as a point in time, so keys expire too early where the clock is ahead. */
+    /** Returns a notice if a clock of this side is ahead of the other side's. Expiry is copied as a point in time, so keys expire too early there. */
     private static Optional<Notice> clockAhead(Inventory side, Inventory other) {
         for (Inventory.Clock early : side.clocks()) {
             for (Inventory.Clock late : other.clocks()) {
@@ -74,7 +74,7 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         return Optional.empty();
     }
 
-    private static void age(Inventory from, Inventory to, List<Notice> notices) {
+    private static void checkVersions(Inventory from, Inventory to, List<Notice> notices) {
         if (from.versions().stream()
                 .anyMatch(version -> version.product() == ReportedVersion.Product.REDIS && !version.isAtLeast(4, 0))) {
             notices.add(Notice.of(Kind.TOO_OLD, from.name(), from.products()));
@@ -94,7 +94,7 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         }
     }
 
-    private static void protection(Inventory from, Inventory to, List<Notice> notices) {
+    private static void checkProtection(Inventory from, Inventory to, List<Notice> notices) {
         if (!to.layout().masters().stream().allMatch(Layout.Master::hasReplicas)) {
             notices.add(Notice.of(Kind.NO_REPLICAS, to.name()));
         }
@@ -108,8 +108,8 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         }
     }
 
-    /** Assumes that the data spread evenly over the slots. */
-    private static void memory(Inventory from, Inventory to, List<Notice> notices) {
+    /** Adds a notice if a target master lacks memory or evicts keys. Assumes that the data spread evenly over the slots. */
+    private static void checkMemory(Inventory from, Inventory to, List<Notice> notices) {
         boolean hasSlots = from.layout().isCluster() || to.layout().isCluster();
         for (Inventory.Memory master : to.memory()) {
             long needed = master.usedBytes()
@@ -126,7 +126,7 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         }
     }
 
-    private static void content(Inventory from, Inventory to, List<Notice> notices) {
+    private static void checkContent(Inventory from, Inventory to, List<Notice> notices) {
         SortedMap<Integer, Long> beyond = from.keys().tailMap(to.databases());
         if (!beyond.isEmpty()) {
             notices.add(Notice.of(Kind.DATABASES, to.name(), missing(beyond.keySet(), Set.of())));
@@ -144,11 +144,11 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
             notices.add(Notice.of(Kind.BECOMES_CLUSTER));
         }
         if (from.writeStop().usesRights()) {
-            wayBack(from, to, notices);
+            checkWayBack(from, to, notices);
         }
     }
 
-    private static void wayBack(Inventory from, Inventory to, List<Notice> notices) {
+    private static void checkWayBack(Inventory from, Inventory to, List<Notice> notices) {
         if (to.has(Ability.FUNCTIONS) && !from.has(Ability.FUNCTIONS)) {
             notices.add(Notice.of(Kind.WAY_BACK_FUNCTIONS, from.name()));
         }
@@ -163,7 +163,7 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
         }
     }
 
-    private static void formats(Inventory from, Inventory to, List<Notice> notices) {
+    private static void checkFormats(Inventory from, Inventory to, List<Notice> notices) {
         if (to.formats().mayRefuseValuesOf(from.formats())) {
             notices.add(Notice.of(Kind.FORMAT_TOO_NEW, from.name(), to.name()));
         } else if (from.formats().hasArrays() && !to.formats().hasArrays()) {
@@ -200,7 +200,7 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
                 .collect(Collectors.joining(", "));
     }
 
-    private static void replication(Inventory from, List<Notice> notices) {
+    private static void checkReplication(Inventory from, List<Notice> notices) {
         if (from.formats().isNewer()) {
             notices.add(Notice.of(Kind.NEWER_SOURCE, from.name()));
             return;

@@ -32,7 +32,7 @@ public final class Replay {
     private final List<SlotState> slots = new ArrayList<>();
     private final CommandKeys commands;
     private final boolean isSourceCluster;
-    private final BitSet changed = new BitSet();
+    private final BitSet changedSlots = new BitSet();
     private final Set<Key> stale = new LinkedHashSet<>();
     private final Map<Key, Ahead> ahead = new HashMap<>();
 
@@ -86,8 +86,8 @@ public final class Replay {
         return slots.size() == 1 ? 0 : key.slot();
     }
 
-    private SlotState changing(int slot) {
-        changed.set(slot);
+    private SlotState slotToChange(int slot) {
+        changedSlots.set(slot);
         return slots.get(slot);
     }
 
@@ -119,7 +119,7 @@ public final class Replay {
 
     /** Records that all slots of a master of the target have applied the stream up to this position. Only for a position whose writes the target has confirmed. */
     public void checkpoint(int stream, Position position, SlotSet shard) {
-        among(shard).limit(1).forEach(slot -> changing(slot).checkpoint(stream, position));
+        among(shard).limit(1).forEach(slot -> slotToChange(slot).checkpoint(stream, position));
     }
 
     /** Returns the given slots whose position in the stream is lower than {@code position}; for 0, those that have nothing from the stream. */
@@ -167,7 +167,7 @@ public final class Replay {
     /** Resets the slots to the source's state at position 0 of the stream. They are empty if a snapshot follows. */
     public void begin(int stream, SlotSet claimed) {
         among(claimed).forEach(number -> {
-            SlotState slot = changing(number);
+            SlotState slot = slotToChange(number);
             for (Key key : List.copyOf(slot.marked())) {
                 slot.unmark(key);
                 stale.remove(key);
@@ -180,12 +180,12 @@ public final class Replay {
 
     /** Records that the slots have everything up to the position: the end of a snapshot, or a FLUSHDB. */
     public void reached(int stream, long position, SlotSet some) {
-        among(some).forEach(slot -> changing(slot).applied(stream, position));
+        among(some).forEach(slot -> slotToChange(slot).applied(stream, position));
     }
 
     /** Assigns unsettled slots to the stream. Call this only when all streams have passed the moment at which the source reported this owner. */
     public void settle(int stream, SlotSet owned) {
-        among(owned.and(unsettled())).forEach(slot -> changing(slot).ownedBy(stream));
+        among(owned.and(unsettled())).forEach(slot -> slotToChange(slot).ownedBy(stream));
     }
 
     /**
@@ -208,36 +208,45 @@ public final class Replay {
                 }
             }
             if (!due.isEmpty()) {
-                write(stream, position, new Write(position.database(), part, due), due.size() == own.size(), expiring);
+                queueOrMarkStale(
+                        stream,
+                        position,
+                        new Write(position.database(), part, due),
+                        due.size() == own.size(),
+                        expiring);
             }
         }
-        touched.stream().forEach(slot -> changing(slot).applied(stream, position.bytes()));
+        touched.stream().forEach(slot -> slotToChange(slot).applied(stream, position.bytes()));
     }
 
-    private void write(int stream, Position position, Write write, boolean isWhole, Expiring expiring) {
+    /** Queues a write for the target, or marks its keys as stale if it cannot be replayed. Skips it if the copied values of all its keys include it. */
+    private void queueOrMarkStale(
+            int stream, Position position, Write write, boolean areAllKeysDue, Expiring expiring) {
         int number = slotOf(write.keys().getFirst());
-        SlotState slot = changing(number);
+        SlotState slot = slotToChange(number);
         String name = write.command().name();
-        boolean isReplayed = isWhole && commands.canReplay(write.command(), expiring);
-        // the old owner of a moving slot deletes keys that still exist
+        boolean isReplayed = areAllKeysDue && commands.canReplay(write.command(), expiring);
+        // never replay a deletion in a slot that has moved: its old owner deletes keys that still exist at the new one
         isReplayed &= !(slot.hasMoved() && name.equals("UNLINK"));
-        int included = 0;
+        int keysAlreadyCopied = 0;
         for (Key key : write.keys()) {
             if (isSourceCluster && slots.get(slotOf(key)).owner() != stream) {
-                changing(slotOf(key)).moves();
+                slotToChange(slotOf(key)).moves();
             }
             Ahead copy = ahead.get(key);
-            included += copy != null && copy.stream() == stream && position.bytes() <= copy.position() ? 1 : 0;
+            boolean copyIncludesWrite = copy != null && copy.stream() == stream && position.bytes() <= copy.position();
+            keysAlreadyCopied += copyIncludesWrite ? 1 : 0;
             isReplayed &= slotOf(key) == number && slot.owner() == stream && !stale.contains(key);
             isReplayed &= copy == null || copy.stream() == stream;
         }
-        if (included == write.keys().size()) {
+        if (keysAlreadyCopied == write.keys().size()) {
             return;
         }
-        if (!isReplayed || included > 0) {
+        if (!isReplayed || keysAlreadyCopied > 0) {
             write.keys().forEach(this::markStale);
             return;
         }
+        // send EXISTS or HEXISTS first, to notice a key or field that has expired in the target but not in the source
         if (expiring != Expiring.NOTHING && !name.equals("UNLINK") && !isOverwriting(write.command())) {
             write.keys()
                     .forEach(key -> slot.add(new Write(key.database(), NodeCommand.of("EXISTS", key), List.of(key))));
@@ -261,10 +270,10 @@ public final class Replay {
     public void markStale(Key key) {
         ahead.remove(key);
         stale.add(key);
-        changing(slotOf(key)).mark(key);
+        slotToChange(slotOf(key)).mark(key);
     }
 
-    /** The stream has lost its connection. It may continue at another master, which never had the values that were read last. */
+    /** Marks the keys that are ahead of a disconnected stream as stale again. It may continue at another master, which never had their values. */
     public void interrupted(int stream) {
         ahead.entrySet().stream()
                 .filter(copy -> copy.getValue().stream() == stream)
@@ -276,7 +285,7 @@ public final class Replay {
     /** Records that the stream has ended for good. Its slots have no owner afterwards. */
     public void ended(int stream) {
         interrupted(stream);
-        among(ownedBy(stream)).forEach(slot -> changing(slot).ownedBy(SlotState.NO_OWNER));
+        among(ownedBy(stream)).forEach(slot -> slotToChange(slot).ownedBy(SlotState.NO_OWNER));
     }
 
     public int staleKeys() {
@@ -292,14 +301,14 @@ public final class Replay {
     }
 
     /**
-     * A stale key was read from the source.
+     * Queues the value of a stale key that was read from the source.
      *
      * @param value the commands that give the target this value, or delete the key
      * @param stream of the master that answered, or {@link #NO_STREAM}
      * @param position of that stream at the moment of the answer
      */
     public void copied(Key key, List<NodeCommand> value, int stream, long position) {
-        SlotState slot = changing(slotOf(key));
+        SlotState slot = slotToChange(slotOf(key));
         value.forEach(command -> slot.add(new Write(key.database(), command, List.of())));
         stale.remove(key);
         if (stream == NO_STREAM) {
@@ -309,13 +318,13 @@ public final class Replay {
         }
     }
 
-    /** All commands of the stream up to the position were given to {@link #accept}. */
+    /** Clears the marks of copied keys that the stream has caught up with. All its commands up to the position must have gone through {@link #accept}. */
     public void passed(int stream, long position) {
         ahead.entrySet().removeIf(copy -> {
             boolean isPassed =
                     copy.getValue().stream() == stream && copy.getValue().position() <= position;
             if (isPassed) {
-                SlotState slot = changing(slotOf(copy.getKey()));
+                SlotState slot = slotToChange(slotOf(copy.getKey()));
                 slot.unmark(copy.getKey());
                 slot.applied(stream, position);
             }
@@ -330,11 +339,11 @@ public final class Replay {
 
     /** Returns and clears the writes queued for the target, one transaction for each slot. */
     public List<Transaction> take() {
-        List<Transaction> due = changed.stream()
+        List<Transaction> due = changedSlots.stream()
                 .mapToObj(slot -> slots.get(slot).take())
                 .filter(transaction -> !transaction.writes().isEmpty())
                 .toList();
-        changed.clear();
+        changedSlots.clear();
         return due;
     }
 }

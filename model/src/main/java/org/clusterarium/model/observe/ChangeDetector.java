@@ -38,12 +38,12 @@ public final class ChangeDetector {
             DeploymentSnapshot before, DeploymentSnapshot now, Map<NodeId, Long> sinceMicros) {
         ChangeDetector detector = new ChangeDetector(before, now);
         if (!before.topology().nodes().isEmpty()) {
-            detector.noteAnswers(sinceMicros);
-            now.views().forEach(detector::noteFailureFlags);
-            detector.noteClusterState();
-            detector.noteRoles();
+            detector.addAnswerEvents(sinceMicros);
+            now.views().forEach(detector::addFailureFlagEvents);
+            detector.addClusterStateEvents();
+            detector.addRoleEvents();
         }
-        detector.noteRefusals();
+        detector.addRefusalEvents();
         return detector.events;
     }
 
@@ -51,16 +51,17 @@ public final class ChangeDetector {
     public static List<TraceEvent> inLab(DeploymentSnapshot before, DeploymentSnapshot now) {
         ChangeDetector detector = new ChangeDetector(before, now);
         if (!now.topology().has(Capability.BUS)) {
-            detector.noteRoles();
+            detector.addRoleEvents();
         }
-        detector.noteRefusals();
+        detector.addRefusalEvents();
         return detector.events;
     }
 
-    private void noteRefusals() {
+    private void addRefusalEvents() {
         Map<NodeId, WriteObstacle> ended = before.refusals();
         now.refusals().forEach((master, reason) -> {
-            if (ended.remove(master) != reason) {
+            WriteObstacle earlierReason = ended.remove(master);
+            if (earlierReason != reason) {
                 events.add(new TraceEvent.Refusing(now.timeMicros(), master, Optional.of(reason)));
             }
         });
@@ -68,7 +69,7 @@ public final class ChangeDetector {
                 .forEach(master -> events.add(new TraceEvent.Refusing(now.timeMicros(), master, Optional.empty())));
     }
 
-    private void noteAnswers(Map<NodeId, Long> sinceMicros) {
+    private void addAnswerEvents(Map<NodeId, Long> sinceMicros) {
         for (NodeStatus status : now.nodes().values()) {
             NodeStatus earlier = before.nodes().get(status.id());
             if (earlier != null && answers(before, status.id()) != answers(now, status.id())) {
@@ -78,7 +79,7 @@ public final class ChangeDetector {
         }
     }
 
-    private void noteFailureFlags(NodeId observer, ClusterTopology view) {
+    private void addFailureFlagEvents(NodeId observer, ClusterTopology view) {
         ClusterTopology earlier = before.views().get(observer);
         if (earlier == null || earlier.equals(view)) {
             return;
@@ -104,7 +105,7 @@ public final class ChangeDetector {
         }
     }
 
-    private void noteClusterState() {
+    private void addClusterStateEvents() {
         for (NodeStatus status : now.nodes().values()) {
             boolean refuses = refuses(now, status.id());
             if (status.reachable() && refuses != refuses(before, status.id())) {
@@ -129,7 +130,7 @@ public final class ChangeDetector {
     }
 
     /** Reports promotions and new replicas. Sentinels list a dead master as a replica at once, but the event waits until it answers again. */
-    private void noteRoles() {
+    private void addRoleEvents() {
         Map<NodeId, ClusterNode> known = before.topology().byId();
         // report new replicas after the promotions, even if one poll shows both
         List<TraceEvent> followers = new ArrayList<>();

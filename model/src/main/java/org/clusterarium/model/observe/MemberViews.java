@@ -42,7 +42,7 @@ public final class MemberViews {
             return ReplicationViews.of(answers);
         }
         Optional<NodeId> first = MajorityView.among(answers).flatMap(NodeObservation::id);
-        // a lone owner always sees a majority
+        // put nodes that know only themselves last, because a lone owner always sees a majority
         views.sort(
                 Comparator.comparing((NodeView view) -> view.topology().nodes().size() == 1)
                         .thenComparing(view -> !first.equals(Optional.of(view.observer()))));
@@ -55,7 +55,7 @@ public final class MemberViews {
         for (NodeView view : all) {
             if (view.isLoneOwner() && !ours.contains(view)) {
                 SlotSet own = view.topology().assignedSlots();
-                if (2 * own.and(copied(MergedView.of(ours))).size() < own.size()) {
+                if (2 * own.and(slotsWithCopy(MergedView.of(ours))).size() < own.size()) {
                     ours.add(view);
                 }
             }
@@ -63,7 +63,7 @@ public final class MemberViews {
         return List.copyOf(ours);
     }
 
-    private static SlotSet copied(ClusterTopology cluster) {
+    private static SlotSet slotsWithCopy(ClusterTopology cluster) {
         return cluster.owners().stream()
                 .filter(owner -> !owner.has(NodeFlag.NOADDR)
                         || cluster.replicasOf(owner.id()).stream().anyMatch(ClusterNode::isUsable))
@@ -101,6 +101,7 @@ public final class MemberViews {
                 .toList();
     }
 
+    /** Returns the first view and all views that share a node with it, directly or through other views. */
     private static List<NodeView> connected(List<NodeView> views) {
         List<NodeView> ours = new ArrayList<>();
         Set<NodeId> members = new LinkedHashSet<>();
@@ -193,12 +194,12 @@ public final class MemberViews {
             }
             List<NodeView> views = new ArrayList<>();
             for (NodeObservation answer : answers) {
-                answer.id().ifPresent(id -> views.add(new NodeView(id, judged(answer.view(), alive))));
+                answer.id().ifPresent(id -> views.add(new NodeView(id, withFailFlags(answer.view(), alive))));
             }
             return views;
         }
 
-        private static ClusterTopology judged(ClusterTopology view, Set<NodeId> alive) {
+        private static ClusterTopology withFailFlags(ClusterTopology view, Set<NodeId> alive) {
             return view.with(view.nodes().stream()
                     .map(node -> alive.contains(node.id()) ? node : node.with(NodeFlag.FAIL, true))
                     .toList());

@@ -38,7 +38,7 @@ public final class NodeReader {
     private final WantedReplicas wanted;
     private final KnownNodeLines lines = new KnownNodeLines();
     /** The commands that this program had sent to each node at its last poll. */
-    private final Map<NodeAddress, OwnCommands> own = new ConcurrentHashMap<>();
+    private final Map<NodeAddress, OwnCommands> ownCommandsAtLastPoll = new ConcurrentHashMap<>();
 
     /** Address lookups and error reporting, provided by the caller. */
     public interface Context {
@@ -115,32 +115,34 @@ public final class NodeReader {
     private CompletionStage<Optional<NodeObservation>> observation(
             NodeAddress address, NodeReply nodes, NodeReply cluster, NodeReply info, Optional<NodeObservation> before) {
         boolean unreachable = Stream.of(nodes, cluster, info).anyMatch(reply -> !reply.answered());
-        boolean useless = !(info instanceof NodeReply.Text) && !isDenied(info);
-        if (unreachable || useless) {
+        boolean hasUnusableInfo = !(info instanceof NodeReply.Text) && !isDenied(info);
+        if (unreachable || hasUnusableInfo) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         // the extra query's reply is used in the next poll, so skip it in the first
         InfoReply figures = before.isEmpty() ? InfoReply.of(info) : wanted.addTo(InfoReply.of(info), address);
         if (nodes instanceof NodeReply.Text text) {
             ClusterTopology view = lines.parse(text.utf8());
-            return CompletableFuture.completedFuture(Optional.of(member(address, view, cluster, figures, before)));
+            return CompletableFuture.completedFuture(
+                    Optional.of(observeClusterNode(address, view, cluster, figures, before)));
         }
-        // some managed services block CLUSTER, and so do some operators. A Sentinel lacks it too, but has no such field
+        // if CLUSTER is unknown, trust cluster_enabled in INFO: some managed services and operators block CLUSTER.
+        // A Sentinel lacks the command too, but has no such field
         boolean isBlocked =
                 nodes.isUnknownCommand() && figures.number("cluster_enabled").orElse(1) == 0;
         if (isBlocked
                 || nodes instanceof NodeReply.Error failure && failure.message().contains(CLUSTER_DISABLED)) {
-            return CompletableFuture.completedFuture(Optional.of(server(address, figures, before)));
+            return CompletableFuture.completedFuture(Optional.of(observeServer(address, figures, before)));
         }
         if (!isDenied(nodes)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return new RestrictedView(gateway, address)
                 .read()
-                .thenApply(view -> view.map(known -> member(address, known, cluster, figures, before)));
+                .thenApply(view -> view.map(known -> observeClusterNode(address, known, cluster, figures, before)));
     }
 
-    private NodeObservation member(
+    private NodeObservation observeClusterNode(
             NodeAddress address,
             ClusterTopology view,
             NodeReply cluster,
@@ -153,14 +155,14 @@ public final class NodeReader {
         return new NodeObservation(
                 address,
                 now,
-                located(view, address),
+                withOwnAddress(view, address),
                 info,
                 state,
                 opsPerSecond(address, info, now, before, QUESTIONS.size()));
     }
 
     /** Fills in the address of a node that has never met another and so does not know its own. It must be an IP address, as CLUSTER MEET accepts no names. */
-    private ClusterTopology located(ClusterTopology view, NodeAddress address) {
+    private ClusterTopology withOwnAddress(ClusterTopology view, NodeAddress address) {
         if (view.nodes().size() != 1 || !view.nodes().get(0).address().host().isEmpty()) {
             return view;
         }
@@ -170,7 +172,7 @@ public final class NodeReader {
                 new NodeAddress(host, alone.address().port(), alone.address().busPort()))));
     }
 
-    private NodeObservation server(NodeAddress address, InfoReply figures, Optional<NodeObservation> before) {
+    private NodeObservation observeServer(NodeAddress address, InfoReply figures, Optional<NodeObservation> before) {
         NodeInfo info = NodeInfo.of(figures);
         ReplicationView view = new ReplicationView(context.announced(address), info, figures);
         long now = nowMicros.getAsLong();
@@ -196,7 +198,7 @@ public final class NodeReader {
     private double opsPerSecond(
             NodeAddress address, NodeInfo info, long now, Optional<NodeObservation> before, int asked) {
         OwnCommands ours = gateway.ownCommands(address);
-        OwnCommands earlier = Objects.requireNonNullElse(own.put(address, ours), ours);
+        OwnCommands earlier = Objects.requireNonNullElse(ownCommandsAtLastPoll.put(address, ours), ours);
         if (before.isEmpty() || now <= before.get().timeMicros()) {
             return info.master() ? info.opsPerSecond() : Double.NaN;
         }

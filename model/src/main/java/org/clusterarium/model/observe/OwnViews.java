@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnViews {
     private final Map<NodeId, CachedView> cached = new HashMap<>();
-    private final Map<ClusterNode, ClusterNode> known = new HashMap<>();
+    private final Map<ClusterNode, ClusterNode> nodePool = new HashMap<>();
     /** The view of the previously processed node; the next node's is usually equal. */
     private ClusterTopology latest = ClusterTopology.EMPTY;
 
@@ -44,7 +44,7 @@ public final class OwnViews {
             }
         });
         cached.keySet().retainAll(views.keySet());
-        if (known.size() > 100 + 10 * views.size()) {
+        if (nodePool.size() > 100 + 10 * views.size()) {
             rebuildNodePool();
         }
         return views;
@@ -52,8 +52,8 @@ public final class OwnViews {
 
     /** Rebuilds the pool of shared nodes, dropping those that no view contains any more. */
     private void rebuildNodePool() {
-        known.clear();
-        cached.values().forEach(one -> one.view().nodes().forEach(node -> known.putIfAbsent(node, node)));
+        nodePool.clear();
+        cached.values().forEach(one -> one.view().nodes().forEach(node -> nodePool.putIfAbsent(node, node)));
     }
 
     private ClusterTopology view(NodeId observer, ClusterTopology reported) {
@@ -64,7 +64,7 @@ public final class OwnViews {
         List<ClusterNode> nodes = reported.nodes().stream()
                 .map(ClusterNode::withoutTimes)
                 .map(node -> node.has(NodeFlag.MYSELF) ? node.with(NodeFlag.MYSELF, false) : node)
-                .map(node -> known.computeIfAbsent(node, itself -> itself))
+                .map(node -> nodePool.computeIfAbsent(node, itself -> itself))
                 .toList();
         if (old != null && has(old.view(), nodes)) {
             latest = old.view();

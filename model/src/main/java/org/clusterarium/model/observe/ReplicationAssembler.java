@@ -22,7 +22,9 @@ public final class ReplicationAssembler {
     private static final int MAX_REMEMBERED = 1_000;
 
     private final Map<NodeId, ClusterNode> remembered = new LinkedHashMap<>();
+    /** Maps the id of each further address of a server to its canonical id. */
     private final Map<NodeId, NodeId> aliases = new LinkedHashMap<>();
+
     private boolean hasAssembled;
 
     public ReplicationAssembler() {
@@ -35,9 +37,8 @@ public final class ReplicationAssembler {
     }
 
     /**
-     * Gives every server of a lab the view of all of them. Servers that it has removed are left out: they would count as dead. So is an empty server that it
-     * has started later and that has
-     * joined nothing yet: it would count as a second master.
+     * Gives every server of a lab the view of all of them. Leaves out removed servers, which would count as dead.
+     * Also leaves out a new, empty server that has joined nothing yet, which would count as a second master.
      */
     public List<NodeObservation> assemble(List<NodeObservation> answers, List<NodeAddress> removed) {
         List<NodeObservation> members = answers.stream()

@@ -52,7 +52,7 @@ public final class SnapshotAssembler {
             Surroundings around,
             long timeMicros,
             OwnViews views) {
-        // a poller keeps the last answer of a paused node until its next question times out
+        // drop the answers of paused nodes: a poller keeps the last one until its next request times out
         List<NodeObservation> running = answered.stream()
                 .filter(observation -> !isPaused(observation, around))
                 .toList();
@@ -95,11 +95,11 @@ public final class SnapshotAssembler {
         best.get().view().nodes().stream()
                 .filter(node -> !node.has(NodeFlag.HANDSHAKE) && !node.has(NodeFlag.NOADDR))
                 .forEach(node -> nodes.put(node.id(), node));
-        // only a node itself knows which of its slots are open; its own view may lack its address
+        // take only the open slots from a node's own view: no other node knows them, but it may lack its address
         byId.forEach((id, observation) -> observation
                 .self()
                 .ifPresent(self -> nodes.merge(id, self, (believed, own) -> believed.withOpenSlots(own.openSlots()))));
-        // a node that the members do not list was removed, though its process may still run
+        // keep earlier lab nodes only if the best view has no peers; otherwise an unlisted node was removed
         boolean knowsOthers = best.get().view().nodes().size() > 1;
         previous.nodes().stream()
                 .filter(node -> !knowsOthers && around.processes().containsKey(node.id()))
@@ -187,7 +187,7 @@ public final class SnapshotAssembler {
                         nodes.containsKey(node.id()) && nodes.get(node.id()).reachable())
                 .map(ClusterNode::slots)
                 .reduce(SlotSet.EMPTY, SlotSet::plus);
-        // a master without slots refuses no client: one that has just joined says fail for some seconds
+        // ignore masters without slots: they refuse no client, and a new one reports fail for some seconds
         Set<NodeId> idle =
                 topology.nodes().stream().noneMatch(node -> !node.slots().isEmpty())
                         ? Set.of()
@@ -195,7 +195,7 @@ public final class SnapshotAssembler {
                                 .filter(master -> master.slots().isEmpty())
                                 .map(ClusterNode::id)
                                 .collect(Collectors.toSet());
-        // a side without a majority says fail, even if the others still serve slots
+        // prefer the majority side of a partition: the minority reports fail even while the others serve slots
         List<NodeObservation> majority = recent.stream()
                 .filter(observation -> observation.view().hasMajority())
                 .toList();
@@ -211,7 +211,7 @@ public final class SnapshotAssembler {
         return new ClusterHealth(ok, covered, epoch);
     }
 
-    /** A node that is cut off suspects all others, which still serve their clients. So the suspicion of a few proves nothing. */
+    /** Whether at least half of the recent answers suspect the node. A few prove nothing, because a node that is cut off suspects all others. */
     private static boolean isSuspectedByMost(ClusterNode node, List<NodeObservation> recent) {
         if (!node.has(NodeFlag.PFAIL)) {
             return false;
@@ -247,7 +247,7 @@ public final class SnapshotAssembler {
             byHost.forEach((host, nodes) -> {
                 HostStatus now = status(
                         host, nodes, Optional.ofNullable(names.get(host)), around, since(host, before, timeMicros));
-                // thousands of snapshots are kept, and hosts seldom change
+                // reuse an equal earlier status to save memory: thousands of snapshots are kept
                 statuses.add(before.stream().filter(now::equals).findFirst().orElse(now));
             });
             return statuses;

@@ -56,10 +56,10 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
         for (NodeId node : silent) {
             Optional<ClusterNode> dead = merged.node(node).filter(known -> known.has(NodeFlag.FAIL));
             if (dead.isEmpty()) {
-                // it may refuse a newcomer that all others accept
+                // wait for a silent node that is not flagged FAIL: it may refuse a newcomer that all others accept
                 return waiting(Reason.of(PlanObstacle.UNREACHABLE, node), List.of());
             }
-            if (!lost(views, node).isEmpty()) {
+            if (!unclaimedSlotsOf(views, node).isEmpty()) {
                 boolean hasUsableReplica = merged.replicasOf(node).stream().anyMatch(ClusterNode::isUsable);
                 return new Agreement(
                         Optional.of(Reason.of(PlanObstacle.OWNER_DEAD, node)), !hasUsableReplica, List.of());
@@ -96,7 +96,7 @@ public record Agreement(Optional<Reason> missing, boolean isHopeless, List<Membe
     }
 
     /** Returns the slots that other nodes attribute to this node, and that no answering node claims. */
-    private static SlotSet lost(List<NodeView> views, NodeId node) {
+    private static SlotSet unclaimedSlotsOf(List<NodeView> views, NodeId node) {
         SlotSet believed = SlotSet.EMPTY;
         SlotSet claimed = SlotSet.EMPTY;
         for (NodeView view : views) {

@@ -269,14 +269,14 @@ public final class OperationState {
             return taken.isEmpty();
         }
         SlotMove move = step.move().orElseThrow();
-        return involved(taken, move.source()) < concurrency.perSource()
-                && involved(taken, move.target()) < concurrency.perTarget()
+        return countMovesOf(taken, move.source()) < concurrency.perSource()
+                && countMovesOf(taken, move.target()) < concurrency.perTarget()
                 && moves(taken)
                         .noneMatch(other -> other.target().equals(move.source())
                                 || other.source().equals(move.target()));
     }
 
-    private static long involved(List<OperationStep> steps, NodeId node) {
+    private static long countMovesOf(List<OperationStep> steps, NodeId node) {
         return moves(steps)
                 .filter(move -> move.source().equals(node) || move.target().equals(node))
                 .count();

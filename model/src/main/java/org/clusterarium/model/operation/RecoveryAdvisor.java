@@ -42,13 +42,19 @@ public final class RecoveryAdvisor {
     private final ClusterTopology now;
     private final Map<NodeId, ClusterTopology> views = new TreeMap<>();
     private final List<StepAdvice> advice = new ArrayList<>();
+
+    /** Steps that clean up half-done work before a rollback begins. */
     private final List<PlanStep> toComplete = new ArrayList<>();
+
     private final List<PlanStep> done = new ArrayList<>();
+
+    /** What the interruption has left half done in the cluster. */
     private final List<Reason> left = new ArrayList<>();
+
     /** Completed moves whose target shard has no live node. */
     private final List<PlanStep> stranded = new ArrayList<>();
 
-    private SlotSet movedOn = SlotSet.EMPTY;
+    private SlotSet movedByLaterSteps = SlotSet.EMPTY;
 
     private RecoveryAdvisor(OperationState state, List<NodeView> views) {
         this.state = state;
@@ -93,17 +99,17 @@ public final class RecoveryAdvisor {
         }
         List.of(advice, toComplete, done, left, stranded).forEach(Collections::reverse);
         UndoPlanner.Undo undo = UndoPlanner.undo(operation.plan(), operation.before(), done);
-        RollbackSteps back = new RollbackSteps(undo.plan(), toComplete, known(), now);
+        RollbackSteps back = new RollbackSteps(undo.plan(), toComplete, knownMembers(), now);
         List<PlanStep> irreversible = new ArrayList<>(undo.irreversible());
         irreversible.addAll(stranded);
         irreversible.addAll(back.impossible);
         Plan rollBack = new Plan(
                 PlanKind.UNDO, DeploymentIdentity.of(now), operation.plan().nodes(), back.steps);
-        return new Recovery(revised(), rollBack, irreversible, left);
+        return new Recovery(revisedAdvice(), rollBack, irreversible, left);
     }
 
     /** Returns the cluster before the operation, plus the nodes that it has added and minus those that it has removed. */
-    private ClusterTopology known() {
+    private ClusterTopology knownMembers() {
         Set<NodeId> met = new TreeSet<>();
         List<PlanStep> steps = new ArrayList<>();
         for (OperationStep step : state.steps(StepStatus.DONE)) {
@@ -123,9 +129,9 @@ public final class RecoveryAdvisor {
     }
 
     /** Revises the advice in step order: a step may depend on earlier steps, or find a different cluster than it was planned for. */
-    private List<StepAdvice> revised() {
+    private List<StepAdvice> revisedAdvice() {
         ClusterTopology then = withServersHandedOver();
-        ClusterTopology known = known();
+        ClusterTopology known = knownMembers();
         List<StepAdvice> revised = new ArrayList<>();
         for (StepAdvice one : advice) {
             StepAdvice next = one.isOpen() && one.step().move().isEmpty()
@@ -164,17 +170,17 @@ public final class RecoveryAdvisor {
     private void adviseMove(OperationStep step, SlotMove move) {
         StepStatus status = state.status(step.number());
         if (status != StepStatus.DONE && state.awaitsEarlier(step)) {
-            // where its slots are now says nothing about where they are when its turn comes
+            // keep the step as planned: earlier steps may still move its slots
             add(step, StepAdvice.Verdict.TO_DO, step.step());
             return;
         }
-        SlotSet lastMoved = move.slots().minus(movedOn);
+        SlotSet lastMoved = move.slots().minus(movedByLaterSteps);
         if (lastMoved.isEmpty()) {
             add(step, StepAdvice.Verdict.ALREADY_DONE, step.step());
             return;
         }
         Optional<ClusterNode> source = currentHolder(move.source());
-        Optional<ClusterNode> target = successor(move.target()).or(() -> awaited(step, move.target()));
+        Optional<ClusterNode> target = successor(move.target()).or(() -> futureMaster(step, move.target()));
         if (target.isEmpty()) {
             adviseWithoutTarget(step, move, lastMoved, source);
         } else if (source.isEmpty() || source.get().id().equals(target.get().id())) {
@@ -189,14 +195,14 @@ public final class RecoveryAdvisor {
         NodeId to = target.id();
         SlotProgress progress = SlotProgress.of(move, source, target, now);
         SlotSet arrived = progress.moved().plus(progress.open());
-        movedOn = movedOn.plus(arrived);
+        movedByLaterSteps = movedByLaterSteps.plus(arrived);
         SlotSet returning =
                 hasRefusedKeys(step) ? progress.open().and(source.slots()).and(source.markedSlots()) : SlotSet.EMPTY;
         SlotSet arriving = progress.open().minus(returning);
-        noteArrived(arrived.minus(returning), move.target(), from, to);
+        recordArrived(arrived.minus(returning), move.target(), from, to);
         if (!returning.isEmpty()) {
-            // the list is reversed later, so the source closes first: until then it answers ASK to every key that comes
-            // back
+            // Close the slots at the source first (the list is reversed later).
+            // Until then, the source answers ASK to every key that comes back.
             toComplete.add(new PlanStep.MoveKeys(to, from, returning));
             toComplete.add(new PlanStep.CloseSlots(from, returning));
         }
@@ -228,7 +234,7 @@ public final class RecoveryAdvisor {
         }
     }
 
-    /** Whether a server has refused keys. Then what is half moved cannot be completed before it goes back. */
+    /** Whether a server has refused keys. A rollback must then bring the moved keys back, because it cannot complete the move first. */
     private boolean hasRefusedKeys(OperationStep step) {
         return state.reason(step.number())
                 .filter(reason -> switch (Remedy.of(reason)) {
@@ -245,8 +251,8 @@ public final class RecoveryAdvisor {
     private void adviseWithoutSource(OperationStep step, SlotMove move, SlotSet slots, ClusterNode target) {
         SlotSet arrived = slots.and(target.slots());
         SlotSet missing = slots.minus(arrived);
-        movedOn = movedOn.plus(arrived);
-        noteArrived(arrived, move.target(), move.source(), target.id());
+        movedByLaterSteps = movedByLaterSteps.plus(arrived);
+        recordArrived(arrived, move.target(), move.source(), target.id());
         SlotSet taken = missing.and(ownedByOthers(move.source(), target.id()));
         SlotSet inDoubt = missing.minus(taken).and(target.markedSlots());
         if (!inDoubt.isEmpty()) {
@@ -289,7 +295,7 @@ public final class RecoveryAdvisor {
     }
 
     /** Returns the target as it will be once earlier, unfinished steps have made it a master of this cluster. */
-    private Optional<ClusterNode> awaited(OperationStep step, NodeId target) {
+    private Optional<ClusterNode> futureMaster(OperationStep step, NodeId target) {
         List<PlanStep> before = operation.steps().subList(0, step.number()).stream()
                 .filter(earlier -> state.status(earlier.number()) != StepStatus.DONE)
                 .map(OperationStep::step)
@@ -301,19 +307,19 @@ public final class RecoveryAdvisor {
     }
 
     /** Records moved slots for the rollback, which returns each slot to its owner before the first step. */
-    private void noteArrived(SlotSet arrived, NodeId target, NodeId from, NodeId to) {
+    private void recordArrived(SlotSet arrived, NodeId target, NodeId from, NodeId to) {
         SlotSet away = arrived.minus(operation.before().slotsOf(target));
         for (ClusterNode owner : operation.before().masters()) {
             SlotSet own = away.and(owner.slots());
             if (!own.isEmpty()) {
                 away = away.minus(own);
-                noteMoved(currentHolder(owner.id()).map(ClusterNode::id).orElse(from), to, own);
+                recordMoved(currentHolder(owner.id()).map(ClusterNode::id).orElse(from), to, own);
             }
         }
-        noteMoved(from, to, away);
+        recordMoved(from, to, away);
     }
 
-    private void noteMoved(NodeId home, NodeId to, SlotSet slots) {
+    private void recordMoved(NodeId home, NodeId to, SlotSet slots) {
         if (!slots.isEmpty() && !home.equals(to)) {
             done.add(new PlanStep.MoveSlots(new SlotMove(home, to, slots)));
         }
@@ -365,7 +371,7 @@ public final class RecoveryAdvisor {
      * changes itself.
      */
     private boolean hasHappened(OperationStep step) {
-        return state.status(step.number()) == StepStatus.DONE || !isYetToCome(step) && isDone(step.step());
+        return state.status(step.number()) == StepStatus.DONE || !isYetToCome(step) && clusterShowsDone(step.step());
     }
 
     private boolean isYetToCome(OperationStep step) {
@@ -374,8 +380,8 @@ public final class RecoveryAdvisor {
                         .anyMatch(earlier -> state.status(earlier.number()) != StepStatus.DONE);
     }
 
-    /** Whether the cluster shows that it is done; what it cannot show is done again, which does no harm. */
-    private boolean isDone(PlanStep step) {
+    /** Whether the cluster shows that the step is done. False for steps that the cluster cannot show: repeating them does no harm. */
+    private boolean clusterShowsDone(PlanStep step) {
         return switch (step) {
             case PlanStep.AddSlots(var node, var slots) ->
                 now.slotsOf(node).and(slots).equals(slots);

@@ -28,7 +28,9 @@ final class RollbackSteps {
     /** The steps for which no node is left. */
     final List<PlanStep> impossible = new ArrayList<>();
 
-    private final Set<NodeId> revived = new TreeSet<>();
+    private final Set<NodeId> restoredMasters = new TreeSet<>();
+
+    /** The cluster as it will be after the steps that were added so far. */
     private ClusterTopology then;
 
     /**
@@ -82,7 +84,7 @@ final class RollbackSteps {
             impossible.add(moved);
             return;
         }
-        if (home.get().slots().isEmpty() && !revived.contains(move.target()) && mayBeReplica(move.target())) {
+        if (home.get().slots().isEmpty() && !restoredMasters.contains(move.target()) && mayBeReplica(move.target())) {
             restoreAsMaster(move.target(), move.source());
         }
         add(moved);
@@ -97,7 +99,7 @@ final class RollbackSteps {
 
     private void restoreAsMaster(NodeId node, NodeId other) {
         int members = then.memberCount();
-        revived.add(node);
+        restoredMasters.add(node);
         steps.add(new PlanStep.Reset(node, false));
         steps.add(new PlanStep.Meet(node, other));
         steps.add(new PlanStep.AwaitAgreement(members));
@@ -108,14 +110,14 @@ final class RollbackSteps {
 
     /** Reattaches the replicas of restored masters. When a master loses its last slot, its replicas follow the new owner. */
     private void reattachReplicas() {
-        for (NodeId master : revived) {
+        for (NodeId master : restoredMasters) {
             for (ClusterNode replica : before.replicasOf(master)) {
-                boolean isAway = then.node(replica.id())
+                boolean followsOtherMaster = then.node(replica.id())
                         .filter(one -> one.isUsable() && one.isReplica())
                         .flatMap(ClusterNode::masterId)
                         .filter(followed -> !followed.equals(master))
                         .isPresent();
-                if (isAway) {
+                if (followsOtherMaster) {
                     add(new PlanStep.Replicate(replica.id(), master));
                     add(new PlanStep.AwaitReplica(replica.id(), master));
                 }

@@ -49,26 +49,26 @@ public final class SettingTrial {
         Set<WriteObstacle> obstacles = new TreeSet<>(NodeInfo.parse(now.exact()).obstacles());
         obstacles.removeAll(NodeInfo.parse(before.exact()).obstacles());
         obstacles.removeAll(NOT_FROM_OPTIONS);
-        if (rise(now, "evicted_keys") > 0 && !wasFull()) {
-            return Optional.of(Reason.of(PlanObstacle.TRIAL_EVICTS, rise(now, "evicted_keys")));
+        if (increaseOf(now, "evicted_keys") > 0 && !wasFull()) {
+            return Optional.of(Reason.of(PlanObstacle.TRIAL_EVICTS, increaseOf(now, "evicted_keys")));
         } else if (obstacles.contains(WriteObstacle.CONNECTIONS)) {
             return Optional.of(Reason.of(PlanObstacle.TRIAL_NO_CONNECTIONS));
         } else if (!obstacles.isEmpty() || tookWrites && !takesWrites(replies)) {
             return Optional.of(Reason.of(PlanObstacle.TRIAL_NO_WRITES));
         }
-        return rise(now, "connected_slaves") < 0
+        return increaseOf(now, "connected_slaves") < 0
                 ? Optional.of(Reason.of(PlanObstacle.TRIAL_LOSES_REPLICA))
                 : Optional.empty();
     }
 
     private static boolean takesWrites(List<NodeReply> replies) {
         NodeInfo info = NodeInfo.of(InfoReply.of(replies.getLast()));
-        long wanted = replies.get(1).items().stream()
+        long minReplicas = replies.get(1).items().stream()
                 .skip(1)
                 .findFirst()
                 .map(value -> ConfigValue.bytes(value.exact()).orElse(0))
                 .orElse(0L);
-        boolean lacksReplicas = info.master() && ServerState.of(info, false).lacksReplicas(wanted);
+        boolean lacksReplicas = info.master() && ServerState.of(info, false).lacksReplicas(minReplicas);
         return replies.getFirst().isOk() && !lacksReplicas;
     }
 
@@ -78,7 +78,7 @@ public final class SettingTrial {
         return info.master() && NodeInfo.isNearlyFull(info.usedMemoryBytes(), info.maxMemoryBytes());
     }
 
-    private long rise(NodeReply now, String field) {
+    private long increaseOf(NodeReply now, String field) {
         return number(now, field) - number(before, field);
     }
 

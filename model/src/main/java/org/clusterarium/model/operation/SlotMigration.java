@@ -103,14 +103,17 @@ public final class SlotMigration {
     private int notifiedOthers;
     private int attempt;
     private int movedKeys;
+
+    /** Whether the target may hold copies that this move has sent before. MIGRATE then uses REPLACE. */
     private boolean mayHaveCopies;
+
     private final boolean mayRelay;
     private List<byte[]> listed = List.of();
     /** Number of databases whose key list has arrived in this round. {@code firstError} keeps the first reply that was not a list. */
-    private int lists;
+    private int receivedLists;
 
     private Optional<NodeReply> firstError = Optional.empty();
-    private int batch;
+    private int batchKeyCount;
     private final StuckKeysDetector stuckKeys = new StuckKeysDetector();
     private @Nullable Reason failure;
 
@@ -173,14 +176,14 @@ public final class SlotMigration {
         }
         return switch (phase) {
             case OPEN_TARGET -> to(target, setSlot("IMPORTING", source));
-            // a source accepts this for as long as it takes itself for the owner
+            // AWAIT_BUS repeats this as a poll: the source accepts it only while it considers itself the owner
             case OPEN_SOURCE, AWAIT_BUS -> to(source, setSlot("MIGRATING", target));
             case LIST ->
                 IntStream.range(0, options.databases())
                         .mapToObj(one -> listKeys(source, one, maxKeys))
                         .toList();
             case MIGRATE -> List.of(migrateBatch(size));
-            // after a timeout: if the target hangs, no further MIGRATE shall wait for it
+            // after a timeout, check that the target answers: otherwise the next MIGRATE would wait for it again
             case CHECK_TARGET -> to(target, NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", Integer.toString(slot)));
             case TELL_TARGET ->
                 quietly
@@ -199,8 +202,8 @@ public final class SlotMigration {
             case LIST_IN_THE_WAY -> List.of(listKeys(target, database, movedKeys + maxKeys));
             case LIST_FEW -> List.of(listKeys(source, 0, SlotRelay.MAX_KEYS + 1));
             case RELAY -> List.of(new Request(slot, source, List.of(), 0, listed, attempt));
-            // A relay without a reply may still be queued at the source until the source has answered twice. The answer
-            // is ASK if the slot was released.
+            // After a relay without a reply, ask the source twice: until then the relay may still be queued there.
+            // The source answers ASK if it has released the slot.
             case PROBE, PROBE_AGAIN -> to(source, NodeCommand.ofKey("EXISTS", listed.getFirst()));
             case LIST_COPIES -> List.of(listKeys(target, 0, SlotRelay.MAX_KEYS));
             case DROP_COPIES -> to(target, SlotRelay.drop(listed).toArray(NodeCommand[]::new));
@@ -213,7 +216,7 @@ public final class SlotMigration {
     }
 
     private Request listKeys(NodeId node, int from, int maxKeys) {
-        return in(
+        return inDatabase(
                 from,
                 node,
                 NodeCommand.of("CLUSTER", "GETKEYSINSLOT", Integer.toString(slot), Integer.toString(maxKeys)),
@@ -221,10 +224,11 @@ public final class SlotMigration {
     }
 
     private Request migrateBatch(BatchSize size) {
-        batch = options.bigKeys().together(listed, size.share(listed.size()));
-        List<byte[]> keys = listed.subList(0, batch);
+        batchKeyCount = options.bigKeys().together(listed, size.share(listed.size()));
+        List<byte[]> keys = listed.subList(0, batchKeyCount);
         List<String> how = isReplacing() ? List.of("REPLACE") : List.of();
-        return in(database, source, migrate.of(keys, database, options.bigKeys().timeoutMillis(keys, size), how), keys);
+        return inDatabase(
+                database, source, migrate.of(keys, database, options.bigKeys().timeoutMillis(keys, size), how), keys);
     }
 
     private boolean isReplacing() {
@@ -236,7 +240,7 @@ public final class SlotMigration {
     }
 
     /** Builds a request for one database. It selects database 0 again afterwards, because connections are shared. */
-    private Request in(int number, NodeId node, NodeCommand command, List<byte[]> keys) {
+    private Request inDatabase(int number, NodeId node, NodeCommand command, List<byte[]> keys) {
         List<NodeCommand> commands = number == 0
                 ? List.of(command)
                 : List.of(NodeCommand.of("SELECT", Integer.toString(number)), command, NodeCommand.of("SELECT", "0"));
@@ -254,19 +258,19 @@ public final class SlotMigration {
                 ? new NodeReply.Error("CLUSTER GETKEYSINSLOT answered with something else than a list")
                 : reply;
         if (phase != Phase.LIST) {
-            settle(answer);
+            handleReply(answer);
             return;
         }
-        gather(answer);
-        if (lists == options.databases()) {
-            lists = 0;
-            settle(firstError.orElse(answer));
+        collectKeyList(answer);
+        if (receivedLists == options.databases()) {
+            receivedLists = 0;
+            handleReply(firstError.orElse(answer));
         }
     }
 
     /** Collects one database's key list. The keys of the first non-empty database move next. */
-    private void gather(NodeReply answer) {
-        if (lists == 0) {
+    private void collectKeyList(NodeReply answer) {
+        if (receivedLists == 0) {
             listed = List.of();
             firstError = Optional.empty();
         }
@@ -274,15 +278,16 @@ public final class SlotMigration {
             firstError = firstError.or(() -> Optional.of(answer));
         } else if (listed.isEmpty()) {
             listed = answer.texts();
-            database = lists;
+            database = receivedLists;
         }
-        lists++;
+        receivedLists++;
     }
 
-    private void settle(NodeReply answer) {
+    private void handleReply(NodeReply answer) {
         Outcome outcome = Outcome.of(answer);
         // a source that has lost its last slot may already be a replica, which needs no SETSLOT
-        boolean isEmptied = phase == Phase.TELL_SOURCE && answer.complaint().contains("SETSLOT only with");
+        boolean isSourceReplica =
+                phase == Phase.TELL_SOURCE && answer.complaint().contains("SETSLOT only with");
         if (phase == Phase.LIST_LEFT || phase == Phase.LIST_IN_THE_WAY) {
             nameForeignKey(answer.texts());
         } else if (phase == Phase.AWAIT_BUS) {
@@ -290,7 +295,10 @@ public final class SlotMigration {
         } else if (phase == Phase.TELL_OTHERS) {
             notifiedOthers++;
             phase = notifiedOthers == others.size() ? Phase.DONE : phase;
-        } else if (outcome == Outcome.OK || outcome == Outcome.DECLINED || outcome == Outcome.RELEASED || isEmptied) {
+        } else if (outcome == Outcome.OK
+                || outcome == Outcome.DECLINED
+                || outcome == Outcome.RELEASED
+                || isSourceReplica) {
             // listing keys does not reset the attempts: the batch that follows may fail every time
             attempt = phase == Phase.LIST || phase == Phase.CHECK_TARGET ? attempt : 0;
             proceed(answer, outcome);
@@ -319,9 +327,9 @@ public final class SlotMigration {
                 boolean isFew = !listed.isEmpty() && listed.size() <= SlotRelay.MAX_KEYS;
                 phase = isFew && options.bigKeys().hasNoBigKey(listed) ? Phase.RELAY : Phase.OPEN_SOURCE;
             }
-            case RELAY -> relayed(outcome, Phase.OPEN_SOURCE);
+            case RELAY -> finishRelay(outcome, Phase.OPEN_SOURCE);
             case PROBE -> phase = Phase.PROBE_AGAIN;
-            case PROBE_AGAIN -> relayed(outcome, Phase.LIST_COPIES);
+            case PROBE_AGAIN -> finishRelay(outcome, Phase.LIST_COPIES);
             case LIST_COPIES -> {
                 listed = answer.texts();
                 phase = listed.isEmpty() ? Phase.OPEN_SOURCE : Phase.DROP_COPIES;
@@ -334,11 +342,11 @@ public final class SlotMigration {
             case CHECK_TARGET -> phase = Phase.LIST;
             case LIST -> phase = listed.isEmpty() ? Phase.TELL_TARGET : Phase.MIGRATE;
             case MIGRATE -> {
-                movedKeys += batch;
-                if (batch == listed.size()) {
+                movedKeys += batchKeyCount;
+                if (batchKeyCount == listed.size()) {
                     listAgain(Phase.LIST, source);
                 }
-                listed = listed.subList(batch, listed.size());
+                listed = listed.subList(batchKeyCount, listed.size());
             }
             case TELL_TARGET -> phase = isLeftToBus ? Phase.AWAIT_BUS : Phase.TELL_SOURCE;
             case TELL_SOURCE -> phase = others.isEmpty() || isLeftToBus ? Phase.DONE : Phase.TELL_OTHERS;
@@ -364,11 +372,11 @@ public final class SlotMigration {
     }
 
     /** @param otherwise comes next if the source has not released the slot */
-    private void relayed(Outcome outcome, Phase otherwise) {
-        boolean isEmpty = phase == Phase.RELAY && outcome == Outcome.OK;
-        isImporting = isEmpty || outcome == Outcome.RELEASED;
+    private void finishRelay(Outcome outcome, Phase otherwise) {
+        boolean hasMovedAllKeys = phase == Phase.RELAY && outcome == Outcome.OK;
+        isImporting = hasMovedAllKeys || outcome == Outcome.RELEASED;
         movedKeys += isImporting ? listed.size() : 0;
-        phase = isEmpty ? Phase.TELL_TARGET : isImporting ? Phase.LIST : otherwise;
+        phase = hasMovedAllKeys ? Phase.TELL_TARGET : isImporting ? Phase.LIST : otherwise;
     }
 
     /** Finds a key that both ends have and fails with its name, so that the user can inspect it. */
@@ -397,7 +405,7 @@ public final class SlotMigration {
             default -> Reason.of(PlanObstacle.MOVE_TOO_SLOW);
         };
         if (phase == Phase.MIGRATE) {
-            // unconfirmed keys may have arrived: those copies are ours, and older than the source's values
+            // use REPLACE from now on: unconfirmed keys may have arrived, and the source has the newer values
             mayHaveCopies |= outcome != Outcome.TRY_AGAIN;
             phase = outcome == Outcome.TIMED_OUT ? Phase.CHECK_TARGET : Phase.LIST;
         }

@@ -58,7 +58,7 @@ public final class SlotMigrationPipeline {
         if (!underWay.isEmpty()) {
             return List.of();
         }
-        admit();
+        openMoreSlots();
         List<Request> requests = new ArrayList<>();
         int assignments = 0;
         for (SlotMigration move : open.values()) {
@@ -84,13 +84,13 @@ public final class SlotMigrationPipeline {
     }
 
     /** Slots are opened only while no stop is wanted and nothing has failed. */
-    private void admit() {
+    private void openMoreSlots() {
         while (!waiting.isEmpty() && open.size() < window && !stopping && failures.isEmpty()) {
             int slot = waiting.keySet().iterator().next();
             SlotMigration move = waiting.remove(slot);
             if (move != null) {
                 open.put(slot, move);
-                settle(move);
+                removeIfFinished(move);
             }
         }
     }
@@ -105,10 +105,10 @@ public final class SlotMigrationPipeline {
         int before = move.movedKeys();
         move.answered(answer);
         movedKeys += move.movedKeys() - before;
-        settle(move);
+        removeIfFinished(move);
     }
 
-    private void settle(SlotMigration move) {
+    private void removeIfFinished(SlotMigration move) {
         if (move.isDone()) {
             open.remove(move.slot());
             doneSlots++;

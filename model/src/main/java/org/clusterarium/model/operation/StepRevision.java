@@ -36,7 +36,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
         return new Reviser(step, plan, before, now, then).revise();
     }
 
-    private static StepRevision as(PlanStep step) {
+    private static StepRevision runAs(PlanStep step) {
         return new StepRevision(step, Optional.empty(), true);
     }
 
@@ -50,15 +50,15 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 case PlanStep.Failover failover -> failOver(failover);
                 case PlanStep.Forget forget -> forget(forget);
                 case PlanStep.Reset(var node, var hard) -> reset(node);
-                case PlanStep.AwaitAgreement wait -> as(new PlanStep.AwaitAgreement(then.memberCount()));
-                case PlanStep.HandOver(var host, var nodes) -> as(new PlanStep.HandOver(host, currentIds(nodes)));
+                case PlanStep.AwaitAgreement wait -> runAs(new PlanStep.AwaitAgreement(then.memberCount()));
+                case PlanStep.HandOver(var host, var nodes) -> runAs(new PlanStep.HandOver(host, currentIds(nodes)));
                 case PlanStep.AwaitReturn(var nodes) -> {
                     List<NodeId> known = currentIds(nodes);
-                    yield known.isEmpty() ? notNeeded() : as(new PlanStep.AwaitReturn(known));
+                    yield known.isEmpty() ? notNeeded() : runAs(new PlanStep.AwaitReturn(known));
                 }
                 case PlanStep.VerifyRestart(var version, var nodes) -> {
                     List<NodeId> known = currentIds(nodes);
-                    yield known.isEmpty() ? notNeeded() : as(new PlanStep.VerifyRestart(version, known));
+                    yield known.isEmpty() ? notNeeded() : runAs(new PlanStep.VerifyRestart(version, known));
                 }
                 case PlanStep.AddSlots(var node, var slots) -> {
                     SlotSet taken = slots.and(then.assignedSlots()).minus(then.slotsOf(node));
@@ -73,7 +73,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 case PlanStep.DeleteSlots(var node, var slots) -> ifReachable(node);
                 case PlanStep.Detach(var node, var master) -> ifReachable(node);
                 // unchanged: if a node is missing by now, the step itself reports that
-                default -> as(step);
+                default -> runAs(step);
             };
         }
 
@@ -104,7 +104,9 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
         private StepRevision reset(NodeId node) {
             SlotSet owned = then.slotsOf(node);
             boolean isThere = now.node(node).map(ClusterNode::isUsable).orElse(true);
-            return !isThere ? notNeeded() : owned.isEmpty() ? as(step) : blocked(PlanObstacle.OWNS_BY_NOW, node, owned);
+            return !isThere
+                    ? notNeeded()
+                    : owned.isEmpty() ? runAs(step) : blocked(PlanObstacle.OWNS_BY_NOW, node, owned);
         }
 
         /** Revises a meet. If the planned contact is gone, any other member will do. */
@@ -113,12 +115,12 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 return blocked(PlanObstacle.UNREACHABLE, meet.node());
             }
             if (!isDead(meet.other()) && !isGone(meet.other())) {
-                return as(meet);
+                return runAs(meet);
             }
             return then.nodes().stream()
                     .filter(node -> node.isUsable() && !node.id().equals(meet.node()))
                     .findFirst()
-                    .map(other -> as(new PlanStep.Meet(meet.node(), other.id())))
+                    .map(other -> runAs(new PlanStep.Meet(meet.node(), other.id())))
                     .orElseGet(() -> blocked(PlanObstacle.UNREACHABLE, meet.other()));
         }
 
@@ -134,7 +136,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             return Successor.of(replicate.master(), before, then)
                     .map(ClusterNode::id)
                     .filter(master -> !master.equals(node))
-                    .map(master -> as(new PlanStep.Replicate(node, master)))
+                    .map(master -> runAs(new PlanStep.Replicate(node, master)))
                     .orElseGet(() -> blocked(PlanObstacle.MASTER_GONE, replicate.master()));
         }
 
@@ -146,7 +148,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             }
             Optional<NodeId> master = then.node(node).flatMap(ClusterNode::masterId);
             return master.filter(followed -> !isDead(followed) && !isGone(followed))
-                    .map(followed -> as(new PlanStep.AwaitReplica(node, followed)))
+                    .map(followed -> runAs(new PlanStep.AwaitReplica(node, followed)))
                     .orElseGet(() -> blocked(PlanObstacle.REPLICA_GONE, node, wait.master()));
         }
 
@@ -162,7 +164,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             NodeId master = followed.get();
             if (!then.has(Capability.BUS)) {
                 return master.equals(failover.master())
-                        ? as(failover)
+                        ? runAs(failover)
                         : blocked(PlanObstacle.REPLICA_GONE, successor, master);
             }
             // a replica that now follows another shard would take over the wrong slots
@@ -176,7 +178,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
             FailoverMode mode = !isDead(master)
                     ? FailoverMode.ORDERLY
                     : failover.mode() == FailoverMode.ORDERLY ? FailoverMode.FORCE : failover.mode();
-            return as(new PlanStep.Failover(successor, master, mode));
+            return runAs(new PlanStep.Failover(successor, master, mode));
         }
 
         /** Revises a forget step: all current nodes must forget the node, and it must have no slots or usable replicas. */
@@ -202,16 +204,16 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                     .filter(other -> other.isUsable() && !other.id().equals(node))
                     .map(ClusterNode::id)
                     .toList();
-            return others.isEmpty() ? blocked(PlanObstacle.NO_OTHER_NODE) : as(new PlanStep.Forget(node, others));
+            return others.isEmpty() ? blocked(PlanObstacle.NO_OTHER_NODE) : runAs(new PlanStep.Forget(node, others));
         }
 
         /** Revises a save step. If its node is gone, the shard's current master saves the data. */
         private StepRevision saveData(PlanStep.SaveData save) {
             if (!isDead(save.node()) && !isGone(save.node())) {
-                return as(save);
+                return runAs(save);
             }
             return Successor.of(save.master(), before, then)
-                    .map(master -> as(new PlanStep.SaveData(master.id(), master.id())))
+                    .map(master -> runAs(new PlanStep.SaveData(master.id(), master.id())))
                     .orElseGet(() -> blocked(PlanObstacle.HEIR_MISSING, save.master()));
         }
 
@@ -221,13 +223,13 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                     .filter(node -> isDead(node) || isGone(node))
                     .findFirst()
                     .map(node -> blocked(PlanObstacle.UNREACHABLE, node))
-                    .orElseGet(() -> as(step));
+                    .orElseGet(() -> runAs(step));
         }
 
         /** Handles a dead or removed replica. In a node removal its step is incidental and is skipped; otherwise the step is blocked. */
         private StepRevision withoutReplica(NodeId replica) {
-            boolean isAside = plan.kind() == PlanKind.REMOVE_NODE;
-            return isAside ? notNeeded() : blocked(PlanObstacle.UNREACHABLE, replica);
+            boolean isIncidental = plan.kind() == PlanKind.REMOVE_NODE;
+            return isIncidental ? notNeeded() : blocked(PlanObstacle.UNREACHABLE, replica);
         }
 
         private boolean isDead(NodeId node) {

@@ -181,6 +181,7 @@ public final class ClusterNodesParser {
         }
 
         private ClusterNode line(String what, int number, String line) {
+            // the cache key is the line without its PING and PONG times
             int ping = 0;
             for (int word = 0; word < WORDS_BEFORE_TIMES; word++) {
                 ping = nextWord(line, ping);

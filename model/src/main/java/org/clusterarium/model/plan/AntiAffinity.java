@@ -18,6 +18,8 @@ final class AntiAffinity {
 
     private static final int ATTEMPTS_PER_NODE = 2_000;
     private static final int ATTEMPTS_BETWEEN_KICKS_PER_NODE = 20;
+
+    /** A kick is a series of random swaps, with which the search escapes a local optimum. */
     private static final int SWAPS_OF_A_KICK = 3;
 
     private final List<Candidate> replicas = new ArrayList<>();
@@ -67,7 +69,8 @@ final class AntiAffinity {
             for (int attempt = 1; attempt <= attempts && best > 0; attempt++) {
                 score += attempt % attemptsBetweenKicks == 0
                         ? kick(random)
-                        : trySwap(offender(random.nextInt(replicas.size())), random.nextInt(replicas.size()));
+                        : trySwap(
+                                nextMisplacedReplica(random.nextInt(replicas.size())), random.nextInt(replicas.size()));
                 if (score < best) {
                     best = score;
                     System.arraycopy(masterOfReplica, 0, bestMasters, 0, bestMasters.length);
@@ -78,7 +81,7 @@ final class AntiAffinity {
     }
 
     /** The next replica, going round from the given one, that shares a host with its master or a sibling. */
-    private int offender(int from) {
+    private int nextMisplacedReplica(int from) {
         for (int i = 0; i < hostOfReplica.length; i++) {
             int replica = (from + i) % hostOfReplica.length;
             if (score(masterOfReplica[replica], hostOfReplica[replica]) > 0) {

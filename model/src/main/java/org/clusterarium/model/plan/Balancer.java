@@ -15,13 +15,16 @@ import org.clusterarium.model.topology.SlotSet;
  */
 final class Balancer {
     /** Maximum single-slot moves. Far more than a cluster needs; it only ensures that the search ends. */
-    private static final int MAX_REFINEMENTS = 4_096;
+    private static final int MAX_SINGLE_SLOT_MOVES = 4_096;
 
     private final List<NodeId> nodes;
     private final SlotLoad load;
     private final List<SlotSet> before;
     private final List<SlotSet> slots;
+
+    /** By how much the load of each node is above its share; negative for a deficit. */
     private final long[] surplus;
+
     private final boolean[] draining;
 
     /**
@@ -55,8 +58,8 @@ final class Balancer {
                 drain(source);
             }
         }
-        refine(tolerance);
-        return differences();
+        moveSingleSlots(tolerance);
+        return resultingMoves();
     }
 
     private void giveAway(int source) {
@@ -140,15 +143,15 @@ final class Balancer {
         return best;
     }
 
-    private void refine(long tolerance) {
+    private void moveSingleSlots(long tolerance) {
         boolean[] stuck = new boolean[surplus.length];
-        for (int i = 0; i < MAX_REFINEMENTS; i++) {
+        for (int i = 0; i < MAX_SINGLE_SLOT_MOVES; i++) {
             int source = extreme(1, stuck);
             int target = extreme(-1, new boolean[surplus.length]);
             if (source < 0 || target < 0 || Math.max(surplus[source], -surplus[target]) <= tolerance) {
                 return;
             }
-            int slot = bestSingle(source, target);
+            int slot = bestSingleSlot(source, target);
             if (slot < 0) {
                 stuck[source] = true;
             } else {
@@ -170,7 +173,7 @@ final class Balancer {
     }
 
     /** The slot whose move brings the two nearest to their shares; −1 if every move makes it worse. */
-    private int bestSingle(int source, int target) {
+    private int bestSingleSlot(int source, int target) {
         long wanted = Math.min(surplus[source], -surplus[target]);
         long combinedImbalance = surplus[source] - surplus[target];
         int best = -1;
@@ -194,7 +197,7 @@ final class Balancer {
         surplus[target] += weight;
     }
 
-    private List<SlotMove> differences() {
+    private List<SlotMove> resultingMoves() {
         List<SlotMove> moves = new ArrayList<>();
         for (int source = 0; source < before.size(); source++) {
             SlotSet lost = before.get(source).minus(slots.get(source));

@@ -78,7 +78,7 @@ public final class FixPlanner {
         }
         List<ClusterNode> nodes = damage.merged.nodes();
         if (nodes.size() == 1 && nodes.get(0).slots().isEmpty()) {
-            // it may just have been started, or left another cluster
+            // leave a single empty node alone: it may just have been started, or have left another cluster
             return new FixPlan(
                     builder().build(),
                     List.of(Reason.of(PlanObstacle.EMPTY_AND_ALONE, nodes.get(0).id())));
@@ -86,8 +86,8 @@ public final class FixPlanner {
         SlotSet inQuestion = damage.slotsInQuestion();
         Optional<NodeId> silent = damage.holdings.silent();
         if (silent.isPresent() && !inQuestion.isEmpty()) {
-            // assigning a new owner could lose that master's uncounted keys; so could a MEET before the slots are
-            // settled
+            // Repair nothing, because the keys of one master could not be counted.
+            // A new owner could lose them, and so could a MEET before the slots are settled.
             return new FixPlan(
                     builder().build(), List.of(Reason.of(PlanObstacle.KEYS_UNCOUNTED, inQuestion, silent.get())));
         }
@@ -107,17 +107,17 @@ public final class FixPlanner {
                 new MemberRepair(request, Projection.after(damage.merged, plan.build()), damage.returned);
         members.introductions().forEach(plan::add);
         addRepairs(plan, SlotRepair::afterSettling);
-        addStrays(plan);
-        addHidden(plan);
+        addStrayKeys(plan);
+        addHiddenKeys(plan);
         BufferRepair buffers = new BufferRepair(request.observation());
         buffers.steps().forEach(plan::add);
         left.addAll(buffers.left());
         members.steps().forEach(plan::add);
         left.addAll(members.left());
         Plan steps = plan.build();
-        boolean isAgreed =
+        boolean endsWithAgreement =
                 !steps.isEmpty() && steps.steps().get(steps.steps().size() - 1) instanceof PlanStep.AwaitAgreement;
-        if (!steps.isEmpty() && !isAgreed) {
+        if (!steps.isEmpty() && !endsWithAgreement) {
             plan.awaitAgreement(Projection.after(damage.merged, steps).memberCount());
         }
         return new FixPlan(plan.build(), left);
@@ -166,7 +166,7 @@ public final class FixPlanner {
                         .anyMatch(view -> view.topology().node(replica).isPresent()));
     }
 
-    private void addStrays(PlanBuilder plan) {
+    private void addStrayKeys(PlanBuilder plan) {
         for (NodeId node : damage.masters.keySet()) {
             damage.strays(node).forEach((owner, slots) -> {
                 if (request.permits(FixOption.BRING_BACK_KEYS)) {
@@ -182,7 +182,7 @@ public final class FixPlanner {
      * Adds steps for hidden keys, which a node lists in no slot; they may belong to any slot that it does not own. Marking a slot as importing reveals them, as does
      * a move of open slots to the node.
      */
-    private void addHidden(PlanBuilder plan) {
+    private void addHiddenKeys(PlanBuilder plan) {
         Set<NodeId> targets =
                 plan.build().moves().stream().map(SlotMove::target).collect(Collectors.toSet());
         for (NodeId node : damage.masters.keySet()) {
@@ -205,9 +205,9 @@ public final class FixPlanner {
             NodeId owner = claimants.get(0);
             Optional<NodeId> silent = SlotRepair.unreachableTarget(damage, slot, owner);
             if (silent.filter(this::isReachedByPeers).isPresent()) {
-                leave(slot, PlanObstacle.SILENT_HERE_ONLY, silent.get());
+                leaveUnrepaired(slot, PlanObstacle.SILENT_HERE_ONLY, silent.get());
             } else if (silent.isPresent() && !request.permits(FixOption.GIVE_UP_SLOTS)) {
-                leave(slot, PlanObstacle.TARGET_SILENT, silent.get());
+                leaveUnrepaired(slot, PlanObstacle.TARGET_SILENT, silent.get());
             } else {
                 repair(slot, SlotRepair.ofOwned(damage, slot, owner));
             }
@@ -221,10 +221,10 @@ public final class FixPlanner {
         if (silent.isPresent()) {
             NodeId owner = silent.get().id();
             if (isReachedByPeers(owner)) {
-                leave(slot, PlanObstacle.SILENT_HERE_ONLY, owner);
+                leaveUnrepaired(slot, PlanObstacle.SILENT_HERE_ONLY, owner);
                 return;
             }
-            Optional<NodeId> candidate = candidate(silent.get());
+            Optional<NodeId> candidate = bestReplica(silent.get());
             if (candidate.isPresent()) {
                 replace(slot, silent.get(), candidate.get());
                 return;
@@ -235,7 +235,7 @@ public final class FixPlanner {
                 return;
             }
             if (!request.permits(FixOption.GIVE_UP_SLOTS)) {
-                leave(slot, PlanObstacle.OWNER_SILENT, owner);
+                leaveUnrepaired(slot, PlanObstacle.OWNER_SILENT, owner);
                 return;
             }
         }
@@ -250,11 +250,11 @@ public final class FixPlanner {
     private void replace(int slot, ClusterNode lost, NodeId candidate) {
         if (ReplicationCheck.isEmptied(candidate, lost, request.observation())
                 && !request.permits(FixOption.TAKE_OVER)) {
-            leave(slot, PlanObstacle.HEIR_EMPTIED, lost.id());
+            leaveUnrepaired(slot, PlanObstacle.HEIR_EMPTIED, lost.id());
         } else if (mayTakeOver(lost)) {
             promotions.put(lost.id(), candidate);
         } else {
-            leave(slot, PlanObstacle.OWNER_REPLACEABLE, lost.id());
+            leaveUnrepaired(slot, PlanObstacle.OWNER_REPLACEABLE, lost.id());
         }
     }
 
@@ -267,7 +267,7 @@ public final class FixPlanner {
                         .isPresent());
     }
 
-    private Optional<NodeId> candidate(ClusterNode lost) {
+    private Optional<NodeId> bestReplica(ClusterNode lost) {
         return lost.isMaster()
                 ? FailoverPlanner.best(picture(), lost, replica -> true).map(ClusterNode::id)
                 : Optional.empty();
@@ -299,7 +299,7 @@ public final class FixPlanner {
         });
         nodes.add(UNOWNED);
         slots.add(SlotSet.ofBits(toDistribute));
-        long[] shares = levelled(slots.stream().mapToInt(SlotSet::size).toArray());
+        long[] shares = levelledShares(slots.stream().mapToInt(SlotSet::size).toArray());
         boolean[] draining = new boolean[nodes.size()];
         draining[nodes.size() - 1] = true;
         for (SlotMove move : new Balancer(nodes, slots, SlotLoad.UNIFORM, shares, draining).moves(Long.MAX_VALUE)) {
@@ -308,7 +308,7 @@ public final class FixPlanner {
     }
 
     /** Gives each unowned slot to the master that has the fewest. The last entry is the number of unowned slots. */
-    private static long[] levelled(int[] sizes) {
+    private static long[] levelledShares(int[] sizes) {
         long[] shares = new long[sizes.length];
         for (int i = 0; i < sizes.length - 1; i++) {
             shares[i] = sizes[i];
@@ -329,7 +329,7 @@ public final class FixPlanner {
         }
     }
 
-    private void leave(int slot, PlanObstacle why, NodeId node) {
+    private void leaveUnrepaired(int slot, PlanObstacle why, NodeId node) {
         slotsByReason.computeIfAbsent(Reason.of(why, node), key -> new BitSet()).set(slot);
     }
 

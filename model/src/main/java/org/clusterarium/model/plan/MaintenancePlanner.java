@@ -23,6 +23,8 @@ public final class MaintenancePlanner {
     private final ClusterPicture picture;
     private final PlanBuilder plan;
     private final String version;
+
+    /** The cluster as it will be after the failovers that were planned so far. */
     private ClusterPicture now;
 
     private MaintenancePlanner(ClusterPicture picture, String version, PlanKind kind) {
@@ -40,7 +42,7 @@ public final class MaintenancePlanner {
      */
     public static Plan plan(ClusterPicture picture, List<String> hosts, boolean failBack, String version) {
         MaintenancePlanner planner = begin(picture, version);
-        planner.order(hosts).forEach(planner::addHost);
+        planner.hostsInOrder(hosts).forEach(planner::addHost);
         planner.restartOtherSentinels(hosts);
         return planner.end(failBack);
     }
@@ -65,9 +67,9 @@ public final class MaintenancePlanner {
      */
     public static Plan nodeByNode(ClusterPicture picture, List<String> hosts, boolean failBack, String version) {
         MaintenancePlanner planner = begin(picture, version);
-        List<ClusterNode> nodes = planner.order(hosts).stream()
-                .flatMap(host -> planner.on(host).stream())
-                .filter(node -> planner.isToUpgrade(picture.factsOf(node.id()).version()))
+        List<ClusterNode> nodes = planner.hostsInOrder(hosts).stream()
+                .flatMap(host -> planner.nodesOn(host).stream())
+                .filter(node -> planner.needsUpgrade(picture.factsOf(node.id()).version()))
                 .toList();
         nodes.stream().filter(node -> !picture.topology().isServing(node)).forEach(planner::handOver);
         nodes.stream().filter(picture.topology()::isServing).forEach(master -> {
@@ -76,7 +78,8 @@ public final class MaintenancePlanner {
             planner.promote(master.id(), successor.id());
             planner.handOver(master);
         });
-        planner.order(hosts).forEach(host -> planner.restartSentinels(address -> picture.isOn(address, host), false));
+        planner.hostsInOrder(hosts)
+                .forEach(host -> planner.restartSentinels(address -> picture.isOn(address, host), false));
         planner.restartOtherSentinels(hosts);
         return planner.end(failBack);
     }
@@ -94,7 +97,7 @@ public final class MaintenancePlanner {
         return planner.end(false);
     }
 
-    private boolean isToUpgrade(String running) {
+    private boolean needsUpgrade(String running) {
         return version.isEmpty() || running.isEmpty() || !ReportedVersion.is(running, version);
     }
 
@@ -115,11 +118,11 @@ public final class MaintenancePlanner {
         return plan.build();
     }
 
-    private List<String> order(List<String> hosts) {
+    private List<String> hostsInOrder(List<String> hosts) {
         return hosts.isEmpty() ? allHosts() : hosts;
     }
 
-    private List<ClusterNode> on(String host) {
+    private List<ClusterNode> nodesOn(String host) {
         List<ClusterNode> there = now.topology().nodes().stream()
                 .filter(node -> now.hostOf(node).equals(host) && !node.has(NodeFlag.NOADDR))
                 .toList();
@@ -138,7 +141,7 @@ public final class MaintenancePlanner {
     }
 
     private void addHost(String host) {
-        List<ClusterNode> there = on(host);
+        List<ClusterNode> there = nodesOn(host);
         for (ClusterNode master : there) {
             if (now.topology().isServing(master)) {
                 ClusterNode successor = FailoverPlanner.best(
@@ -151,7 +154,7 @@ public final class MaintenancePlanner {
         restartSentinels(address -> picture.isOn(address, host), true);
     }
 
-    /** Work on all hosts includes those that have only a Sentinel. */
+    /** Restarts the Sentinels on hosts without a server, if the maintenance covers all hosts. */
     private void restartOtherSentinels(List<String> hosts) {
         if (hosts.isEmpty()) {
             restartSentinels(address -> allHosts().stream().noneMatch(host -> picture.isOn(address, host)), false);
@@ -163,7 +166,7 @@ public final class MaintenancePlanner {
         SentinelReports reports = picture.watching().reports();
         for (SentinelReport sentinel : reports.all()) {
             boolean isThere = sentinel.answers() && isMeant.test(sentinel.address());
-            if (isThere && (withHost || isToUpgrade(sentinel.version()))) {
+            if (isThere && (withHost || needsUpgrade(sentinel.version()))) {
                 reports.masterNames().stream()
                         .findFirst()
                         .map(name -> SentinelPlanner.restart(reports, name, sentinel.address(), version, withHost))
@@ -178,7 +181,7 @@ public final class MaintenancePlanner {
 
     private void handOver(String host, List<NodeId> nodes) {
         plan.add(new PlanStep.HandOver(host, nodes));
-        // in this order: an old version may never get in sync, and a new copy would hide lost data
+        // verify first: an old version may never get in sync, and a full sync would hide lost data
         plan.add(new PlanStep.VerifyRestart(version, nodes));
         plan.add(new PlanStep.AwaitReturn(nodes));
         if (!picture.topology().has(Capability.BUS)) {

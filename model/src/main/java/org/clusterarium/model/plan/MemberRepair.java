@@ -35,7 +35,7 @@ final class MemberRepair {
         this.request = request;
         request.observation().views().forEach(view -> this.views.put(view.observer(), view.topology()));
         this.merged = merged;
-        // they know nothing of the members yet
+        // ignore the views of nodes that lost their nodes.conf: they know no other member yet
         views.keySet().removeAll(returned);
         plan(returned);
     }
@@ -82,19 +82,19 @@ final class MemberRepair {
      * the address of a node that is known by its id.
      */
     private void reunite() {
-        List<NodeId> scattered = views.keySet().stream()
+        List<NodeId> withStaleAddress = views.keySet().stream()
                 .filter(node -> request.observation().views().stream()
                         .anyMatch(view -> view.topology()
                                 .node(node)
                                 .filter(listed -> MembershipCheck.hasStaleAddress(listed, view, merged))
                                 .isPresent()))
                 .toList();
-        if (scattered.isEmpty()) {
+        if (withStaleAddress.isEmpty()) {
             return;
         }
         NodeId first = views.keySet().iterator().next();
         Set<NodeId> reached = connected(first);
-        for (NodeId node : scattered) {
+        for (NodeId node : withStaleAddress) {
             if (!reached.contains(node)) {
                 introduce(first, node);
                 reached.addAll(connected(node));
@@ -142,19 +142,20 @@ final class MemberRepair {
 
     private void repair(ClusterNode node) {
         PeerKnowledge knowledge = knowledge(node.id());
-        ClusterTopology own = views.get(node.id());
-        boolean isGhost = node.has(NodeFlag.NOADDR);
-        if (own != null && views.values().stream().anyMatch(view -> Membership.areRivals(own, view))) {
+        ClusterTopology ownView = views.get(node.id());
+        boolean hasNoAddress = node.has(NodeFlag.NOADDR);
+        if (ownView != null && views.values().stream().anyMatch(view -> Membership.areRivals(ownView, view))) {
             left.add(Reason.of(PlanObstacle.IN_ANOTHER_CLUSTER, node.id()));
-        } else if (own != null && own.memberCount() > 1) {
-            // gossip spreads an unknown node, but never repairs a lost address
+        } else if (ownView != null && ownView.memberCount() > 1) {
+            // One MEET is enough for all nodes that do not know it, because gossip tells the rest.
+            // Each node that has lost its address needs its own MEET.
             knowledge.unknownTo().stream().limit(1).forEach(observer -> introduce(observer, node.id()));
             knowledge.lostBy().forEach(observer -> introduce(observer, node.id()));
-        } else if (knowledge.unknownTo().isEmpty() && !isGhost) {
-            if (own == null && node.has(NodeFlag.FAIL) && node.slots().isEmpty()) {
+        } else if (knowledge.unknownTo().isEmpty() && !hasNoAddress) {
+            if (ownView == null && node.has(NodeFlag.FAIL) && node.slots().isEmpty()) {
                 repairFailed(node, knowledge);
             }
-        } else if (own == null && !isGhost && !isConsideredDead(node.id(), knowledge.listedBy())) {
+        } else if (ownView == null && !hasNoAddress && !isConsideredDead(node.id(), knowledge.listedBy())) {
             left.add(Reason.of(PlanObstacle.MEMBER_SILENT, node.id()));
         } else if (!node.slots().isEmpty()) {
             left.add(Reason.of(PlanObstacle.GHOST_OWNS, node.id()));

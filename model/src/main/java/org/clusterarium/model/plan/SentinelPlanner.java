@@ -125,7 +125,7 @@ public final class SentinelPlanner {
         return new SentinelStep.Restart(name, sentinel, Math.max(0, opinions.size() - 1), replicas, version, withHost);
     }
 
-    /** The steps wait for replicas that can take over, so one with priority 0 must not count. */
+    /** Counts the replicas that can take over. The steps wait only for those, so one with priority 0 must not count. */
     private static int usableReplicas(MasterReport master) {
         return master.promotableReplicas().size();
     }
@@ -200,6 +200,7 @@ public final class SentinelPlanner {
      */
     public static Plan failOver(ClusterPicture picture, String name, Optional<NodeId> replica) {
         SentinelPlanner planner = new SentinelPlanner(picture);
+        // refuses if no Sentinel monitors this name
         planner.opinions(name);
         NodeId master = picture.watching()
                 .reports()

@@ -19,13 +19,13 @@ final class SlotPicker {
     private final BitSet source;
     private final BitSet target;
     private final BitSet chosen = new BitSet(HashSlot.COUNT);
-    private long left;
+    private long remainingBudget;
 
     private SlotPicker(SlotLoad load, SlotSet source, SlotSet target, long budget) {
         this.load = load;
         this.source = source.toBits();
         this.target = target.toBits();
-        left = budget;
+        remainingBudget = budget;
     }
 
     /**
@@ -35,32 +35,32 @@ final class SlotPicker {
      */
     static SlotSet pick(SlotLoad load, SlotSet source, SlotSet target, long budget) {
         SlotPicker picker = new SlotPicker(load, source, target, budget);
-        while (picker.left > 0 && picker.step()) {
+        while (picker.remainingBudget > 0 && picker.takeNext()) {
             // each step takes at least one slot
         }
         return SlotSet.ofBits(picker.chosen);
     }
 
-    private boolean step() {
+    private boolean takeNext() {
         List<SlotRange> ranges = SlotSet.ofBits(source).ranges().stream()
                 .filter(range -> load.sum(range) > 0)
                 .toList();
         Comparator<SlotRange> byLoad = Comparator.comparing(load::sum);
         Optional<SlotRange> beside = fitting(ranges)
-                .filter(range -> touches(range) > 0)
-                .max(Comparator.comparing(this::touches)
+                .filter(range -> touchingEnds(range) > 0)
+                .max(Comparator.comparing(this::touchingEnds)
                         .thenComparing(byLoad)
                         .thenComparing(Comparator.comparing(SlotRange::first).reversed()));
         if (beside.isPresent()) {
             take(beside.get());
             return true;
         }
-        if (ranges.stream().anyMatch(range -> touches(range) > 0 && cut(range))) {
+        if (ranges.stream().anyMatch(range -> touchingEnds(range) > 0 && cut(range))) {
             return true;
         }
         List<SlotRange> whole = fitting(ranges).sorted(byLoad.reversed()).toList();
         for (SlotRange range : whole) {
-            if (load.sum(range) <= left) {
+            if (load.sum(range) <= remainingBudget) {
                 take(range);
             }
         }
@@ -68,11 +68,11 @@ final class SlotPicker {
     }
 
     private Stream<SlotRange> fitting(List<SlotRange> ranges) {
-        return ranges.stream().filter(range -> load.sum(range) <= left);
+        return ranges.stream().filter(range -> load.sum(range) <= remainingBudget);
     }
 
     /** Returns at how many ends, 0 to 2, this range continues a range of the target. */
-    private int touches(SlotRange range) {
+    private int touchingEnds(SlotRange range) {
         return (touchesBelow(range) ? 1 : 0) + (touchesAbove(range) ? 1 : 0);
     }
 
@@ -94,9 +94,9 @@ final class SlotPicker {
         int slot = fromBelow ? range.first() : range.last();
         long sum = 0;
         int taken = 0;
-        while (sum < left && slot >= range.first() && slot <= range.last()) {
+        while (sum < remainingBudget && slot >= range.first() && slot <= range.last()) {
             long more = load.at(slot);
-            boolean nearerWithout = sum + more - left >= left - sum;
+            boolean nearerWithout = sum + more - remainingBudget >= remainingBudget - sum;
             if (nearerWithout) {
                 break;
             }
@@ -108,7 +108,7 @@ final class SlotPicker {
             return false;
         }
         take(fromBelow ? new SlotRange(range.first(), slot - 1) : new SlotRange(slot + 1, range.last()));
-        left = taken > 0 ? 0 : left;
+        remainingBudget = taken > 0 ? 0 : remainingBudget;
         return true;
     }
 
@@ -116,6 +116,6 @@ final class SlotPicker {
         chosen.set(range.first(), range.last() + 1);
         target.set(range.first(), range.last() + 1);
         source.clear(range.first(), range.last() + 1);
-        left -= load.sum(range);
+        remainingBudget -= load.sum(range);
     }
 }

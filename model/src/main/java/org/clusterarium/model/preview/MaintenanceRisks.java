@@ -36,8 +36,8 @@ final class MaintenanceRisks {
     private final Set<NodeId> refusing = new TreeSet<>();
 
     private final List<Risk> risks = new ArrayList<>();
-    private final Set<NodeId> oneByOne = new LinkedHashSet<>();
-    private final Set<Finding> uncovered = new LinkedHashSet<>();
+    private final Set<NodeId> singlyRestartedNodes = new LinkedHashSet<>();
+    private final Set<Finding> mastersWithoutReplica = new LinkedHashSet<>();
 
     private MaintenanceRisks(Plan plan, ClusterPicture picture) {
         this.plan = plan;
@@ -67,15 +67,16 @@ final class MaintenanceRisks {
                 }
             }
             if (step instanceof PlanStep.HandOver work) {
-                handOver(work, now, known);
+                assessHandOver(work, now, known);
             }
         }
-        if (!oneByOne.isEmpty()) {
-            risks.add(new Risk.DuringMaintenance("", List.copyOf(oneByOne), List.copyOf(uncovered)));
+        if (!singlyRestartedNodes.isEmpty()) {
+            risks.add(new Risk.DuringMaintenance(
+                    "", List.copyOf(singlyRestartedNodes), List.copyOf(mastersWithoutReplica)));
         }
     }
 
-    private void handOver(PlanStep.HandOver work, ClusterTopology now, Set<Finding> known) {
+    private void assessHandOver(PlanStep.HandOver work, ClusterTopology now, Set<Finding> known) {
         List<ClusterNode> others = now.nodes().stream()
                 .filter(node -> !work.nodes().contains(node.id()))
                 .toList();
@@ -91,8 +92,8 @@ final class MaintenanceRisks {
         boolean isOnlyReplica = work.nodes().size() == 1
                 && findings.stream().allMatch(PlacementFinding.MasterWithoutReplica.class::isInstance);
         if (!findings.isEmpty() && isOnlyReplica) {
-            oneByOne.addAll(work.nodes());
-            uncovered.addAll(findings);
+            singlyRestartedNodes.addAll(work.nodes());
+            mastersWithoutReplica.addAll(findings);
         } else if (!findings.isEmpty()) {
             risks.add(new Risk.DuringMaintenance(isWholeHost ? work.host() : "", work.nodes(), findings));
         }
@@ -103,7 +104,7 @@ final class MaintenanceRisks {
         SentinelReports reports = picture.watching().reports();
         Set<String> hosts = picture.topology().nodes().stream()
                 .filter(node -> work.nodes().size() > 1 && picture.hostOf(node).equals(work.host())
-                        || work.nodes().contains(node.id()) && isAlone(node))
+                        || work.nodes().contains(node.id()) && isOnlyServerOfHost(node))
                 .map(picture::hostOf)
                 .collect(Collectors.toSet());
         SentinelReports left = reports.after(address -> hosts.stream().anyMatch(host -> picture.isOn(address, host)));
@@ -123,8 +124,8 @@ final class MaintenanceRisks {
         return findings;
     }
 
-    /** Work on the only server of a host may stop the whole host. */
-    private boolean isAlone(ClusterNode node) {
+    /** Whether no other server runs on its host. Maintenance of this server may then stop the whole host. */
+    private boolean isOnlyServerOfHost(ClusterNode node) {
         return picture.topology().nodes().stream()
                         .filter(other -> picture.hostOf(other).equals(picture.hostOf(node)))
                         .count()
@@ -151,28 +152,28 @@ final class MaintenanceRisks {
         Set<NodeId> restarted = new TreeSet<>();
         String wanted = "";
         for (PlanStep step : plan.steps()) {
-            Optional<Risk> closes = Optional.empty();
-            // whole hosts are handed over for other work, too
+            Optional<Risk> risk = Optional.empty();
+            // assume an upgrade only for one node or a named version: whole hosts also restart for other work
             if (step instanceof PlanStep.VerifyRestart verified
                     && (verified.nodes().size() == 1 || !verified.version().isEmpty())) {
                 restarted.addAll(verified.nodes());
                 wanted = verified.version();
             } else if (step instanceof PlanStep.Failover(var successor, var master, var mode)) {
-                closes = rollbackRisk(
+                risk = rollbackRisk(
                         step,
                         picture,
                         master,
                         futureVersion(picture, successor, restarted.contains(successor), wanted));
             } else if (step instanceof SentinelStep.FailOver failover) {
                 NodeId successor = failover.replica();
-                closes = rollbackRisk(
+                risk = rollbackRisk(
                         step,
                         picture,
                         failover.master(),
                         futureVersion(picture, successor, restarted.contains(successor), wanted));
             }
-            if (closes.isPresent()) {
-                return closes;
+            if (risk.isPresent()) {
+                return risk;
             }
         }
         return Optional.empty();
@@ -190,8 +191,9 @@ final class MaintenanceRisks {
     private static Optional<Risk> rollbackRisk(
             PlanStep step, ClusterPicture picture, NodeId master, String futureVersion) {
         String now = picture.factsOf(master).version();
-        boolean mayClose = futureVersion.isEmpty() ? !isMixed(picture) : !RdbVersions.canCopy(now, futureVersion);
-        return now.isEmpty() || !mayClose
+        boolean mayPreventRollback =
+                futureVersion.isEmpty() ? !isMixed(picture) : !RdbVersions.canCopy(now, futureVersion);
+        return now.isEmpty() || !mayPreventRollback
                 ? Optional.empty()
                 : Optional.of(
                         new Risk.RollbackEnds(step, ReportedVersion.displayText(now), capitalized(futureVersion)));

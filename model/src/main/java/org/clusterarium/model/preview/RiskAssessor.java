@@ -288,21 +288,21 @@ final class RiskAssessor {
         }
     }
 
-    /** A replica ignores its {@code maxmemory}; as a master it deletes keys at once, or refuses writes. */
+    /** Reports a successor that is too small or lacks keys. A replica ignores its {@code maxmemory}; as a master it evicts keys at once, or refuses writes. */
     private void assessSuccessor(NodeId master, NodeId successor) {
-        ServerState full = picture.factsOf(master);
+        ServerState masterFacts = picture.factsOf(master);
         ServerState own = picture.factsOf(successor);
         recordCheck(RiskCheck.MEMORY, master, successor);
-        Risk risk = new Risk.Memory(successor, full.usedMemoryBytes(), own.maxMemoryBytes(), false);
-        if (own.isTooSmallFor(full) && !risks.contains(risk)) {
+        Risk risk = new Risk.Memory(successor, masterFacts.usedMemoryBytes(), own.maxMemoryBytes(), false);
+        if (own.isTooSmallFor(masterFacts) && !risks.contains(risk)) {
             risks.add(risk);
         }
-        if (picture.topology().follows(successor, master) && own.lacksKeysOf(full)) {
-            risks.add(new Risk.KeysMissing(successor, master, own.keys(), full.keys()));
+        if (picture.topology().follows(successor, master) && own.lacksKeysOf(masterFacts)) {
+            risks.add(new Risk.KeysMissing(successor, master, own.keys(), masterFacts.keys()));
         }
     }
 
-    /** The old master and its other replicas follow the new one, whose format may be newer than theirs. */
+    /** Checks that the old master and its other replicas can replicate the new master, whose RDB format may be newer than theirs. */
     private void assessFollowers(NodeId old, NodeId successor) {
         Stream.concat(
                         Stream.of(old),

@@ -45,6 +45,7 @@ final class SettingRisks {
                                         Map.entry(effect, step.parameter()), first -> new ArrayList<>())
                                 .add(step.node())));
         List<NodeId> unreachable = plan.unreached();
+        // one risk for all unreachable nodes, under the option of the first step
         judge.steps()
                 .limit(unreachable.isEmpty() ? 0 : 1)
                 .forEach(step -> nodes.put(Map.entry(SettingEffect.NOT_REACHED, step.parameter()), unreachable));
@@ -114,7 +115,7 @@ final class SettingRisks {
         };
     }
 
-    /** Each class of clients has a hard limit, a soft limit and seconds. A limit of 0 is none. */
+    /** The effect of a new {@code client-output-buffer-limit}. Each class of clients has a hard limit, a soft limit and seconds; {@code 0 0} means no limit. */
     private static Optional<SettingEffect> outputBuffer(String value) {
         if (value.matches(".*(replica|slave).*") && !value.matches(".*normal +(?!0 +0 )\\S.*")) {
             return Optional.of(SettingEffect.REPLICATION_BUFFER);
@@ -167,7 +168,7 @@ final class SettingRisks {
         return node.isMaster() ? SettingEffect.MEMORY_FULL : SettingEffect.MEMORY_FULL_AFTER_FAILOVER;
     }
 
-    /** A node that evicts stays just below its limit, so it counts as full a little earlier. */
+    /** The effect of a new {@code maxmemory-policy}. A nearly full node counts as full, because a node that evicts stays just below its limit. */
     private Optional<SettingEffect> policy(ClusterNode node, String policy, String before) {
         boolean isFull = picture.factsOf(node.id()).isNearlyFull();
         boolean evictsMore =
@@ -199,16 +200,10 @@ final class SettingRisks {
     /** The effect of a new {@code maxclients}. Since Redis 6.0, both bus links to each other node count towards it. */
     private Optional<SettingEffect> connections(ClusterNode node, long limit, boolean isLower) {
         ClusterTopology topology = picture.topology();
-        long own = (topology.has(Capability.BUS) ? 2L * (topology.memberCount() - 1) : 0)
+        long serverLinks = (topology.has(Capability.BUS) ? 2L * (topology.memberCount() - 1) : 0)
                 + topology.replicasOf(node.id()).size();
-        return limit
-                        <= own
-                                + Math.max(
-                                        1,
-                                        picture.factsOf(node.id())
-                                                .info()
-                                                .map(NodeInfo::clients)
-                                                .orElse(0L))
+        long clients = picture.factsOf(node.id()).info().map(NodeInfo::clients).orElse(0L);
+        return limit <= serverLinks + Math.max(1, clients)
                 ? Optional.of(SettingEffect.NO_CONNECTIONS)
                 : when(isLower, SettingEffect.FEWER_CONNECTIONS);
     }

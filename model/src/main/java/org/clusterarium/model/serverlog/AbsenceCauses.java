@@ -62,11 +62,11 @@ final class AbsenceCauses {
         } else if (!entries.hasLineBefore(server, absence.startMicros())) {
             return Claim.of(Kind.NOT_RUNNING, server);
         }
-        // a firewall can refuse connections to a server that runs
-        boolean runsOn = absence.restart == null
+        // do not report a kill if the log goes on: a firewall can refuse connections to a running server
+        boolean keepsLogging = absence.restart == null
                 && absence.refusal != null
                 && entries.hasLineAfter(server, absence.refusal.micros() + SECOND);
-        return Claim.of(runsOn ? Kind.UNKNOWN : Kind.KILLED, server);
+        return Claim.of(keepsLogging ? Kind.UNKNOWN : Kind.KILLED, server);
     }
 
     private String signal() {
@@ -97,7 +97,7 @@ final class AbsenceCauses {
         return Claim.of(hasHung(report) ? Kind.HUNG : Kind.HUNG_OR_CUT_OFF, server);
     }
 
-    /** A cluster node that is cut off logs that it has lost the cluster, and then hears from no other node for a while. */
+    /** Whether the node logged that it lost the cluster, and then heard from no other node for a while. Adds that line to the evidence. */
     private boolean isCutOff(Entry report) {
         Optional<Entry> alone = entries.of(
                         server,
@@ -117,7 +117,10 @@ final class AbsenceCauses {
                         && entry.remark().subject().equals("ok");
     }
 
-    /** A cluster node that runs would have logged something. Outside a cluster, a server that is cut off is silent, too. */
+    /**
+     * Whether a cluster node came back, but logged nothing when it was marked as FAIL. A node that was only cut off would have logged something.
+     * Outside a cluster this proves nothing, because a server that is cut off is silent, too.
+     */
     private boolean hasHung(Entry report) {
         return report.is(RemarkKind.AGREED, RemarkKind.TOLD)
                 && absence.end != null

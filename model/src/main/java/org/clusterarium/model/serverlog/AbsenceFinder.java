@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the entries of all logs in order, and finds the periods in which servers were away. */
 final class AbsenceFinder {
-    /** A report this soon after a return is a late echo of the absence that has ended. */
+    /** A failure report this soon after a return is an echo: it belongs to the absence that has just ended, and is ignored. */
     private static final long ECHO_MICROS = 3 * Entries.SECOND;
 
-    /** A node that hung reads old FAIL messages when it wakes up, and a Sentinel notices a restart only with its next INFO. */
+    /** How late a line about an event can come. A node that hung reads old FAIL messages, and a Sentinel notices a restart only with its next INFO. */
     private static final long LATE_NEWS_MICROS = 60 * Entries.SECOND;
 
     private final Entries entries;
     private final Identities identities;
     private final List<Absence> found = new ArrayList<>();
-    private final Map<Identity, Absence> latest = new HashMap<>();
+    private final Map<Identity, Absence> latestAbsences = new HashMap<>();
     private final Map<Identity, Entry> lostLinks = new HashMap<>();
 
     private AbsenceFinder(Entries entries) {
@@ -34,11 +34,11 @@ final class AbsenceFinder {
             finder.readAboutWriter(entry);
             finder.readAboutOthers(entry);
         }
-        return finder.found.stream().filter(absence -> !isFlicker(absence)).toList();
+        return finder.found.stream().filter(absence -> !isFalseAlarm(absence)).toList();
     }
 
-    /** A failover closes the connections of Sentinels, and one of them may report a healthy replica as down for a moment. */
-    private static boolean isFlicker(Absence absence) {
+    /** Whether only one Sentinel reported a replica as down, for less than a second. That happens when a failover closes the connections of Sentinels. */
+    private static boolean isFalseAlarm(Absence absence) {
         return absence.report != null
                 && absence.report.remark().event().type().equals("slave")
                 && !absence.hasProcessEnded()
@@ -94,7 +94,7 @@ final class AbsenceFinder {
     }
 
     private void onExit(Entry entry) {
-        Absence absence = open(entry.by(), entry);
+        Absence absence = findOrBeginAbsence(entry.by(), entry);
         if (absence.exit == null && absence.restart == null) {
             absence.exit = entry;
         }
@@ -110,7 +110,7 @@ final class AbsenceFinder {
     private void onStart(Entry entry) {
         Identity server = entry.by();
         if (isAway(server) || entries.hasLineBefore(server, entry.micros()) || recentLostLink(server, entry) != null) {
-            Absence absence = open(server, entry);
+            Absence absence = findOrBeginAbsence(server, entry);
             absence.restart = absence.restart == null ? entry : absence.restart;
             absence.evidence.add(entry);
         }
@@ -120,7 +120,7 @@ final class AbsenceFinder {
         if (recentLostLink(server, entry) == null || entry.is(RemarkKind.MASTER_LOST)) {
             lostLinks.put(server, entry);
         }
-        Absence absence = latest.get(server);
+        Absence absence = latestAbsences.get(server);
         if (absence != null && absence.end == null && absence.lostLink == null && absence.restart == null) {
             takeLostLink(absence, entry);
         }
@@ -128,7 +128,7 @@ final class AbsenceFinder {
 
     private void onRefusal(Identity server, Entry entry, long echoMicros, boolean isMaster) {
         if (!isEcho(server, entry, echoMicros)) {
-            Absence absence = open(server, entry);
+            Absence absence = findOrBeginAbsence(server, entry);
             if (absence.refusal == null) {
                 absence.refusal = entry;
                 absence.isOfMaster |= isMaster;
@@ -139,7 +139,7 @@ final class AbsenceFinder {
 
     private void onReport(Identity server, Entry entry, long echoMicros, boolean isMaster) {
         if (!isEcho(server, entry, echoMicros)) {
-            Absence absence = open(server, entry);
+            Absence absence = findOrBeginAbsence(server, entry);
             absence.isOfMaster |= isMaster;
             absence.witnesses.add(entry.by());
             boolean isFirstAgreement = entry.remark().isEvent("+odown")
@@ -152,9 +152,9 @@ final class AbsenceFinder {
         }
     }
 
-    /** A cluster clears FAIL of a master only after a while, so that line may be about an earlier absence. */
+    /** Ends the absence, but only if this writer has reported it. A cluster clears FAIL of a master late, so the line may be about an earlier absence. */
     private void onWithdrawal(Identity server, Entry entry) {
-        Absence absence = latest.get(server);
+        Absence absence = latestAbsences.get(server);
         if (absence != null && absence.witnesses.contains(entry.by())) {
             onAnswer(server, entry);
         }
@@ -162,8 +162,8 @@ final class AbsenceFinder {
 
     private void onAnswer(Identity server, Entry entry) {
         lostLinks.remove(server);
-        Absence absence = latest.get(server);
-        // other servers log the last answers of a process a moment after its end
+        Absence absence = latestAbsences.get(server);
+        // ignore an answer just after the exit: other servers log the last answers of a process a moment late
         boolean isStale = absence != null
                 && absence.exit != null
                 && absence.restart == null
@@ -176,12 +176,12 @@ final class AbsenceFinder {
     }
 
     private boolean isAway(Identity server) {
-        Absence absence = latest.get(server);
+        Absence absence = latestAbsences.get(server);
         return absence != null && absence.end == null;
     }
 
     private boolean isEcho(Identity server, Entry entry, long echoMicros) {
-        Absence absence = latest.get(server);
+        Absence absence = latestAbsences.get(server);
         return absence != null
                 && absence.end != null
                 && entry.micros() - absence.end.micros() < echoMicros
@@ -193,20 +193,20 @@ final class AbsenceFinder {
         return lost != null && now.micros() - lost.micros() < LATE_NEWS_MICROS ? lost : null;
     }
 
-    private Absence open(Identity server, Entry sign) {
-        Absence absence = latest.get(server);
+    private Absence findOrBeginAbsence(Identity server, Entry sign) {
+        Absence absence = latestAbsences.get(server);
         if (absence == null || absence.end != null) {
             absence = new Absence(server);
             absence.isOfMaster = entries.wasMaster(server, sign.micros());
             Entry lost = recentLostLink(server, sign);
-            // a server that still writes its log has only changed its role
+            // ignore the lost link if the server kept logging afterwards: it has only changed its role
             if (lost != null
                     && entries.of(server, lost.micros() + Entries.SECOND / 2, sign.micros() - 1)
                             .findAny()
                             .isEmpty()) {
                 takeLostLink(absence, lost);
             }
-            latest.put(server, absence);
+            latestAbsences.put(server, absence);
             found.add(absence);
         }
         return absence;

@@ -71,7 +71,7 @@ final class ClockComparison {
                 .forEach((receiver, times) -> senders.forEach((sender, since) -> {
                     comparison.compare(sender, since, receiver, times);
                 })));
-        return comparison.ahead();
+        return comparison.offsetsOfAll();
     }
 
     private static Mark mark(Remark remark, String by) {
@@ -83,7 +83,9 @@ final class ClockComparison {
             case TOLD_TO_LEAD, TOLD_TO_FOLLOW -> {
                 Matcher sentinel = SENTINEL_CLIENT.matcher(remark.other());
                 yield sentinel.find()
-                        ? new Mark(order(remark.kind() == RemarkKind.TOLD_TO_LEAD, sentinel.group(1), by), false)
+                        ? new Mark(
+                                replicaOfMessage(remark.kind() == RemarkKind.TOLD_TO_LEAD, sentinel.group(1), by),
+                                false)
                         : Mark.NONE;
             }
             case EVENT -> mark(remark.event(), by);
@@ -99,7 +101,7 @@ final class ClockComparison {
             case "+failover-state-wait-promotion", "+slave-reconf-sent", "+convert-to-slave", "+fix-slave-config" ->
                 news.subject()
                         .map(to -> new Mark(
-                                order(
+                                replicaOfMessage(
                                         news.event().endsWith("promotion"),
                                         by,
                                         AddressId.of(to).value()),
@@ -109,7 +111,7 @@ final class ClockComparison {
         };
     }
 
-    private static String order(boolean promotes, String sentinel, String server) {
+    private static String replicaOfMessage(boolean promotes, String sentinel, String server) {
         return "%s %.8s %s".formatted(promotes ? "lead" : "follow", sentinel, server);
     }
 
@@ -118,24 +120,24 @@ final class ClockComparison {
         if (sender != receiver && sent.size() == received.size()) {
             for (int i = 0; i < sent.size(); i++) {
                 long later = received.get(i) - sent.get(i);
-                note(sender, receiver, new Sample(sent.get(i), later, true));
-                note(receiver, sender, new Sample(sent.get(i), -later, false));
+                addSample(sender, receiver, new Sample(sent.get(i), later, true));
+                addSample(receiver, sender, new Sample(sent.get(i), -later, false));
             }
         }
     }
 
-    private void note(LoggedServer from, LoggedServer to, Sample sample) {
+    private void addSample(LoggedServer from, LoggedServer to, Sample sample) {
         differences
                 .computeIfAbsent(from, none -> new LinkedHashMap<>())
                 .computeIfAbsent(to, none -> new ArrayList<>())
                 .add(sample);
     }
 
-    private Map<LoggedServer, Long> ahead() {
+    private Map<LoggedServer, Long> offsetsOfAll() {
         Map<LoggedServer, Long> ahead = new LinkedHashMap<>();
         for (LoggedServer start : differences.keySet()) {
             if (!ahead.containsKey(start)) {
-                Map<LoggedServer, Long> group = from(start);
+                Map<LoggedServer, Long> group = offsetsRelativeTo(start);
                 long referenceOffset = referenceOffset(group);
                 group.forEach((server, micros) -> ahead.put(server, zeroIfNegligible(micros - referenceOffset)));
             }
@@ -143,7 +145,7 @@ final class ClockComparison {
         return ahead;
     }
 
-    private Map<LoggedServer, Long> from(LoggedServer start) {
+    private Map<LoggedServer, Long> offsetsRelativeTo(LoggedServer start) {
         Map<LoggedServer, Long> group = new LinkedHashMap<>(Map.of(start, 0L));
         Queue<LoggedServer> next = new ArrayDeque<>(List.of(start));
         while (!next.isEmpty()) {
@@ -159,7 +161,10 @@ final class ClockComparison {
         return group;
     }
 
-    /** How far the second clock is ahead. A server that hangs reads its messages late, so a single late message proves nothing. */
+    /**
+     * How far the second clock is ahead: the median of the samples, or 0 if delays could explain it.
+     * A single late message proves nothing, because a server that hangs reads its messages late.
+     */
     private static long offset(List<Sample> samples) {
         long median = samples.stream()
                 .mapToLong(Sample::aheadMicros)

@@ -25,19 +25,19 @@ final class DataLoss {
         } else if (absence.restart == null || !ready.is(RemarkKind.READY)) {
             return emptyCopy(absence, ready);
         }
-        List<Entry> start = entries.of(absence.server, absence.restart.micros(), ready.micros())
+        List<Entry> startupEntries = entries.of(absence.server, absence.restart.micros(), ready.micros())
                 .toList();
-        boolean hasSnapshot = start.stream().anyMatch(entry -> entry.is(RemarkKind.SNAPSHOT_LOADED));
-        boolean hasNoKeys = start.stream()
+        boolean hasSnapshot = startupEntries.stream().anyMatch(entry -> entry.is(RemarkKind.SNAPSHOT_LOADED));
+        boolean hasNoKeys = startupEntries.stream()
                 .anyMatch(entry ->
                         entry.is(RemarkKind.KEYS_LOADED) && entry.remark().number() == 0);
         boolean ranBefore = absence.lostLink != null || entries.hasLineBefore(absence.server, absence.restart.micros());
         if (!ranBefore
-                || start.stream().anyMatch(entry -> entry.is(RemarkKind.AOF_LOADED))
+                || startupEntries.stream().anyMatch(entry -> entry.is(RemarkKind.AOF_LOADED))
                 || becomesReplica(absence, ready)) {
             return Optional.empty();
         }
-        Map<String, Entry> copies = copies(absence, ready);
+        Map<String, Entry> copies = firstFullSyncs(absence, ready);
         if (hasSnapshot && !hasNoKeys) {
             Entry exit = absence.exit;
             boolean hasSaved = exit != null
@@ -62,7 +62,7 @@ final class DataLoss {
         return draft;
     }
 
-    /** A server that starts as a master and is made a replica before any replica has asked it was replaced meanwhile. */
+    /** Whether the restarted master became a replica before it sent any full sync. Another server has then replaced it meanwhile. */
     private boolean becomesReplica(Absence absence, Entry ready) {
         return entries.of(absence.server, ready.micros(), ready.micros() + 60 * Entries.SECOND)
                 .filter(entry -> entry.is(RemarkKind.CONNECTS, RemarkKind.COPY_SENT, RemarkKind.STARTING))
@@ -72,7 +72,7 @@ final class DataLoss {
     }
 
     /** The first copy that each replica got from this run of the master. The master's log is used only if no replica's log tells it. */
-    private Map<String, Entry> copies(Absence absence, Entry ready) {
+    private Map<String, Entry> firstFullSyncs(Absence absence, Entry ready) {
         long until = entries.of(absence.server, ready.micros() + 1, ready.micros() + COPY_MICROS)
                 .filter(entry -> entry.is(RemarkKind.STARTING, RemarkKind.CONNECTS))
                 .mapToLong(Entry::micros)

@@ -54,9 +54,9 @@ final class Entries {
                 case STARTING -> null;
                 default -> master;
             };
-            // a replica that gets another master drops the link itself
-            if (remark.kind() != RemarkKind.MASTER_LOST || !isAtChange(remarks, i)) {
-                entries.add(new Entry(identities.of(server), remark.at(remark.micros() - shift(server)), master));
+            // skip a lost link during a change of the master: the replica has closed that link itself
+            if (remark.kind() != RemarkKind.MASTER_LOST || !isNearMasterChange(remarks, i)) {
+                entries.add(new Entry(identities.of(server), remark.at(remark.micros() - clockOffset(server)), master));
             }
             master = MASTER_CHANGES.contains(remark.kind()) && remark.kind() != RemarkKind.TOLD_TO_FOLLOW
                     ? null
@@ -65,14 +65,14 @@ final class Entries {
         return entries;
     }
 
-    /** A log may begin after its replica has connected. The first address that it tries again is then that of its master. */
+    /** The master that a replica had when its log began: the first address that it connects to. Null if a start or a change of the master comes first. */
     private @Nullable Identity firstMaster(List<Remark> remarks) {
         for (int i = 0; i < remarks.size(); i++) {
             RemarkKind kind = remarks.get(i).kind();
             if (kind == RemarkKind.STARTING || MASTER_CHANGES.contains(kind)) {
                 return null;
             } else if (kind == RemarkKind.CONNECTS) {
-                return isAtChange(remarks, i)
+                return isNearMasterChange(remarks, i)
                         ? null
                         : identities.at(remarks.get(i).subject()).orElse(null);
             }
@@ -80,14 +80,14 @@ final class Entries {
         return null;
     }
 
-    private static boolean isAtChange(List<Remark> remarks, int index) {
+    private static boolean isNearMasterChange(List<Remark> remarks, int index) {
         long micros = remarks.get(index).micros();
         return remarks.subList(Math.max(0, index - 4), Math.min(remarks.size(), index + 5)).stream()
                 .anyMatch(near ->
                         MASTER_CHANGES.contains(near.kind()) && Math.abs(near.micros() - micros) < ONE_CHANGE_MICROS);
     }
 
-    private long shift(LoggedServer server) {
+    private long clockOffset(LoggedServer server) {
         return ahead.getOrDefault(server, 0L);
     }
 
@@ -112,12 +112,12 @@ final class Entries {
 
     /** Whether the log of a server has a line of any kind before this moment. */
     boolean hasLineBefore(Identity server, long micros) {
-        return server.log != null && server.log.fromMicros() - shift(server.log) < micros;
+        return server.log != null && server.log.fromMicros() - clockOffset(server.log) < micros;
     }
 
     /** Whether the log of a server has a line of any kind after this moment. */
     boolean hasLineAfter(Identity server, long micros) {
-        return server.log != null && server.log.toMicros() - shift(server.log) > micros;
+        return server.log != null && server.log.toMicros() - clockOffset(server.log) > micros;
     }
 
     /** Whether the last line of a server before this moment shows it as a master. */

@@ -14,7 +14,7 @@ final class Failovers {
     /** A cluster gives up a requested failover after five seconds. */
     private static final long REQUEST_MICROS = 6 * SECOND;
 
-    /** An election that has begun goes on, even if the master is back. */
+    /** A promotion this soon after the return of the master still belongs to its absence, because an election that has begun goes on. */
     private static final long AFTER_RETURN_MICROS = 5 * SECOND;
 
     private final Entries entries;
@@ -65,15 +65,12 @@ final class Failovers {
 
     private void addRequest(Draft draft, Promotion promotion) {
         long micros = promotion.micros();
-        entries
-                .between(micros - (promotion.masterName.isEmpty() ? 1 : 3) * REQUEST_MICROS, micros)
-                .toList()
-                .reversed()
-                .stream()
+        boolean hasSentinels = !promotion.masterName.isEmpty();
+        entries.between(micros - (hasSentinels ? 3 : 1) * REQUEST_MICROS, micros).toList().reversed().stream()
                 .filter(entry -> !usedRequests.contains(entry))
                 .forEach(entry -> request(entry, promotion).ifPresent(cause -> {
                     usedRequests.add(entry);
-                    // an earlier request of another kind has failed
+                    // only the latest request is the cause: an earlier one of another kind has failed
                     if (draft.causes.isEmpty()) {
                         draft.because(cause, entry);
                     }

@@ -23,6 +23,10 @@ final class IdentityLinks {
     private static final long SAME_MOMENT_MICROS = 1_200_000;
 
     private static final int DEFAULT_PORT = 6379;
+
+    /** A marker among the ids of failed nodes: a failover was requested, so an election does not prove that the master has failed. */
+    private static final String MANUAL_FAILOVER = "";
+
     private static final Pattern ID_WITH_ADDRESS = Pattern.compile("([0-9a-f]{40}) \\(([^)\\s]+:\\d{1,5})\\)");
     private static final Pattern SENTINEL = Pattern.compile("sentinel ([0-9a-f]{40}) .*");
 
@@ -32,8 +36,8 @@ final class IdentityLinks {
     /** The logs by the replication ids that their servers had as masters. */
     private final Map<String, LoggedServer> replicationIds = new HashMap<>();
 
-    private final Map<Long, Set<String>> candidates = new HashMap<>();
-    private final Map<LoggedServer, Set<NodeAddress>> mentioned = new HashMap<>();
+    private final Map<Long, Set<String>> candidatesByEpoch = new HashMap<>();
+    private final Map<LoggedServer, Set<NodeAddress>> mentionedAddresses = new HashMap<>();
     /** For each replica, the masters that it has connected to, by time. */
     private final Map<LoggedServer, TreeMap<Long, NodeAddress>> connects = new HashMap<>();
 
@@ -58,7 +62,7 @@ final class IdentityLinks {
         servers.forEach(links::linkOwnNames);
         servers.forEach(server -> server.remarks().forEach(remark -> links.collect(server, remark)));
         servers.forEach(links::linkByPort);
-        // a link can make another one provable
+        // two rounds, because one link can prove another
         for (int round = 0; round < 2; round++) {
             servers.forEach(links::linkByMessages);
         }
@@ -82,7 +86,7 @@ final class IdentityLinks {
         switch (remark.kind()) {
             case OWN_REPLICATION_ID -> replicationIds.put(remark.subject(), server);
             case VOTED ->
-                candidates
+                candidatesByEpoch
                         .computeIfAbsent(remark.number(), none -> new HashSet<>())
                         .add(remark.subject());
             case CONNECTS, ASKED, REPLICA_LOST, TOLD_TO_FOLLOW ->
@@ -100,7 +104,7 @@ final class IdentityLinks {
     }
 
     private void mention(LoggedServer server, Remark remark, NodeAddress address) {
-        mentioned.computeIfAbsent(server, none -> new HashSet<>()).add(address);
+        mentionedAddresses.computeIfAbsent(server, none -> new HashSet<>()).add(address);
         if (remark.kind() == RemarkKind.CONNECTS) {
             connects.computeIfAbsent(server, none -> new TreeMap<>()).put(remark.micros(), address);
         }
@@ -116,8 +120,10 @@ final class IdentityLinks {
 
     /** Gives a server the only address with its port. Servers on different hosts usually share the default port, so that one proves something only on a single host. */
     private void linkByPort(LoggedServer server) {
-        List<NodeAddress> all =
-                mentioned.values().stream().flatMap(Set::stream).distinct().toList();
+        List<NodeAddress> all = mentionedAddresses.values().stream()
+                .flatMap(Set::stream)
+                .distinct()
+                .toList();
         List<NodeAddress> withPort =
                 all.stream().filter(address -> address.port() == server.port).toList();
         boolean isOneHost =
@@ -125,7 +131,7 @@ final class IdentityLinks {
         if (withPort.size() == 1
                 && identities.of(server).addresses.isEmpty()
                 && servers.stream().filter(other -> other.port == server.port).count() == 1
-                && !mentioned.getOrDefault(server, Set.of()).contains(withPort.getFirst())
+                && !mentionedAddresses.getOrDefault(server, Set.of()).contains(withPort.getFirst())
                 && (server.port % 10_000 != DEFAULT_PORT || isOneHost)) {
             linkTo(server, withPort.getFirst());
         }
@@ -147,9 +153,9 @@ final class IdentityLinks {
                 case FULL_SYNC, MASTER_ID, SYNCED_PARTIALLY -> linkSync(server, remark, master);
                 case AGREED, TOLD -> failed.add(remark.subject());
                 case CLEARED -> failed.remove(remark.subject());
-                case FAILOVER_REQUESTED, FAILOVER_FORCED, HANDED_OVER -> failed.add("");
+                case FAILOVER_REQUESTED, FAILOVER_FORCED, HANDED_OVER -> failed.add(MANUAL_FAILOVER);
                 case DELAYED, ELECTION -> linkFailedMaster(master, failed);
-                case EPOCH -> linkOnly(server, candidates.getOrDefault(remark.number(), Set.of()));
+                case EPOCH -> linkOnly(server, candidatesByEpoch.getOrDefault(remark.number(), Set.of()));
                 case TOLD_TO_LEAD -> linkPromoted(server, remark);
                 case EVENT -> linkOwnVote(server, previous, remark);
                 default -> {}
@@ -158,7 +164,7 @@ final class IdentityLinks {
         }
     }
 
-    /** The replication id tells whose log is that of the master. The master's log tells the address of the replica, and the other way round. */
+    /** Links logs to addresses by one sync. The replication id identifies the master's log. Master and replica each log the address of the other. */
     private void linkSync(LoggedServer replica, Remark sync, @Nullable NodeAddress master) {
         if (master == null) {
             return;
@@ -168,7 +174,8 @@ final class IdentityLinks {
             linkTo(owner, master);
         }
         // a request that is close to two syncs with different masters may belong to either
-        List<Request> asked = triesOtherMaster(replica, sync, master) ? List.of() : near(sync, RemarkKind.ASKED);
+        List<Request> asked =
+                triesOtherMaster(replica, sync, master) ? List.of() : requestsNear(sync, RemarkKind.ASKED);
         only(asked.stream()
                         .filter(one -> identities.at(one.about()) == identities.of(replica))
                         .map(Request::by))
@@ -188,9 +195,9 @@ final class IdentityLinks {
                 .anyMatch(other -> !other.equals(master));
     }
 
-    /** Unless a client has asked for it, a replica stands for election only if its master has failed. */
+    /** Links the only failed node id to the address of the replica's master. Without a request, a replica starts an election only if its master has failed. */
     private void linkFailedMaster(@Nullable NodeAddress master, Set<String> failed) {
-        if (master != null && failed.size() == 1 && !failed.contains("")) {
+        if (master != null && failed.size() == 1 && !failed.contains(MANUAL_FAILOVER)) {
             identities.link(identities.withId(failed.iterator().next()), identities.at(master));
         }
     }
@@ -198,12 +205,12 @@ final class IdentityLinks {
     private void linkPromoted(LoggedServer server, Remark order) {
         if (order.other().contains(" name=sentinel-")
                 && identities.of(server).addresses.isEmpty()) {
-            only(near(order, RemarkKind.EVENT).stream().map(Request::about))
+            only(requestsNear(order, RemarkKind.EVENT).stream().map(Request::about))
                     .ifPresent(address -> linkTo(server, address));
         }
     }
 
-    /** A Sentinel that tries a failover votes for itself at once. */
+    /** Takes a Sentinel's id from its vote just after {@code +try-failover}, because it then votes for itself. */
     private void linkOwnVote(LoggedServer sentinel, @Nullable Remark previous, Remark vote) {
         String candidate = vote.other().split(" ", 2)[0];
         if (vote.isEvent("+vote-for-leader")
@@ -225,7 +232,7 @@ final class IdentityLinks {
         }
     }
 
-    private List<Request> near(Remark remark, RemarkKind kind) {
+    private List<Request> requestsNear(Remark remark, RemarkKind kind) {
         return requests
                 .subMap(remark.micros() - SAME_MOMENT_MICROS, remark.micros() + SAME_MOMENT_MICROS)
                 .values()

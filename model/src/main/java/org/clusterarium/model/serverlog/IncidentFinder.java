@@ -125,9 +125,9 @@ final class IncidentFinder {
                         && entry.remark().subject().equals(absence.server.id));
     }
 
-    /** A vote does not prove a promotion. It is told if no log has the result. */
+    /** Reports an election whose result is in no log. A vote alone does not prove a promotion. */
     private void addElections() {
-        Set<String> told = new HashSet<>();
+        Set<String> reportedElections = new HashSet<>();
         for (Entry vote : entries.all()) {
             if (vote.is(RemarkKind.VOTED)) {
                 Identity candidate = entries.identities.withId(vote.remark().subject());
@@ -136,14 +136,15 @@ final class IncidentFinder {
                                 .anyMatch(one -> one.successor == candidate
                                         && Math.abs(one.micros() - vote.micros()) < MAX_GAP_MICROS);
                 if (!isDecided
-                        && told.add(vote.remark().subject() + vote.remark().number())) {
+                        && reportedElections.add(
+                                vote.remark().subject() + vote.remark().number())) {
                     drafts.add(election(candidate, vote));
                 }
             }
         }
     }
 
-    /** The log of a former master alone does not tell a takeover from a move of its last slot. */
+    /** Reports masters that became replicas without a known promotion. Their own log does not show whether they were replaced or gave away their last slot. */
     private void addStepsDown() {
         for (Entry follows : entries.all()) {
             if (follows.is(RemarkKind.FOLLOWS) && follows.remark().role() == 'M') {

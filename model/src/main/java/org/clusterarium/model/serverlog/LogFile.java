@@ -38,12 +38,12 @@ public final class LogFile {
     private static final long OFFSET_PERIOD_SECONDS = 900;
 
     private final String name;
-    private String unrotated;
+    private String nameWithoutRotation;
     private final ZoneId zone;
     private final LogLineReader reader;
     private final Map<Source, Process> processes = new LinkedHashMap<>();
     private final List<String> nodes = new ArrayList<>();
-    /** The process that has last written at each place, apart from children. */
+    /** The server process that wrote last on each host or in each container. Lines of its child processes are added to it. */
     private final Map<String, Process> parents = new HashMap<>();
 
     /** A message without a usable time. It gets the time and the process of the next line. */
@@ -90,7 +90,7 @@ public final class LogFile {
      */
     public LogFile(String name, ZoneId zone, Instant written) {
         this.name = name;
-        this.unrotated = ROTATED.matcher(name).replaceFirst("");
+        this.nameWithoutRotation = ROTATED.matcher(name).replaceFirst("");
         this.zone = zone;
         reader = new LogLineReader(written.toEpochMilli() * 1_000);
     }
@@ -98,7 +98,7 @@ public final class LogFile {
     public void add(String line) {
         lines++;
         Optional<LogLine> found = reader.read(line);
-        // syslog gives a time to the line of a signal handler too
+        // treat the line of a signal handler as one without a time, even if syslog has added one
         if (found.isPresent() && found.get().role() == LogLine.NO_ROLE && line.contains("signal-handler")) {
             found = Optional.empty();
         }
@@ -114,7 +114,7 @@ public final class LogFile {
             keepPending(line);
         } else if (line.contains("==> ")) {
             SECTION.matcher(line).results().findFirst().ifPresent(section -> {
-                unrotated = ROTATED.matcher(section.group(1)).replaceFirst("");
+                nameWithoutRotation = ROTATED.matcher(section.group(1)).replaceFirst("");
                 parents.clear();
             });
         }
@@ -138,14 +138,16 @@ public final class LogFile {
     }
 
     private void add(LogLine line, Optional<Remark> remark) {
-        // Valkey warns of the system's settings before its first line, with the id of a process that only starts it
+        // Skip irrelevant lines of children, and irrelevant WARNING lines.
+        // Valkey writes those about system settings with the id of a process that only starts it.
         if (remark.isEmpty() && (line.role() == 'C' || line.message().startsWith("WARNING"))) {
             return;
         }
         Process process = parents.get(line.place());
         boolean isParent = process != null && process.source.process() == line.process();
         if (process == null || !isParent && !mayBeChild(line, remark)) {
-            process = processes.computeIfAbsent(new Source(unrotated, line.place(), line.process()), Process::new);
+            process = processes.computeIfAbsent(
+                    new Source(nameWithoutRotation, line.place(), line.process()), Process::new);
             parents.put(line.place(), process);
         }
         long micros = line.isUniversal() ? line.micros() : universal(line.micros());

@@ -25,7 +25,10 @@ import org.clusterarium.model.trace.TraceEvent;
 /** Makes a recording of what the servers of a deployment wrote into their logs. What they did not write stays unknown. */
 public final class LogReading {
     private final List<LoggedServer> servers;
+
+    /** The first CLUSTER NODES reply among the files; empty if there is none. */
     private final ClusterTopology described;
+
     private final Identities identities;
     private final Directory directory;
     private final Map<LoggedServer, Long> ahead;
@@ -63,7 +66,7 @@ public final class LogReading {
         List<LogGap> gaps = new ArrayList<>();
         List<Entry> unknown = entries.all().stream()
                 .filter(entry -> entry.is(RemarkKind.NOT_UNDERSTOOD))
-                // a bug report has hundreds of lines
+                // skip the crash report, which has hundreds of lines
                 .filter(entry -> entries.of(entry.by(), entry.micros() - Entries.SECOND, entry.micros())
                         .noneMatch(one -> one.is(RemarkKind.CRASHED)))
                 .toList();
@@ -93,6 +96,7 @@ public final class LogReading {
                 new LogReplay(directory, members(), new SnapshotBuilder(isCluster ? Shape.LOGGED : Shape.REPLICATION));
         replay.run(from, statements, silences);
         if (!described.assignedSlots().isEmpty()) {
+            // replay again with slots: only the promotions of the first replay tell who owned them at the start
             Map<NodeId, Member> owners = members();
             firstOwners(replay.events())
                     .forEach((node, slots) -> Objects.requireNonNull(owners.get(node)).slots = slots);
@@ -143,7 +147,7 @@ public final class LogReading {
         return members;
     }
 
-    /** The first master that a replica names is the one that it had before. */
+    /** The master that a replica had when its log began: the first one that it connects to. Empty if a change of its master or role comes first. */
     private Optional<NodeId> firstMaster(LoggedServer server) {
         for (Remark remark : server.remarks()) {
             switch (remark.kind()) {

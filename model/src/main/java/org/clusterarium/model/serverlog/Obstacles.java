@@ -49,7 +49,7 @@ final class Obstacles {
             Optional<Claim> cause = explained.contains(entry) ? Optional.empty() : cause(entry);
             if (cause.isPresent()
                     && !entry.is(RemarkKind.DENIED)
-                    && promotions.stream().noneMatch(one -> follows(one, entry))) {
+                    && promotions.stream().noneMatch(one -> isResultOf(one, entry))) {
                 drafts.computeIfAbsent(entry.by(), by -> new Draft(Claim.of(Kind.NO_TAKEOVER, by), entry.micros()))
                         .because(cause.get(), entry);
             }
@@ -57,7 +57,7 @@ final class Obstacles {
         return List.copyOf(drafts.values());
     }
 
-    private boolean follows(Promotion promotion, Entry attempt) {
+    private boolean isResultOf(Promotion promotion, Entry attempt) {
         return promotion.micros() > attempt.micros() - AGREEMENT_MICROS
                 && promotion.micros() - attempt.micros() < 120 * AGREEMENT_MICROS
                 && (promotion.successor == attempt.by()

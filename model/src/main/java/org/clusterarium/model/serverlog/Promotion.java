@@ -55,7 +55,10 @@ final class Promotion {
         return found;
     }
 
-    /** A master also follows another node when it has given away its last slot. So only a request to hand over makes that line a proof. */
+    /**
+     * Adds a promotion if a master follows the replica that has just asked for a manual failover.
+     * Following alone proves nothing: a master also does that when it has given away its last slot.
+     */
     private static void addIfElected(List<Promotion> found, Entries entries, Entry follows) {
         Identity successor = entries.identities.withId(follows.remark().subject());
         boolean wasAsked = entries.of(follows.by(), follows.micros() - 10 * Entries.SECOND, follows.micros())
@@ -84,7 +87,7 @@ final class Promotion {
             if (entry.micros() - known.micros() > SAME_MICROS && !entry.is(RemarkKind.REPLACED)) {
                 break;
             } else if (known.isToldAgain(successor, former, entry)) {
-                // a replica may still follow an earlier master than the one that Sentinels replace
+                // prefer the former master that a Sentinel names: the replica may still have followed an earlier one
                 known.former =
                         known.former == null || former != null && entry.is(RemarkKind.EVENT) ? former : known.former;
                 if (known.evidence.stream().noneMatch(one -> one.kind() == entry.kind())) {
@@ -102,7 +105,10 @@ final class Promotion {
         return promotion;
     }
 
-    /** A server logs each of its own promotions once, and before any other server does. Only the return of the former master makes it log one again. */
+    /**
+     * Whether the line is about this promotion. A second line from the successor means a new one, because a server logs each of its promotions once.
+     * The exception is {@link RemarkKind#REPLACED}, which comes when the former master returns.
+     */
     private boolean isToldAgain(Identity otherSuccessor, @Nullable Identity otherFormer, Entry entry) {
         if (entry.is(RemarkKind.REPLACED)) {
             return otherSuccessor == successor

@@ -26,10 +26,13 @@ public final class LineReader {
     private final char[] buffer = new char[8_192];
     private int buffered;
     private int position;
-    private int number;
+    private int lineNumber;
+
+    /** The index in {@code line} at which the next word begins. */
     private int next;
+
     private boolean truncated;
-    private long time;
+    private long lastTimestamp;
 
     /**
      * Creates a reader.
@@ -43,7 +46,7 @@ public final class LineReader {
     }
 
     public MalformedTextException malformed(String reason) {
-        return new MalformedTextException(what, number, reason);
+        return new MalformedTextException(what, lineNumber, reason);
     }
 
     /** Goes to the next line; false at the end of the source. Throws if the last line has no line end. */
@@ -58,13 +61,13 @@ public final class LineReader {
     /** Goes to the next line; false at the end of the source, or if only the beginning of a line is left. */
     public boolean nextWholeLine() throws IOException {
         StringBuilder text = new StringBuilder();
-        number++;
+        lineNumber++;
         while (position == buffered || buffer[position] != '\n') {
             if (position == buffered && !fill()) {
                 truncated = !text.isEmpty();
                 return false;
             }
-            if (number > limits.lines()) {
+            if (lineNumber > limits.lines()) {
                 throw malformed("more than " + limits.lines() + " lines");
             }
             int from = position;
@@ -137,8 +140,9 @@ public final class LineReader {
     private long number(String word) {
         boolean isNear = !word.isEmpty() && word.charAt(0) == '~';
         try {
-            long number = isNear ? time + Long.parseLong(word, 1, word.length(), DECIMAL) : Long.parseLong(word);
-            time = number > LineWriter.TIMESTAMP_THRESHOLD ? number : time;
+            long number =
+                    isNear ? lastTimestamp + Long.parseLong(word, 1, word.length(), DECIMAL) : Long.parseLong(word);
+            lastTimestamp = number > LineWriter.TIMESTAMP_THRESHOLD ? number : lastTimestamp;
             return number;
         } catch (NumberFormatException e) {
             throw malformed("not a number: '" + abbreviated(word) + "'");

@@ -22,7 +22,7 @@ public final class LineWriter {
     private final Map<NodeId, Integer> nodes = new HashMap<>();
     private final boolean refersBack;
     private final StringBuilder line = new StringBuilder();
-    private long time;
+    private long lastTimestamp;
 
     /**
      * Creates a writer.
@@ -37,7 +37,7 @@ public final class LineWriter {
     public LineWriter begin(String word) {
         line.setLength(0);
         line.append(word);
-        time = refersBack ? time : 0;
+        lastTimestamp = refersBack ? lastTimestamp : 0;
         return this;
     }
 
@@ -52,9 +52,9 @@ public final class LineWriter {
 
     /** Writes a number. A timestamp near the previous one is written as its distance, such as {@code ~250}. */
     public LineWriter number(long number) {
-        long distance = number - time;
-        boolean isNear = number > TIMESTAMP_THRESHOLD && time > 0 && Math.abs(distance) < MAX_TIME_DELTA;
-        time = number > TIMESTAMP_THRESHOLD ? number : time;
+        long distance = number - lastTimestamp;
+        boolean isNear = number > TIMESTAMP_THRESHOLD && lastTimestamp > 0 && Math.abs(distance) < MAX_TIME_DELTA;
+        lastTimestamp = number > TIMESTAMP_THRESHOLD ? number : lastTimestamp;
         line.append(isNear ? " ~" : " ").append(isNear ? distance : number);
         return this;
     }

@@ -16,7 +16,7 @@ public final class QuotedWords {
 
     private final String line;
     private int at;
-    private boolean isOpen;
+    private boolean hasBadQuote;
 
     private QuotedWords(String line) {
         // a character for each byte
@@ -40,12 +40,12 @@ public final class QuotedWords {
      * @throws IllegalArgumentException if a quote is not closed, or something follows it without a blank
      */
     public static List<byte[]> bytes(String line) {
-        QuotedWords typed = new QuotedWords(line);
+        QuotedWords parser = new QuotedWords(line);
         List<byte[]> words = new ArrayList<>();
-        while (typed.skipBlanks()) {
-            words.add(typed.word().getBytes(StandardCharsets.ISO_8859_1));
+        while (parser.skipBlanks()) {
+            words.add(parser.word().getBytes(StandardCharsets.ISO_8859_1));
         }
-        if (typed.isOpen) {
+        if (parser.hasBadQuote) {
             throw new IllegalArgumentException("A quote is not closed, or no blank follows it");
         }
         return words;
@@ -69,7 +69,7 @@ public final class QuotedWords {
             char next = line.charAt(at++);
             if (next == '"' || next == '\'') {
                 quoted(next, word);
-                isOpen |= at < line.length() && !isBlank(line.charAt(at));
+                hasBadQuote |= at < line.length() && !isBlank(line.charAt(at));
             } else {
                 word.append(next);
             }
@@ -88,7 +88,7 @@ public final class QuotedWords {
                 word.append(next);
             }
         }
-        isOpen = true;
+        hasBadQuote = true;
     }
 
     private char escaped(char quote) {

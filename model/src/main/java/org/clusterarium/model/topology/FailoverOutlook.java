@@ -75,7 +75,7 @@ public record FailoverOutlook(
             return new FailoverOutlook(Obstacle.UNKNOWN, 0, 0, 0, 0, 0, List.of(), Map.of());
         }
         MasterReport master = best.get().master();
-        // without a promotable replica, every attempt ends at the selection step
+        // an attempt without a promotable replica does not count as under way: it will end at the selection step
         boolean isUnderWay = opinions.stream()
                 .map(one -> one.master().failoverState())
                 .anyMatch(state -> !state.isEmpty()

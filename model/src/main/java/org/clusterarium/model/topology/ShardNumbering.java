@@ -49,7 +49,7 @@ public final class ShardNumbering {
         TreeSet<Integer> taken = new TreeSet<>(next.values());
         for (ClusterNode owner : owners) {
             if (!next.containsKey(owner.id())) {
-                // outside a cluster, the old master and its successor are both masters for a while
+                // outside a cluster, the old master and its successor share the number while both are masters
                 boolean isRival = !topology.has(Capability.SLOTS) && of(owner.id()) != NONE;
                 int number = isRival ? of(owner.id()) : lowestFree(taken);
                 taken.add(number);
@@ -58,7 +58,7 @@ public final class ShardNumbering {
         }
         Map<Integer, SlotSet> nextSlots = new TreeMap<>();
         owners.forEach(owner -> nextSlots.put(next.getOrDefault(owner.id(), NONE), owner.slots()));
-        follow(topology, next, taken);
+        numberOtherNodes(topology, next, taken);
         return numbers.equals(next) && slots.equals(nextSlots) ? this : new ShardNumbering(next, nextSlots);
     }
 
@@ -70,26 +70,28 @@ public final class ShardNumbering {
                 .orElse(0);
     }
 
-    /** If several masters had the same number, the one with most of its slots keeps it. */
+    /** The master that keeps each number. If several masters had the same number, the one with most of its slots keeps it. */
     private Map<Integer, ClusterNode> successors(List<ClusterNode> owners) {
         Map<Integer, ClusterNode> successors = new TreeMap<>();
         for (ClusterNode owner : owners) {
             int number = of(owner.id());
             if (number != NONE) {
                 successors.merge(
-                        number, owner, (one, other) -> shared(other, number) > shared(one, number) ? other : one);
+                        number,
+                        owner,
+                        (one, other) -> keptSlotCount(other, number) > keptSlotCount(one, number) ? other : one);
             }
         }
         return successors;
     }
 
-    private int shared(ClusterNode owner, int number) {
+    private int keptSlotCount(ClusterNode owner, int number) {
         SlotSet old = slots(number);
         return old.size() - old.minus(owner.slots()).size();
     }
 
     /** Replicas take the number of their master; masters without slots keep the one they had while its shard lives. */
-    private void follow(ClusterTopology topology, Map<NodeId, Integer> next, TreeSet<Integer> taken) {
+    private void numberOtherNodes(ClusterTopology topology, Map<NodeId, Integer> next, TreeSet<Integer> taken) {
         List<ClusterNode> others = new ArrayList<>(topology.nodes());
         others.removeIf(node -> next.containsKey(node.id()));
         for (ClusterNode node : others) {

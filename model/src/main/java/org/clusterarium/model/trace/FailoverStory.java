@@ -38,13 +38,14 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
     public static Optional<FailoverStory> latest(Timeline timeline, long nowMicros) {
         long lookBack = FIRST_LOOK_BACK_MICROS;
         while (true) {
-            boolean all = nowMicros < Long.MIN_VALUE + lookBack || lookBack > Long.MAX_VALUE / 4;
-            List<TraceEvent> events = timeline.events(all ? Long.MIN_VALUE : nowMicros - lookBack, after(nowMicros));
+            boolean readsWholeTimeline = nowMicros < Long.MIN_VALUE + lookBack || lookBack > Long.MAX_VALUE / 4;
+            List<TraceEvent> events =
+                    timeline.events(readsWholeTimeline ? Long.MIN_VALUE : nowMicros - lookBack, after(nowMicros));
             OptionalLong start = lastFault(events);
             if (start.isPresent()) {
                 return Optional.of(since(timeline, start.getAsLong(), nowMicros));
             }
-            if (all) {
+            if (readsWholeTimeline) {
                 OptionalLong trouble = firstSymptom(timeline, events);
                 return trouble.isPresent()
                         ? Optional.of(since(timeline, trouble.getAsLong(), nowMicros))
@@ -110,10 +111,10 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
     /** When the last incident began. Symptoms that follow each other closely belong together, and so do all symptoms of one outage. */
     private static OptionalLong firstSymptom(Timeline timeline, List<TraceEvent> events) {
         OptionalLong first = OptionalLong.empty();
-        boolean isSure = false;
+        boolean hasFoundSymptom = false;
         for (int i = events.size() - 1; i >= 0; i--) {
             TraceEvent event = events.get(i);
-            boolean isSign = event instanceof TraceEvent.Answering answering && !answering.answers()
+            boolean isSymptom = event instanceof TraceEvent.Answering answering && !answering.answers()
                     || event instanceof TraceEvent.Failed failed && failed.failed()
                     || event instanceof TraceEvent.ProcessChanged change && change.state() == ProcessState.KILLED
                     || event instanceof TraceEvent.SentinelPublished said && SENTINEL_SIGNS.contains(said.event())
@@ -121,15 +122,15 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
                             && refusing.reason().isPresent()
                     || event instanceof TraceEvent.CoverageChanged change && losesSlots(timeline, change)
                     || event instanceof TraceEvent.Promoted;
-            boolean isHint = event instanceof TraceEvent.Suspected suspected && suspected.suspected()
+            boolean isEarlyWarning = event instanceof TraceEvent.Suspected suspected && suspected.suspected()
                     || event instanceof TraceEvent.ElectionScheduled
                     || event instanceof TraceEvent.ElectionStarted;
-            if (isSure && isOfEarlierIncident(timeline, event, first.orElseThrow())) {
+            if (hasFoundSymptom && isOfEarlierIncident(timeline, event, first.orElseThrow())) {
                 return first;
             }
-            if (isSign || isSure && isHint) {
+            if (isSymptom || hasFoundSymptom && isEarlyWarning) {
                 first = OptionalLong.of(event.timeMicros());
-                isSure = true;
+                hasFoundSymptom = true;
             }
         }
         return first;

@@ -52,9 +52,9 @@ public final class GossipInference {
 
     /** What is remembered of an observer. */
     private static final class ObserverState {
-        private final Map<NodeId, Long> pongs = new TreeMap<>();
-        private final Map<NodeId, Long> pings = new TreeMap<>();
-        private final Map<NodeId, Long> links = new TreeMap<>();
+        private final Map<NodeId, Long> pongReceivedMillis = new TreeMap<>();
+        private final Map<NodeId, Long> reportedPingMillis = new TreeMap<>();
+        private final Map<NodeId, Long> linkCreatedMillis = new TreeMap<>();
         private Map<BusMessageType, Long> sent = Map.of();
         private long askedMicros;
         /** An upper bound on how far our clock is ahead of the observer's: no pong can arrive after the reply that reports it. */
@@ -71,7 +71,7 @@ public final class GossipInference {
                 boolean isFirst = before.askedMicros == 0;
                 adjustClock(before, nodePoll);
                 inferFromLinks(before, nodePoll, messages);
-                exchanges(before, nodePoll, isFirst, messages);
+                inferFromPongs(before, nodePoll, isFirst, messages);
                 if (!isFirst) {
                     inferFromCounters(before, nodePoll, candidates, messages);
                 }
@@ -97,7 +97,7 @@ public final class GossipInference {
     private static void inferFromLinks(ObserverState before, NodePoll nodePoll, List<BusTraffic> messages) {
         Map<NodeId, ClusterNode> peers = nodePoll.view().byId();
         for (BusLink link : nodePoll.links()) {
-            Long madeBefore = link.outgoing() ? before.links.put(link.peer(), link.createdMillis()) : null;
+            Long madeBefore = link.outgoing() ? before.linkCreatedMillis.put(link.peer(), link.createdMillis()) : null;
             ClusterNode peer = peers.get(link.peer());
             boolean isNew = madeBefore != null && link.createdMillis() > madeBefore;
             if (isNew && peer != null && peer.pongReceivedMillis() < link.createdMillis()) {
@@ -112,13 +112,14 @@ public final class GossipInference {
                 sentMicros, BusMessageType.PING, from, to, OptionalLong.empty(), true, 0, Evidence.INFERRED);
     }
 
-    private static void exchanges(ObserverState before, NodePoll nodePoll, boolean isFirst, List<BusTraffic> messages) {
+    private static void inferFromPongs(
+            ObserverState before, NodePoll nodePoll, boolean isFirst, List<BusTraffic> messages) {
         for (ClusterNode peer : nodePoll.view().nodes()) {
             if (peer.id().equals(nodePoll.observer()) || peer.has(NodeFlag.HANDSHAKE)) {
                 continue;
             }
             long pong = peer.pongReceivedMillis();
-            Long oldPong = before.pongs.put(peer.id(), pong);
+            Long oldPong = before.pongReceivedMillis.put(peer.id(), pong);
             boolean isFromGossip = pong % WHOLE_SECOND_MILLIS == 0;
             if (!isFirst && !isFromGossip && oldPong != null && pong > oldPong) {
                 long arrived = pong * 1_000 + before.aheadMicros;
@@ -131,19 +132,19 @@ public final class GossipInference {
                         arrived - FLIGHT_MICROS));
                 messages.add(answered(BusMessageType.PONG, peer.id(), observer, arrived - FLIGHT_MICROS, arrived));
             }
-            pending(before, nodePoll, peer, isFirst, messages);
+            inferFromPendingPing(before, nodePoll, peer, isFirst, messages);
         }
     }
 
     /** Reports an unanswered PING once, when its receiver is considered down. Until then its PONG may still arrive. */
-    private static void pending(
+    private static void inferFromPendingPing(
             ObserverState before, NodePoll nodePoll, ClusterNode peer, boolean isFirst, List<BusTraffic> messages) {
         boolean isDead = peer.has(NodeFlag.PFAIL) || peer.has(NodeFlag.FAIL);
         long ping = peer.pingSentMillis();
         if (ping == 0 || !isDead) {
             return;
         }
-        Long reportedPing = before.pings.put(peer.id(), ping);
+        Long reportedPing = before.reportedPingMillis.put(peer.id(), ping);
         if (!isFirst && (reportedPing == null || reportedPing != ping)) {
             // sent long ago; shown when it became clear that there is no answer
             messages.add(unanswered(nodePoll.askedMicros(), nodePoll.observer(), peer.id()));

@@ -48,7 +48,7 @@ final class KeyTrailBuilder {
             }
         } else if (!hops.isEmpty()) {
             lastEventMicros = event.timeMicros();
-            disturb(event);
+            applyClusterEvent(event);
         }
     }
 
@@ -56,17 +56,18 @@ final class KeyTrailBuilder {
         return !hops.isEmpty() && hops.getLast().latest().key().equals(key);
     }
 
-    private void disturb(TraceEvent event) {
+    private void applyClusterEvent(TraceEvent event) {
         switch (event) {
             case TraceEvent.FaultInjected it -> lastFaultMicros = it.timeMicros();
-            case TraceEvent.Promoted it -> replace(it.formerMaster(), it.node());
-            case TraceEvent.BecameReplica it -> replace(it.node(), it.master());
-            case TraceEvent.ProcessChanged it when it.state() == ProcessState.KILLED -> replace(it.node(), it.node());
+            case TraceEvent.Promoted it -> replaceMaster(it.formerMaster(), it.node());
+            case TraceEvent.BecameReplica it -> replaceMaster(it.node(), it.master());
+            case TraceEvent.ProcessChanged it
+            when it.state() == ProcessState.KILLED -> replaceMaster(it.node(), it.node());
             default -> {}
         }
     }
 
-    private void replace(NodeId former, NodeId successor) {
+    private void replaceMaster(NodeId former, NodeId successor) {
         if (expectedMaster.equals(Optional.of(former))) {
             expectedMaster = Optional.of(successor);
             isAtRisk = true;
@@ -113,7 +114,7 @@ final class KeyTrailBuilder {
         loss = Optional.empty();
         expectedMaster = Optional.of(command.node());
         isAtRisk = false;
-        change(command.node(), value, command.timeMicros(), Optional.empty());
+        recordValue(command.node(), value, command.timeMicros(), Optional.empty());
     }
 
     private void add(KeyCopies seen) {
@@ -122,7 +123,7 @@ final class KeyTrailBuilder {
             Optional<NodeId> source = copy.master()
                     .or(() -> expectedMaster)
                     .filter(other -> isWritten(copy) && !other.equals(copy.node()));
-            hasChanged |= change(copy.node(), copy.value(), seen.timeMicros(), source);
+            hasChanged |= recordValue(copy.node(), copy.value(), seen.timeMicros(), source);
         }
         long lostMicros = loss.isPresent() && !hasChanged ? loss.get().timeMicros() : seen.timeMicros();
         seen.copies().stream()
@@ -139,7 +140,7 @@ final class KeyTrailBuilder {
         } else if (isAtRisk) {
             loss = Optional.of(new Loss(lostMicros, loss.map(Loss::master).orElse(own.node())));
         } else {
-            // its slot may have moved
+            // expect the key on another master that has the value, because its slot may have moved
             seen.copies().stream()
                     .filter(copy -> copy.master().isEmpty() && isWritten(copy))
                     .findFirst()
@@ -152,7 +153,7 @@ final class KeyTrailBuilder {
     }
 
     /** Records a node's value and returns whether it changed. */
-    private boolean change(NodeId node, Optional<String> value, long micros, Optional<NodeId> source) {
+    private boolean recordValue(NodeId node, Optional<String> value, long micros, Optional<NodeId> source) {
         Optional<String> before = Optional.ofNullable(copies.get(node)).flatMap(Copy::value);
         if (!before.equals(value)) {
             copies.put(node, new Copy(value, before, micros, source));

@@ -43,7 +43,7 @@ final class SentinelStory {
         } else if (sentinelEvent.event().startsWith("-failover-abort")) {
             leaders.remove(sentinelEvent.sentinel());
         }
-        // after a promotion, it only means that the other Sentinels no longer watch the old master
+        // skip -odown after a promotion: it only means that the other Sentinels no longer watch the old master
         if (sentinelEvent.event().equals("-odown") && promoters.remove(sentinelEvent.sentinel())) {
             return List.of();
         }
@@ -58,12 +58,12 @@ final class SentinelStory {
                 case "+selected-slave", "-failover-abort-no-good-slave" ->
                     masters(sentinelEvent).stream()
                             .filter(master -> master.has(subject))
-                            .forEach(master -> passedOver(sentinelEvent, master, master.replica(subject), steps));
+                            .forEach(master -> addPassedOver(sentinelEvent, master, master.replica(subject), steps));
                 case "-sdown" -> down.remove(List.of(sentinelEvent.sentinel(), subject.hostAndPort()));
                 case "+sdown" -> {
-                    boolean wasKnown = tooFew(sentinelEvent).isPresent();
+                    boolean wasKnown = tooFewSentinels(sentinelEvent).isPresent();
                     down.add(List.of(sentinelEvent.sentinel(), subject.hostAndPort()));
-                    tooFew(sentinelEvent).filter(step -> !wasKnown).ifPresent(steps::add);
+                    tooFewSentinels(sentinelEvent).filter(step -> !wasKnown).ifPresent(steps::add);
                 }
                 default -> {}
             }
@@ -92,7 +92,7 @@ final class SentinelStory {
                 .count();
     }
 
-    private Optional<StoryStepBuilder> tooFew(SentinelPublished sentinelEvent) {
+    private Optional<StoryStepBuilder> tooFewSentinels(SentinelPublished sentinelEvent) {
         return masters(sentinelEvent).stream()
                 .filter(master -> isDown(sentinelEvent, master.instance().address())
                         && master.usableSentinels() < master.neededSentinels())
@@ -111,7 +111,7 @@ final class SentinelStory {
      *
      * @param chosen empty if the Sentinel found no replica
      */
-    private static void passedOver(
+    private static void addPassedOver(
             SentinelPublished sentinelEvent,
             MasterReport master,
             Optional<ReplicaReport> chosen,

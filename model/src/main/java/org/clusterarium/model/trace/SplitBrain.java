@@ -31,7 +31,8 @@ public final class SplitBrain {
                         .filter(then -> event instanceof TraceEvent.Promoted || then.answers(former))
                         .limit(2)
                         .toList();
-        // in each planned failover, one poll can find the new master before the old one has stepped down
+        // With a cluster or Sentinels, require two polls.
+        // In a planned failover, one poll can find the new master before the old one has stepped down.
         boolean isSplit = !polls.isEmpty()
                 && (bothWrite(former, successor, polls.getFirst())
                         || polls.size() > 1 && polls.stream().allMatch(then -> areRivals(former, successor, then)));

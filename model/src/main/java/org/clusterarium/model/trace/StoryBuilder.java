@@ -42,25 +42,34 @@ final class StoryBuilder {
     private final long start;
     private final DeploymentSnapshot before;
     private final int coveredBefore;
+
+    /** The shard of each node. A shard is identified by the id of its master before the story began. */
     private final Map<NodeId, NodeId> shardOf = new LinkedHashMap<>();
+
     private final Map<NodeId, SlotSet> slotsOfMaster = new LinkedHashMap<>();
-    private final Map<NodeId, Optional<NodeId>> shards = new LinkedHashMap<>();
+
+    /** The shards whose master was affected, each with its new master once a replica was promoted. */
+    private final Map<NodeId, Optional<NodeId>> successorByShard = new LinkedHashMap<>();
+
     private final List<StoryStep> steps = new ArrayList<>();
+
+    /** Identifies the steps that appear only once; see {@link #addOnce}. */
     private final Set<Object> addedKeys = new HashSet<>();
-    private final Set<VoteGranted> counted = new HashSet<>();
-    private final Map<NodeId, VoteCounted> votes = new LinkedHashMap<>();
-    private final Map<NodeId, Integer> voters = new LinkedHashMap<>();
+
+    private final Set<VoteGranted> countedVotes = new HashSet<>();
+    private final Map<NodeId, VoteCounted> lastVoteByCandidate = new LinkedHashMap<>();
+    private final Map<NodeId, Integer> grantedVotesByCandidate = new LinkedHashMap<>();
     private final Set<NodeId> failed = new LinkedHashSet<>();
-    private final Set<NodeId> callingItDown = new LinkedHashSet<>();
+    private final Set<NodeId> reportingClusterDown = new LinkedHashSet<>();
     private final AbsentNodes absent = new AbsentNodes();
     private final SentinelStory sentinels;
     private final RefusalStory refusals;
     private final Map<NodeId, NodeId> firstSuspecter = new HashMap<>();
     private long lastFaultMicros;
     private int covered;
-    private boolean hasReturned;
+    private boolean hasReportedAllReturned;
     private boolean hasLostKeys;
-    private List<NodeId> rivals = List.of();
+    private List<NodeId> splitBrainMasters = List.of();
 
     StoryBuilder(Timeline timeline, long start) {
         this.timeline = timeline;
@@ -86,7 +95,7 @@ final class StoryBuilder {
     void prepare(List<TraceEvent> events) {
         for (TraceEvent event : events) {
             if (event instanceof VoteCounted vote) {
-                counted.add(new VoteGranted(0, vote.voter(), vote.candidate(), vote.epoch()));
+                countedVotes.add(new VoteGranted(0, vote.voter(), vote.candidate(), vote.epoch()));
             }
         }
     }
@@ -121,7 +130,7 @@ final class StoryBuilder {
         boolean breaks = fault.healedBy().isPresent();
         add(new StoryStepBuilder(breaks ? StoryKind.FAULT : StoryKind.REPAIR, event).fault(fault));
         if (breaks) {
-            // a later fault has consequences of its own, even if they are the same
+            // let steps appear again: a later fault has consequences of its own, even if they are the same
             if (event.timeMicros() - lastFaultMicros > FailoverStory.SIMULTANEOUS_FAULTS_MICROS) {
                 addedKeys.removeIf(key -> !(key instanceof List<?> parts && parts.contains(StoryKind.NO_REPLICA)));
                 firstSuspecter.clear();
@@ -130,12 +139,12 @@ final class StoryBuilder {
         }
         boolean isKilled = fault instanceof Fault.OfProcesses process && process.change() == Fault.Change.KILL;
         if (breaks && fault instanceof Fault.OfNode ofNode) {
-            hit(ofNode.node(), isKilled);
+            markAbsent(ofNode.node(), isKilled);
         } else if (breaks) {
             for (HostStatus status : before.hosts()) {
                 status.nodes().stream()
                         .filter(node -> fault.isFor(status.host().name(), node))
-                        .forEach(node -> hit(node, isKilled));
+                        .forEach(node -> markAbsent(node, isKilled));
             }
         }
     }
@@ -143,10 +152,10 @@ final class StoryBuilder {
     private void onProcessChanged(ProcessChanged change) {
         switch (change.state()) {
             case KILLED -> {
-                hit(change.node(), true);
+                markAbsent(change.node(), true);
                 ProcessStory.stopped(change, timeline).ifPresent(this::add);
             }
-            case PAUSED -> hit(change.node(), false);
+            case PAUSED -> markAbsent(change.node(), false);
             case RUNNING -> onNodeBack(change.node(), change);
             case UNKNOWN -> {}
         }
@@ -157,7 +166,7 @@ final class StoryBuilder {
         if (event.answers()) {
             onNodeBack(event.node(), event);
         } else {
-            hit(event.node(), false);
+            markAbsent(event.node(), false);
         }
     }
 
@@ -170,7 +179,8 @@ final class StoryBuilder {
                 hasLostKeys = true;
             });
         }
-        shards.getOrDefault(node, Optional.empty())
+        successorByShard
+                .getOrDefault(node, Optional.empty())
                 .filter(successor ->
                         !successor.equals(node) && !before.topology().has(Capability.BUS))
                 .ifPresent(successor -> addSplitBrain(node, successor, event));
@@ -180,7 +190,7 @@ final class StoryBuilder {
         Optional<StoryStepBuilder> line = SplitBrain.between(former, successor, event, timeline);
         if (line.isPresent()) {
             add(line.get());
-            rivals = List.of(former, successor);
+            splitBrainMasters = List.of(former, successor);
         }
         return line.isPresent();
     }
@@ -193,7 +203,8 @@ final class StoryBuilder {
         int all = 0;
         int living = 0;
         for (NodeId shard : slotsOfMaster.keySet()) {
-            NodeId master = shards.getOrDefault(shard, Optional.empty()).orElse(shard);
+            NodeId master =
+                    successorByShard.getOrDefault(shard, Optional.empty()).orElse(shard);
             if (hasGivenUpItsSlots(shard, event.timeMicros())) {
                 continue;
             }
@@ -209,7 +220,7 @@ final class StoryBuilder {
         }
         Voters voters = new Voters(all, living);
         if (all > 1 && !voters.hasMajority()) {
-            // one poll may find several masters down
+            // keep only the last count of this moment: one poll may find several masters down
             steps.removeIf(step -> step.kind() == StoryKind.NO_MAJORITY
                     && step.timeMicros() == event.timeMicros()
                     && step.count() != voters.living());
@@ -224,13 +235,14 @@ final class StoryBuilder {
         ClusterTopology then = timeline.snapshotAt(micros).topology();
         return then.assignedSlots().equals(SlotSet.ALL)
                 && then.owners().stream().noneMatch(owner -> shard.equals(shardOf.getOrDefault(owner.id(), owner.id())))
-                && shards.getOrDefault(shard, Optional.empty())
+                && successorByShard
+                        .getOrDefault(shard, Optional.empty())
                         .map(then::slotsOf)
                         .orElse(SlotSet.EMPTY)
                         .isEmpty();
     }
 
-    private void hit(NodeId node, boolean killed) {
+    private void markAbsent(NodeId node, boolean killed) {
         boolean replica = !shardOf.getOrDefault(node, node).equals(node);
         absent.hit(node, killed && replica);
         trackShard(node);
@@ -239,7 +251,7 @@ final class StoryBuilder {
     /** Starts tracking a shard once its master is affected. */
     private void trackShard(NodeId master) {
         if (slotsOfMaster.containsKey(master)) {
-            shards.putIfAbsent(master, Optional.empty());
+            successorByShard.putIfAbsent(master, Optional.empty());
         }
     }
 
@@ -254,22 +266,23 @@ final class StoryBuilder {
             if (first != null && isUndecided) {
                 addOnce(List.of(line.kind(), event.subject()), line);
             }
-        } else if (first == null && counts(event.by())) {
+        } else if (first == null && isRelevantObserver(event.by())) {
             firstSuspecter.put(event.subject(), event.by());
             add(line);
         } else if (isUndecided
                 && !addedKeys.contains(List.of(line.kind(), event.subject()))
                 && !event.by().equals(first)
-                && counts(event.by())) {
+                && isRelevantObserver(event.by())) {
             // a second master shows how masters come to agree; more of them would fill the story
             addOnce(List.of(line.kind(), event.subject()), line);
         }
     }
 
     /** Whether the observer's suspicion belongs in the story. Those of replicas have no effect, so they appear only if no master is left. */
-    private boolean counts(NodeId observer) {
+    private boolean isRelevantObserver(NodeId observer) {
         List<NodeId> masters = slotsOfMaster.keySet().stream()
-                .map(shard -> shards.getOrDefault(shard, Optional.empty()).orElse(shard))
+                .map(shard ->
+                        successorByShard.getOrDefault(shard, Optional.empty()).orElse(shard))
                 .toList();
         return masters.contains(observer) || masters.stream().allMatch(absent::isAway);
     }
@@ -295,13 +308,13 @@ final class StoryBuilder {
 
     private void onClusterStateChanged(ClusterStateChanged event) {
         if (!event.ok()) {
-            callingItDown.add(event.observer());
+            reportingClusterDown.add(event.observer());
             addOnce(
                     StoryKind.CLUSTER_DOWN,
                     new StoryStepBuilder(StoryKind.CLUSTER_DOWN, event)
                             .actor(event.observer())
                             .count(slotsOfTheFailed(), 0));
-        } else if (callingItDown.remove(event.observer()) && callingItDown.isEmpty()) {
+        } else if (reportingClusterDown.remove(event.observer()) && reportingClusterDown.isEmpty()) {
             addOnce(StoryKind.CLUSTER_UP, new StoryStepBuilder(StoryKind.CLUSTER_UP, event).actor(event.observer()));
         }
     }
@@ -310,7 +323,8 @@ final class StoryBuilder {
     private int slotsOfTheFailed() {
         return slotsOfMaster.entrySet().stream()
                 .filter(master -> failed.contains(master.getKey())
-                        && shards.getOrDefault(master.getKey(), Optional.empty())
+                        && successorByShard
+                                .getOrDefault(master.getKey(), Optional.empty())
                                 .isEmpty())
                 .mapToInt(master -> master.getValue().size())
                 .sum();
@@ -348,13 +362,13 @@ final class StoryBuilder {
                             .actor(started.candidate())
                             .epoch(started.epoch()));
         } else if (event instanceof VoteCounted vote) {
-            votes.put(vote.candidate(), vote);
+            lastVoteByCandidate.put(vote.candidate(), vote);
             addVote(event, vote.candidate(), vote.voter(), vote.votes(), vote.needed(), vote.epoch());
-        } else if (event instanceof VoteGranted vote && !counted.contains(timeless(vote))) {
-            int count = voters.merge(vote.candidate(), 1, Integer::sum);
+        } else if (event instanceof VoteGranted vote && !countedVotes.contains(timeless(vote))) {
+            int count = grantedVotesByCandidate.merge(vote.candidate(), 1, Integer::sum);
             addVote(event, vote.candidate(), vote.voter(), count, 0, vote.epoch());
         } else if (event instanceof Promoted promoted) {
-            // without Sentinels or a cluster, a second master is no takeover
+            // without Sentinels or a cluster, a second master is a split brain and not a promotion
             if (!SplitBrain.isUnwatched(timeline.snapshotAt(event.timeMicros()))) {
                 addPromotion(promoted);
                 addSplitBrain(promoted.formerMaster(), promoted.node(), event);
@@ -375,10 +389,10 @@ final class StoryBuilder {
     }
 
     private void addPromotion(Promoted event) {
-        VoteCounted last = votes.get(event.node());
+        VoteCounted last = lastVoteByCandidate.get(event.node());
         absent.replaced(event.formerMaster());
         NodeId shard = shardOf.getOrDefault(event.formerMaster(), event.formerMaster());
-        shards.put(shard, Optional.of(event.node()));
+        successorByShard.put(shard, Optional.of(event.node()));
         addOnce(
                 List.of(StoryKind.PROMOTED, event.node(), event.epoch()),
                 new StoryStepBuilder(StoryKind.PROMOTED, event)
@@ -394,7 +408,7 @@ final class StoryBuilder {
         boolean isKnown = Optional.ofNullable(before.topology().byId().get(event.node()))
                 .flatMap(ClusterNode::masterId)
                 .equals(Optional.of(event.master()));
-        boolean endsSplit = rivals.contains(event.node());
+        boolean endsSplit = splitBrainMasters.contains(event.node());
         if (isKnown && absent.knows(event.node()) && !endsSplit) {
             return;
         }
@@ -403,7 +417,7 @@ final class StoryBuilder {
         if (addedKeys.add(List.of(event.node(), event.master())) || endsSplit) {
             add(new StoryStepBuilder(kind, event).subject(event.master()).actor(event.node()));
         }
-        rivals = endsSplit ? List.of() : rivals;
+        splitBrainMasters = endsSplit ? List.of() : splitBrainMasters;
     }
 
     private void onSynchronised(Synchronised event) {
@@ -417,18 +431,18 @@ final class StoryBuilder {
     private void addAllReturned(long now) {
         boolean isServed = covered >= coveredBefore
                 && !refusals.isAnyRefusing()
-                && rivals.isEmpty()
+                && splitBrainMasters.isEmpty()
                 && !hasLostKeys
                 && !sentinels.isFailingOver();
         boolean isNews = absent.allReturned()
                 && isServed
-                && !hasReturned
+                && !hasReportedAllReturned
                 && !ProcessStory.lacksMaster(now, timeline)
                 && ProcessStory.wasPolled(now, timeline);
         if (isNews) {
             add(new StoryStepBuilder(StoryKind.ALL_RETURNED, now).count(absent.size(), 0));
         }
-        hasReturned = absent.allReturned() && (isNews || hasReturned);
+        hasReportedAllReturned = absent.allReturned() && (isNews || hasReportedAllReturned);
     }
 
     private void addOnce(Object key, StoryStepBuilder line) {

@@ -38,7 +38,7 @@ public final class KeyFollower {
     private final ClusterGateway client;
     private final ClusterGateway observer;
     private volatile boolean isFollowing;
-    private List<Object> recorded = List.of();
+    private List<Object> lastRecordedState = List.of();
     private long recordedPollMicros;
 
     /**
@@ -162,13 +162,13 @@ public final class KeyFollower {
 
     /** Records the replies of a poll, unless they are unchanged, or outdated by a later poll or a command. */
     private synchronized void record(KeyTrail asked, List<KeyCopy> copies, long askedMicros) {
-        List<Object> news = List.of(asked.latest(), asked.lastFaultMicros(), copies);
+        List<Object> state = List.of(asked.latest(), asked.lastFaultMicros(), copies);
         boolean isOutdated = askedMicros < recordedPollMicros
                 || asked.latest().reply() == KeyReply.PENDING
                         && askedMicros - asked.latest().timeMicros() < ANSWER_MICROS
                 || timeline.events(askedMicros + 1, Long.MAX_VALUE).stream().anyMatch(KeyCommand.class::isInstance);
-        if (!isOutdated && !news.equals(recorded)) {
-            recorded = news;
+        if (!isOutdated && !state.equals(lastRecordedState)) {
+            lastRecordedState = state;
             recordedPollMicros = askedMicros;
             timeline.append(new KeyCopies(nowMicros.getAsLong(), asked.key(), copies));
         }

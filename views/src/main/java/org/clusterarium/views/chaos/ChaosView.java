@@ -40,7 +40,7 @@ public final class ChaosView extends VBox {
     private final HBox head;
     private final Label obstacleLine = new Label();
     private final Button fork = new Button();
-    private final ActiveFaultsView lasting;
+    private final ActiveFaultsView activeFaults;
 
     private final NetworkConditionsChoice weather;
     private final GroupsView groups;
@@ -53,7 +53,7 @@ public final class ChaosView extends VBox {
         heal = new Button(new FaultWords(messages.locale()).of(new Fault.HealAll()));
         healBox = new StackPane(heal);
 
-        lasting = new ActiveFaultsView(viewModel.lab(), messages);
+        activeFaults = new ActiveFaultsView(viewModel.lab(), messages);
         weather = new NetworkConditionsChoice(messages, viewModel.lab()::inject);
         groups = new GroupsView(viewModel.lab(), messages);
         weather.getChildren().add(groups.opener());
@@ -77,7 +77,7 @@ public final class ChaosView extends VBox {
         head.getStyleClass().add("chaos-head");
 
         // parts that appear and disappear go below the buttons, so that the buttons do not move
-        getChildren().setAll(head, cards, weather, groups, lasting, obstacleLine, fork);
+        getChildren().setAll(head, cards, weather, groups, activeFaults, obstacleLine, fork);
         // where there is too little room, the panel is scrolled instead of cut off
         setMinHeight(USE_PREF_SIZE);
         updates = Subscription.combine(
@@ -106,10 +106,10 @@ public final class ChaosView extends VBox {
         weather.setDisable(obstacle.isPresent());
         groups.setDisable(obstacle.isPresent());
 
-        // a server may name a thousand hosts, and making a card takes a hundredth of a second
+        // make cards only for labs: other deployments may have a thousand hosts, and each card takes 10 ms
         List<HostControl> hosts = isLab ? viewModel.hosts().get() : List.of();
         groups.show(hosts);
-        lasting.show(hosts, obstacle.isEmpty());
+        activeFaults.show(hosts, obstacle.isEmpty());
         List<String> present = cards.getChildren().stream()
                 .map(card -> ((HostControlCard) card).hostName())
                 .toList();
@@ -117,7 +117,7 @@ public final class ChaosView extends VBox {
             List<HostControlCard> made = new ArrayList<>();
             hosts.forEach(host -> made.add(new HostControlCard(host, viewModel.lab(), messages)));
             cards.getChildren().setAll(made);
-            // first out of this box, so that the others keep their places
+            // remove the old child before the cards are wrapped, so that the other children keep their indexes
             getChildren().remove(1);
             getChildren().add(1, made.size() > MAX_CARDS ? scrolled(cards) : cards);
         }
@@ -188,10 +188,10 @@ public final class ChaosView extends VBox {
 
     /** A drop-down for latency and packet loss between the hosts: realistic presets, plus the current setting. */
     static final class NetworkConditionsChoice extends HBox {
-        private static final Map<Fault.NetworkLatency, String> KNOWN = known();
+        private static final Map<Fault.NetworkLatency, String> PRESETS = known();
 
         private final ComboBox<Fault.NetworkLatency> choice = new ComboBox<>();
-        private boolean isShowing;
+        private boolean isSetByProgram;
 
         /** @param onChoice receives the user's choice */
         NetworkConditionsChoice(Messages messages, java.util.function.Consumer<Fault.NetworkLatency> onChoice) {
@@ -205,7 +205,7 @@ public final class ChaosView extends VBox {
                     if (weather == null) {
                         return "";
                     }
-                    String name = KNOWN.get(weather);
+                    String name = PRESETS.get(weather);
                     return name == null
                             ? messages.get(
                                     "weather.other",
@@ -221,7 +221,7 @@ public final class ChaosView extends VBox {
             });
             Hint.explain(choice, messages.get("weather.help"));
             choice.setOnAction(event -> {
-                if (!isShowing) {
+                if (!isSetByProgram) {
                     onChoice.accept(choice.getValue());
                 }
             });
@@ -243,8 +243,8 @@ public final class ChaosView extends VBox {
         }
 
         void show(Fault.NetworkLatency now) {
-            isShowing = true;
-            List<Fault.NetworkLatency> all = new ArrayList<>(KNOWN.keySet());
+            isSetByProgram = true;
+            List<Fault.NetworkLatency> all = new ArrayList<>(PRESETS.keySet());
             if (!all.contains(now)) {
                 all.add(now);
             }
@@ -252,7 +252,7 @@ public final class ChaosView extends VBox {
                 choice.getItems().setAll(all);
             }
             choice.setValue(now);
-            isShowing = false;
+            isSetByProgram = false;
         }
     }
 }

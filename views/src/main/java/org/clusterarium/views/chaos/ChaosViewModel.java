@@ -28,6 +28,9 @@ public final class ChaosViewModel {
 
     private static final long COARSE_TICK_MICROS = 500_000;
 
+    /** Forces the next update of the report. */
+    private static final long NO_TICK = -1;
+
     private final MomentViewModel moment;
     private final LabControl lab;
     private final StoryFormatter formatter;
@@ -41,7 +44,7 @@ public final class ChaosViewModel {
     private final ReadOnlyObjectWrapper<ChaosReport> report = new ReadOnlyObjectWrapper<>(ChaosReport.NONE);
     private final ReadOnlyBooleanWrapper isDisplaced = new ReadOnlyBooleanWrapper();
     private final Subscription updates;
-    private long reportedTick = -1;
+    private long reportedTick = NO_TICK;
     private long reportedMicros;
 
     public ChaosViewModel(MomentViewModel moment, LabControl lab, Locale language) {
@@ -109,14 +112,14 @@ public final class ChaosViewModel {
     }
 
     private void updateHosts(DeploymentSnapshot snapshot) {
-        // before the hosts: a server may name a thousand, and only those of a lab get a card
+        // update the obstacle before the hosts: it keeps the view from making cards for a thousand hosts outside a lab
         updateObstacle();
         LastingFaults faults = HostControl.faults(moment);
         weather.set(faults.weather());
         isDisplaced.set(!PlacementRepair.displaced(snapshot).isEmpty());
         hosts.set(HostControl.of(snapshot, faults));
         if (!isCoarse()) {
-            reportedTick = -1;
+            reportedTick = NO_TICK;
             updateReport();
         }
     }
@@ -131,7 +134,7 @@ public final class ChaosViewModel {
 
     private void updateReport() {
         long now = moment.timeMicros().get();
-        // halfway between two scenes of the picture: together they would take longer than a frame
+        // shift coarse ticks by half, so that the report and the picture are not updated in the same frame
         long running = isCoarse() ? (now + COARSE_TICK_MICROS / 2) / COARSE_TICK_MICROS : now / TICK_MICROS;
         long tick = moment.isExact() ? now : running;
         if (tick != reportedTick && (reportedTick < 0 || now < reportedMicros || mayHaveChanged(now))) {

@@ -20,7 +20,7 @@ public final class MomentView extends Label {
     /** Granularity of the times that it displays. */
     private static final long TICK_MICROS = 100_000;
 
-    private static final long LEAD_MICROS = 12_000_000;
+    private static final long HEADLINE_MICROS = 12_000_000;
 
     private final MomentViewModel moment;
     private final UnaryOperator<MomentSentence> lesson;
@@ -29,10 +29,10 @@ public final class MomentView extends Label {
     private DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
     private long writtenAt = Long.MIN_VALUE;
     private MomentSentence sentence = MomentSentence.NONE;
-    private Optional<StringProperty> lead = Optional.empty();
+    private Optional<StringProperty> headlineText = Optional.empty();
     private boolean isNews;
-    private String latest = "";
-    private long latestMicros;
+    private String shownText = "";
+    private long shownSinceMicros;
 
     /** @param lesson may shorten the sentence, or put the result of an experiment in its place */
     public MomentView(MomentViewModel moment, UnaryOperator<MomentSentence> lesson, Locale language) {
@@ -51,7 +51,7 @@ public final class MomentView extends Label {
     /** The text for a headline above this label: the first part of a sentence that must be large, and empty otherwise. This label then has the second part only. */
     public ObservableValue<String> lead() {
         StringProperty made = new SimpleStringProperty("");
-        lead = Optional.of(made);
+        headlineText = Optional.of(made);
         return made;
     }
 
@@ -60,10 +60,10 @@ public final class MomentView extends Label {
         long now = moment.timeMicros().get();
         Optional<Timeline> timeline = moment.timeline();
         long tick = moment.isExact() ? 1 : TICK_MICROS;
-        boolean isNew = snapshot != moment.snapshot().get()
+        boolean mustRewrite = snapshot != moment.snapshot().get()
                 || !explained.equals(moment.explainedStep())
-                || Math.floorDiv(now, tick) != Math.floorDiv(writtenAt, tick) && hasNews(timeline, now);
-        if (isNew) {
+                || Math.floorDiv(now, tick) != Math.floorDiv(writtenAt, tick) && mayHaveChanged(timeline, now);
+        if (mustRewrite) {
             snapshot = moment.snapshot().get();
             writtenAt = now;
             explained = moment.explainedStep();
@@ -73,27 +73,27 @@ public final class MomentView extends Label {
                     .orElse(MomentSentence.NONE);
         }
         MomentSentence displayed = explained.isPresent() ? sentence : lesson.apply(sentence);
-        boolean leads = leads(displayed, now);
-        lead.ifPresent(headline -> headline.set(leads ? displayed.now() : ""));
-        String whole = WrappedAddresses.unbroken(leads ? displayed.next() : displayed.whole());
-        String text = leads || fits(whole) ? whole : WrappedAddresses.unbroken(displayed.now());
+        boolean isInHeadline = takesHeadline(displayed, now);
+        headlineText.ifPresent(headline -> headline.set(isInHeadline ? displayed.now() : ""));
+        String whole = WrappedAddresses.unbroken(isInHeadline ? displayed.next() : displayed.whole());
+        String text = isInHeadline || fits(whole) ? whole : WrappedAddresses.unbroken(displayed.now());
         if (!text.equals(getText())) {
             setText(text);
         }
     }
 
     /** Whether the sentence takes over the headline. A step, key event or lesson result does so for a while; then the deployment's health returns. */
-    private boolean leads(MomentSentence displayed, long nowMicros) {
-        if (!displayed.now().equals(latest)) {
-            latest = displayed.now();
-            latestMicros = nowMicros;
+    private boolean takesHeadline(MomentSentence displayed, long nowMicros) {
+        if (!displayed.now().equals(shownText)) {
+            shownText = displayed.now();
+            shownSinceMicros = nowMicros;
         }
         boolean isSpecial = isNews || !displayed.now().equals(sentence.now());
-        return lead.isPresent() && isSpecial && Math.abs(nowMicros - latestMicros) < LEAD_MICROS;
+        return headlineText.isPresent() && isSpecial && Math.abs(nowMicros - shownSinceMicros) < HEADLINE_MICROS;
     }
 
     /** Whether the passage of time may have changed the sentence. During a failover it counts down. */
-    private boolean hasNews(Optional<Timeline> timeline, long now) {
+    private boolean mayHaveChanged(Optional<Timeline> timeline, long now) {
         return now < writtenAt
                 || !sentence.next().isEmpty()
                 || timeline.filter(past -> !past.events(writtenAt + 1, now + 1).isEmpty())

@@ -94,7 +94,7 @@ final class PlacementRepair {
                                 light.answer() == Light.Answer.YES || light.question() == Light.Question.WRITES_KEPT);
     }
 
-    /** Sentinels learn that a server is a fit replica some seconds after it has become one. */
+    /** Whether all Sentinels list the server as a replica that they could promote. They learn that some seconds after it has become one. */
     private static boolean sentinelsWouldPromote(DeploymentSnapshot now, NodeId successor) {
         return now.topology().node(successor).flatMap(node -> now.sentinels().nameOf(node.address())).stream()
                 .flatMap(name -> now.sentinels().opinions(name).stream())

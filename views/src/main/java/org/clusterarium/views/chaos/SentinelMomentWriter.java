@@ -59,10 +59,10 @@ final class SentinelMomentWriter {
         Set<String> cutOff = LastingFaults.at(timeline, nowMicros).cutOff();
         if (!cutOff.isEmpty()) {
             String cut = messages.get("moment.cutOff", String.join(", ", new TreeSet<>(cutOff)), cutOff.size());
-            // the cut of another host starts no failover, and what its Sentinel believes changes nothing
+            // show Sentinel events only if a master is cut off: the cut of another host starts no failover
             return hasMaster(cutOff, shown)
                     ? new MomentSentence(
-                            lastOfSentinels(timeline, shown, nowMicros).orElse(cut), "")
+                            lastSentinelSentence(timeline, shown, nowMicros).orElse(cut), "")
                     : new MomentSentence(cut, served(shown, masters, names).now());
         }
         return served(shown, masters, names);
@@ -87,7 +87,7 @@ final class SentinelMomentWriter {
     }
 
     /** What a Sentinel has published last in the latest story, as a sentence. */
-    private Optional<String> lastOfSentinels(Timeline timeline, DeploymentSnapshot shown, long nowMicros) {
+    private Optional<String> lastSentinelSentence(Timeline timeline, DeploymentSnapshot shown, long nowMicros) {
         List<StorySentence> sentences = formatter.sentences(
                 FailoverStory.latest(timeline, nowMicros).map(SentinelMomentWriter::ofSentinels), shown);
         return sentences.isEmpty()
@@ -130,7 +130,7 @@ final class SentinelMomentWriter {
         boolean isHindered = outlook.hindrance() != Obstacle.NONE && outlook.hindrance() != Obstacle.UNDER_WAY;
         String now = isHindered
                 ? silent
-                : lastOfSentinels(timeline, shown, nowMicros).orElse(silent);
+                : lastSentinelSentence(timeline, shown, nowMicros).orElse(silent);
         return new MomentSentence(now, isHindered ? outlooks.hindrance(outlook) : "");
     }
 }

@@ -13,11 +13,11 @@ import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.views.words.Messages;
 
-/** Supplies the explanation for each step of one story, in order. After each fault, each explanation is given only once. */
+/** Supplies the explanation for each step of one story, in order. After each fault, each explanation is given only once, except that of a vote. */
 final class StepReasons {
     private final Messages texts;
     private final LongFunction<DeploymentSnapshot> snapshots;
-    private final Set<String> given = new HashSet<>();
+    private final Set<String> usedKeys = new HashSet<>();
 
     /**
      * @param texts of the bundle {@code Chaos}
@@ -31,12 +31,16 @@ final class StepReasons {
     /** The explanation of a step; empty if it needs none, or it was already given. */
     String of(StoryStep step) {
         if (step.fault().isPresent()) {
-            given.clear();
+            usedKeys.clear();
         }
         ClusterTopology then = snapshots.apply(step.timeMicros()).topology();
-        String key = "why." + (isAboutReplica(step, then) ? "" : name(step));
+        String key = "why." + (isAboutReplica(step, then) ? "" : keySuffix(step));
         String chosen = !then.has(Capability.BUS) && texts.has(key + ".sentinels") ? key + ".sentinels" : key;
-        return texts.has(chosen) && (given.add(chosen) || step.kind() == StoryKind.VOTE) ? texts.get(chosen) : "";
+        if (!texts.has(chosen)) {
+            return "";
+        }
+        boolean isFirstTime = usedKeys.add(chosen);
+        return isFirstTime || step.kind() == StoryKind.VOTE ? texts.get(chosen) : "";
     }
 
     /** Whether the step reports a replica's failure, which changes nothing for clients. */
@@ -53,9 +57,9 @@ final class StepReasons {
                         .isPresent();
     }
 
-    private static String name(StoryStep step) {
+    private static String keySuffix(StoryStep step) {
         return switch (step.kind()) {
-            case FAULT, REPAIR -> step.fault().map(StepReasons::name).orElse("");
+            case FAULT, REPAIR -> step.fault().map(StepReasons::keySuffix).orElse("");
             case SENTINEL_EVENT -> step.news().orElseThrow().event();
             case CLUSTER_DOWN -> step.count() > 0 ? "uncovered" : "minority";
             // a vote is explained when the candidate has counted it
@@ -64,7 +68,7 @@ final class StepReasons {
         };
     }
 
-    private static String name(Fault fault) {
+    private static String keySuffix(Fault fault) {
         if (fault instanceof Fault.KillHost || fault instanceof Fault.KillNode) {
             return "kill";
         } else if (fault instanceof Fault.BootHost || fault instanceof Fault.BootNode) {

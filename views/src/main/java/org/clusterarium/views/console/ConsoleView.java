@@ -38,6 +38,9 @@ public final class ConsoleView extends StackPane {
     /** The "running" notice appears only after this time, so that short commands do not show it. */
     private static final long RUNNING_NOTICE_MICROS = 300_000;
 
+    /** Matches no command name, so the help is built again. */
+    private static final String HELP_OUTDATED = "?";
+
     private final ConsoleViewModel viewModel;
     private final ConsoleWords words;
     private final Messages texts;
@@ -52,7 +55,9 @@ public final class ConsoleView extends StackPane {
     private final ListChangeListener<Entry> writer = this::write;
     private final Subscription updates;
     private boolean isJson;
-    private String described = "?";
+    /** The name of the command whose help is shown; empty while the keyboard shortcuts are shown. */
+    private String helpCommand = HELP_OUTDATED;
+
     private ConnectionMode mode = ConnectionMode.OBSERVE;
     private long runningMicros;
 
@@ -77,7 +82,7 @@ public final class ConsoleView extends StackPane {
         VBox body = Parts.column("console", output, waiting, line);
         VBox.setVgrow(output, Priority.ALWAYS);
         page = new PageView(body, language);
-        tools();
+        buildToolbar();
         getChildren().setAll(page);
         addEventFilter(KeyEvent.KEY_PRESSED, this::press);
         viewModel.output().addListener(writer);
@@ -85,8 +90,8 @@ public final class ConsoleView extends StackPane {
                 line.textProperty().subscribe(this::showSuggestions),
                 viewModel.state().subscribe(this::showState),
                 viewModel.table().subscribe(known -> {
-                    described = "?";
-                    describe(line.getText());
+                    helpCommand = HELP_OUTDATED;
+                    showHelp(line.getText());
                 }),
                 viewModel.target().subscribe(node -> updateHeader()),
                 // a user who opens this page wants to type
@@ -101,7 +106,7 @@ public final class ConsoleView extends StackPane {
         });
     }
 
-    private void tools() {
+    private void buildToolbar() {
         nodes.setId("console-node");
         ScreenReaderText.name(nodes, texts.get("node"));
         nodes.setConverter(
@@ -201,7 +206,7 @@ public final class ConsoleView extends StackPane {
     /** Moves the selection in the completions and previews the help for the selected word. */
     private void choose(int step) {
         completions.move(step);
-        completions.chosen().ifPresent(word -> describe(completed(word)));
+        completions.chosen().ifPresent(word -> showHelp(completed(word)));
     }
 
     private String completed(String word) {
@@ -222,16 +227,16 @@ public final class ConsoleView extends StackPane {
         if (line.isFocused()) {
             completions.show(line, viewModel.complete(typed).words());
         }
-        describe(typed);
+        showHelp(typed);
     }
 
-    private void describe(String typed) {
+    private void showHelp(String typed) {
         Optional<CommandInfo> command = viewModel.help(typed);
         String name = command.map(CommandInfo::name).orElse("");
-        if (name.equals(described)) {
+        if (name.equals(helpCommand)) {
             return;
         }
-        described = name;
+        helpCommand = name;
         Fields fields = new Fields();
         VBox content = Parts.column("page-column-content", fields);
         if (command.isPresent()) {
@@ -272,16 +277,16 @@ public final class ConsoleView extends StackPane {
     }
 
     private void write(ListChangeListener.Change<? extends Entry> change) {
-        boolean isMore = false;
+        boolean isAppended = false;
         while (change.next()) {
-            isMore = change.wasAdded()
+            isAppended = change.wasAdded()
                     && !change.wasRemoved()
                     && change.getTo() == change.getList().size();
-            if (isMore) {
+            if (isAppended) {
                 change.getAddedSubList().forEach(entry -> output.appendText(words.text(entry, isJson)));
             }
         }
-        if (!isMore) {
+        if (!isAppended) {
             writeAll();
         }
         updateHeader();

@@ -97,7 +97,7 @@ public final class ConsoleViewModel {
         this.windowThread = windowThread;
         request = new LatestRequest(windowThread);
         moment.deployment().subscribe(shown -> {
-            forget();
+            abortCommand();
             output.clear();
             target.set(Optional.empty());
             table.set(CommandTable.EMPTY);
@@ -201,7 +201,7 @@ public final class ConsoleViewModel {
         } else if (verdict == Verdict.ASK) {
             state.set(new State.AwaitingConfirmation(line, command, nodes, 0));
         } else if (mayBeLarge(command)) {
-            measure(line, command, nodes, table.get().keys(command));
+            checkSizeThenSend(line, command, nodes, table.get().keys(command));
         } else {
             send(line, command, nodes);
         }
@@ -237,8 +237,8 @@ public final class ConsoleViewModel {
                 && !traits.contains("fast");
     }
 
-    /** Asks for the size of a value before it is read as a whole. */
-    private void measure(String line, NodeCommand command, List<NodeAddress> nodes, List<byte[]> keys) {
+    /** Runs MEMORY USAGE on the first key. Asks for confirmation if the value is large, and otherwise sends the command. */
+    private void checkSizeThenSend(String line, NodeCommand command, List<NodeAddress> nodes, List<byte[]> keys) {
         if (keys.isEmpty()) {
             send(line, command, nodes);
             return;
@@ -304,12 +304,12 @@ public final class ConsoleViewModel {
     public void cancel() {
         if (!(state.get() instanceof State.Ready)) {
             boolean wasSent = sent.isPresent();
-            forget();
+            abortCommand();
             add(new Entry.Cancelled(wasSent));
         }
     }
 
-    private void forget() {
+    private void abortCommand() {
         request.cancel();
         sent.ifPresent(ServerConsole.Sent::cancel);
         sent = Optional.empty();

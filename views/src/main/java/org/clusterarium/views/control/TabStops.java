@@ -41,14 +41,13 @@ public final class TabStops {
                     ? event.isShiftDown()
                     : event.getCode() == KeyCode.UP || event.getCode() == KeyCode.LEFT && !isText;
             boolean isForward = event.getCode() == KeyCode.DOWN || event.getCode() == KeyCode.RIGHT && !isText;
-            if (!(isTab || isBack || isForward)
-                    || event.isShortcutDown()
-                    || event.isAltDown()
-                    || !isTab && event.isShiftDown()) {
+            boolean hasOtherModifier = event.isShortcutDown() || event.isAltDown() || (!isTab && event.isShiftDown());
+            if (!(isTab || isBack || isForward) || hasOtherModifier) {
                 return;
             }
             List<Node> tabOrder = isBack ? in(group).reversed() : in(group);
             if (event.getTarget() instanceof Node owner && tabOrder.contains(owner)) {
+                // Tab moves on from the last control, so it leaves the group; an arrow key stops there
                 if (isTab || owner != tabOrder.getLast()) {
                     (isTab ? tabOrder.getLast() : owner)
                             .requestFocusTraversal(isBack ? TraversalDirection.PREVIOUS : TraversalDirection.NEXT);

@@ -99,13 +99,13 @@ public final class DoctorView extends VBox {
         if (nothing) {
             content.getChildren().setAll(Parts.paragraph(texts.get("empty")));
             shown = Optional.empty();
-        } else if (!state.report().map(DoctorView::withoutTitle).equals(shown) && !isGivingReason()) {
+        } else if (!state.report().map(DoctorView::withoutTitle).equals(shown) && !isUserTypingRiskReason()) {
             shown = state.report().map(DoctorView::withoutTitle);
             content.getChildren().setAll(state.report().map(this::parts).orElse(List.of()));
         }
     }
 
-    private boolean isGivingReason() {
+    private boolean isUserTypingRiskReason() {
         return content.lookupAll(".doctor-risk").stream()
                 .anyMatch(form -> form instanceof RiskForm risk && risk.isOpen() && risk.isFocusWithin());
     }

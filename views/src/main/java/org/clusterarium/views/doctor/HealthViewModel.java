@@ -38,7 +38,7 @@ import org.clusterarium.views.moment.ReplyLatencies;
  */
 public final class HealthViewModel {
     /** The interval at which metrics are judged again while nothing else has changed. */
-    private static final long FIGURES_MICROS = 1_000_000;
+    private static final long METRICS_INTERVAL_MICROS = 1_000_000;
     /** Checks compare every node's view of every other node. Above this size they run in the background, and less often. */
     private static final int MANY_NODES = 50;
 
@@ -63,11 +63,13 @@ public final class HealthViewModel {
     private final ReadOnlyObjectWrapper<State> diagnosisState = new ReadOnlyObjectWrapper<>(State.NOTHING);
     private final Map<String, Allowance> allowances = new HashMap<>();
     private Optional<Monitor> monitor = Optional.empty();
-    private Optional<DeploymentSnapshot> judged = Optional.empty();
+    /** The snapshot of the latest verdict; empty if a new verdict is due at once. */
+    private Optional<DeploymentSnapshot> judgedSnapshot = Optional.empty();
+
     private Executor background = Runnable::run;
     private Optional<Consumer<FindingAction>> opener = Optional.empty();
     private boolean isChecking;
-    private final LatestRequest checking;
+    private final LatestRequest backgroundCheck;
     private boolean isOperating;
     private boolean isVisible;
     private long sinceJudgedMicros;
@@ -88,8 +90,8 @@ public final class HealthViewModel {
         blocked = new BlockedNodes(moment, windowThread);
         this.operation = operation;
         this.connections = connections;
-        checking = new LatestRequest(windowThread);
-        moment.deployment().subscribe(this::begin);
+        backgroundCheck = new LatestRequest(windowThread);
+        moment.deployment().subscribe(this::resetFor);
     }
 
     /** Sets the handler that opens the wizard or page that repairs a finding; without it no such button is offered. */
@@ -145,17 +147,17 @@ public final class HealthViewModel {
         blocked.pulse(elapsedWallMicros, answers.wasLate());
         if (isOperating != operation.get().isPresent()) {
             isOperating = !isOperating;
-            judged = Optional.empty();
+            judgedSnapshot = Optional.empty();
             monitor.ifPresent(Monitor::forgetSurvey);
         }
         if (!isChecking && isJudgementDue(now)) {
             judge(now);
         }
-        survey(elapsedWallMicros, now);
+        advanceSurvey(elapsedWallMicros, now);
         isVisible = false;
     }
 
-    private void survey(long elapsedWallMicros, DeploymentSnapshot now) {
+    private void advanceSurvey(long elapsedWallMicros, DeploymentSnapshot now) {
         liveMonitor().ifPresent(known -> {
             HealthState state = verdict.get().map(one -> one.health().state()).orElse(HealthState.HEALTHY);
             boolean hasEnded = known.pulse(elapsedWallMicros, now, state, isVisible);
@@ -177,7 +179,7 @@ public final class HealthViewModel {
     void examine() {
         DeploymentSnapshot now = moment.snapshot().get();
         liveMonitor().ifPresentOrElse(known -> known.countKeys(now), () -> judge(now));
-        survey(0, now);
+        advanceSurvey(0, now);
     }
 
     /** Changes the deployment's accepted risks or announced maintenance. For a saved connection the change is stored. */
@@ -203,10 +205,10 @@ public final class HealthViewModel {
                         .orElse(Allowance.NONE));
     }
 
-    private void begin(Optional<Deployment> shown) {
-        checking.cancel();
+    private void resetFor(Optional<Deployment> shown) {
+        backgroundCheck.cancel();
         isChecking = false;
-        judged = Optional.empty();
+        judgedSnapshot = Optional.empty();
         monitor = shown.map(one -> new Monitor(one, task -> background.execute(task)));
         diagnosisState.set(State.NOTHING);
         verdict.set(Optional.empty());
@@ -220,15 +222,15 @@ public final class HealthViewModel {
     private boolean isJudgementDue(DeploymentSnapshot now) {
         int nodes = now.views().size();
         long minIntervalMicros = nodes > MANY_NODES ? (long) nodes * nodes : 0;
-        if (judged.isEmpty()) {
+        if (judgedSnapshot.isEmpty()) {
             return true;
         }
-        DeploymentSnapshot before = judged.get();
+        DeploymentSnapshot before = judgedSnapshot.get();
         if (before == now && nodes > MANY_NODES) {
             return sinceJudgedMicros >= Monitor.TROUBLE_PAUSE_MICROS;
         }
         boolean isSame = before == now || SurveyResult.isAlike(before, now) && !hasEvents(before, now);
-        return sinceJudgedMicros >= (isSame ? Math.max(FIGURES_MICROS, minIntervalMicros) : minIntervalMicros);
+        return sinceJudgedMicros >= (isSame ? Math.max(METRICS_INTERVAL_MICROS, minIntervalMicros) : minIntervalMicros);
     }
 
     /** Whether events lie between two snapshots. Faults and Sentinel events change the verdict even if the servers' replies do not change. */
@@ -241,17 +243,17 @@ public final class HealthViewModel {
     }
 
     private void judge(DeploymentSnapshot now) {
-        judged = Optional.of(now);
+        judgedSnapshot = Optional.of(now);
         sinceJudgedMicros = 0;
         moment.deployment().get().ifPresent(shown -> {
             Supplier<HealthJudge.Checked> checks = monitor.orElseThrow()
                     .judge()
                     .checks(now, shown, moment.live().get(), slowNodes());
-            checking.cancel();
+            backgroundCheck.cancel();
             isChecking = now.views().size() > MANY_NODES;
             if (isChecking) {
                 // on failure the checks run again on the window's thread, which reports the error
-                checking.await(
+                backgroundCheck.await(
                         CompletableFuture.supplyAsync(checks, background),
                         checked -> publish(() -> checked, now, shown),
                         failure -> publish(checks, now, shown));

@@ -60,7 +60,7 @@ public final class HealthWords {
                 .filter(finding -> isUrgent(finding) && verdict.health().state() == HealthState.AT_RISK)
                 .findFirst()
                 .map(findings(names::of)::what)
-                .orElseGet(() -> worst(verdict, names));
+                .orElseGet(() -> describeWorstFindings(verdict, names));
         boolean isWork = verdict.isOperating() || verdict.allowance().workUntilMicros() > 0;
         if (verdict.health().state() == HealthState.MAINTENANCE && isWork) {
             String work = verdict.isOperating() ? texts.get("health.operating") : announced(verdict);
@@ -117,9 +117,9 @@ public final class HealthWords {
         return Instant.ofEpochMilli(TimeUnit.MICROSECONDS.toMillis(micros));
     }
 
-    private String worst(HealthVerdict verdict, NodeNames names) {
+    private String describeWorstFindings(HealthVerdict verdict, NodeNames names) {
         FindingWords words = findings(names::of);
-        // a master that hangs also holds up those that move keys to it
+        // hide service findings while a master is silent: it also blocks the masters that migrate keys to it
         boolean hasSilentMaster =
                 verdict.health().findings().stream().anyMatch(MembershipFinding.MasterSilent.class::isInstance);
         Map<Class<?>, List<Finding>> kinds = verdict.health().findings().stream()
@@ -137,13 +137,13 @@ public final class HealthWords {
         return reasons.isEmpty()
                 ? kinds.values().stream()
                         .findFirst()
-                        .map(alike -> withShare(first(alike, words), alike, verdict, names.topology()))
+                        .map(alike -> withShare(describeFirst(alike, words), alike, verdict, names.topology()))
                         .orElse("")
                 : String.join(texts.get("health.and"), reasons);
     }
 
     /** Describes the first finding, and counts further outages so that it does not look like the only one. */
-    private String first(List<Finding> alike, FindingWords words) {
+    private String describeFirst(List<Finding> alike, FindingWords words) {
         List<String> all = List.copyOf(words.describeGrouped(alike).values());
         return all.size() > 1 && alike.getFirst().state() == HealthState.OUTAGE
                 ? texts.get("health.more", all.getFirst(), all.size() - 1)
@@ -153,14 +153,15 @@ public final class HealthWords {
     /** Appends the share of affected slots: clients may still write to the slots of the other masters. */
     private String withShare(String brief, List<Finding> alike, HealthVerdict verdict, ClusterTopology topology) {
         Finding first = alike.getFirst();
-        boolean isOfOwners = first.area() == Area.SERVICE && first.state() == HealthState.OUTAGE
+        boolean affectsSlotOwners = first.area() == Area.SERVICE && first.state() == HealthState.OUTAGE
                 || first instanceof SlotFinding.SlotsOfFailedOwner
                 || first instanceof MembershipFinding.MasterSilent;
-        boolean isDown = verdict.health().findings().stream().anyMatch(SlotFinding.ClusterDown.class::isInstance);
+        boolean isClusterDown =
+                verdict.health().findings().stream().anyMatch(SlotFinding.ClusterDown.class::isInstance);
         int slots = FindingSubjects.nodes(alike).stream()
                 .mapToInt(master -> topology.slotsOf(master).size())
                 .sum();
-        return isOfOwners && !isDown && slots > 0
+        return affectsSlotOwners && !isClusterDown && slots > 0
                 ? texts.get("health.share", brief, slots / HashSlot.COUNT, slots, HashSlot.COUNT)
                 : brief;
     }

@@ -56,11 +56,11 @@ final class ReportWriter {
         ClusterTopology merged = diagnosis.merged();
         int asked = diagnosis.observation().map(known -> known.views().size()).orElse(0);
         FindingWords words = new FindingWords(texts.locale(), names::of, MAX_LISTED).withNodeCount(asked);
-        boolean repairs =
+        boolean hasRepairPlan =
                 diagnosis.repair().filter(made -> !made.fix().plan().isEmpty()).isPresent();
         List<Card> cards = new ArrayList<>();
         words.describeGrouped(withoutRepetition(verdict.health().findings()))
-                .forEach((alike, what) -> cards.add(card(alike, what, words, names, diagnosis, merged, repairs)));
+                .forEach((alike, what) -> cards.add(card(alike, what, words, names, diagnosis, merged, hasRepairPlan)));
         List<Accepted> accepted = new ArrayList<>();
         words.describeGrouped(verdict.health().accepted()).forEach((alike, what) -> {
             String kind = WireNames.of(alike.get(0));
@@ -68,8 +68,10 @@ final class ReportWriter {
         });
         List<AreaLine> areas = new ArrayList<>();
         for (Area area : Area.values()) {
-            boolean isThere = area != Area.SENTINELS || diagnosis.isWatched();
-            if (isThere && diagnosis.observation().isPresent() && merged.shape().hasAll(area.needs())) {
+            boolean isApplicable = area != Area.SENTINELS || diagnosis.isWatched();
+            if (isApplicable
+                    && diagnosis.observation().isPresent()
+                    && merged.shape().hasAll(area.needs())) {
                 areas.add(area(area, diagnosis, merged));
             }
         }
@@ -87,7 +89,7 @@ final class ReportWriter {
                 diagnosis.repair().map(made -> made.fix().left()).orElse(List.of()).stream()
                         .map(reasons::of)
                         .toList(),
-                repairs);
+                hasRepairPlan);
     }
 
     /** Drops "node failed" findings for masters whose slots have a card, because that card already says the master is down. */
@@ -107,7 +109,7 @@ final class ReportWriter {
             NodeNames names,
             Diagnosis diagnosis,
             ClusterTopology merged,
-            boolean repairs) {
+            boolean hasRepairPlan) {
         Finding finding = alike.get(0);
         List<NodeLink> links = FindingSubjects.nodes(alike).stream()
                 .map(id -> new NodeLink(id, names.of(id)))
@@ -123,7 +125,7 @@ final class ReportWriter {
                 evidence(finding, words, diagnosis),
                 links,
                 FindingSubjects.slot(finding),
-                repairs && finding.remedy() == Finding.Remedy.FIX,
+                hasRepairPlan && finding.remedy() == Finding.Remedy.FIX,
                 FindingAction.of(finding, merged, node -> keys(node, diagnosis)).filter(isPossible),
                 finding.state() == HealthState.AT_RISK ? Optional.of(WireNames.of(finding)) : Optional.empty());
     }

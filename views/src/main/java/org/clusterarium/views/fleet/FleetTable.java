@@ -43,12 +43,12 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The deployments as a table. Each row leads to its deployment, by mouse or Enter. */
 final class FleetTable extends TableView<FleetRow> {
-    private static final long POINTING_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long POINTER_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
     /** With more rows than this, each row takes only one line. */
-    private static final int MAX_TALL = 12;
+    private static final int MAX_TWO_LINE_ROWS = 12;
 
     private static final PseudoClass BRIEF = PseudoClass.getPseudoClass("brief");
-    private static final double LITTLE_MEMORY = 0.1;
+    private static final double LOW_FREE_MEMORY_SHARE = 0.1;
     /** Extra width of the state column in one-line rows, where the time stands beside the state. */
     private static final double SINCE_EM = 4.5;
 
@@ -57,12 +57,12 @@ final class FleetTable extends TableView<FleetRow> {
     /** The latest row by name. Cells observe these properties, because replacing an item would make the table rebuild all its cells. */
     private final Map<String, ObjectProperty<FleetRow>> latest = new HashMap<>();
 
-    private boolean isBrief;
+    private boolean hasOneLineRows;
     private double fittedEm;
-    private long movedNanos = System.nanoTime() - POINTING_NANOS;
+    private long pointerMovedNanos = System.nanoTime() - POINTER_IDLE_NANOS;
 
     FleetTable(FleetWords words, Locale language, FleetView.Navigation navigation) {
-        addEventFilter(MouseEvent.MOUSE_MOVED, event -> movedNanos = System.nanoTime());
+        addEventFilter(MouseEvent.MOUSE_MOVED, event -> pointerMovedNanos = System.nanoTime());
         Consumer<FleetRow> open = navigation::open;
         this.words = words;
         quantities = new Quantities(language);
@@ -91,7 +91,7 @@ final class FleetTable extends TableView<FleetRow> {
 
     /** Whether the pointer is over a row and has moved recently. An idle pointer must not freeze the row order all day. */
     boolean isPointedAt() {
-        return System.nanoTime() - movedNanos < POINTING_NANOS
+        return System.nanoTime() - pointerMovedNanos < POINTER_IDLE_NANOS
                 && lookupAll(".table-row-cell").stream()
                         .anyMatch(node -> node instanceof Row row && row.isHover() && !row.isEmpty());
     }
@@ -100,9 +100,9 @@ final class FleetTable extends TableView<FleetRow> {
     void updateRows(List<FleetRow> rows) {
         latest.keySet().retainAll(rows.stream().map(FleetRow::name).toList());
         rows.forEach(row -> latest(row).set(row));
-        if (isBrief != rows.size() > MAX_TALL) {
-            isBrief = !isBrief;
-            pseudoClassStateChanged(BRIEF, isBrief);
+        if (hasOneLineRows != rows.size() > MAX_TWO_LINE_ROWS) {
+            hasOneLineRows = !hasOneLineRows;
+            pseudoClassStateChanged(BRIEF, hasOneLineRows);
             fit(fittedEm);
             refresh();
         }
@@ -134,7 +134,7 @@ final class FleetTable extends TableView<FleetRow> {
     void fit(double em) {
         fittedEm = em;
         for (TableColumn<FleetRow, ?> column : getColumns()) {
-            double beside = isBrief && column.getId().equals("fleet-state") ? SINCE_EM : 0;
+            double beside = hasOneLineRows && column.getId().equals("fleet-state") ? SINCE_EM : 0;
             double width = ((Double) column.getUserData() + beside) * em;
             column.setMinWidth(column.getId().equals("fleet-problem") ? width / 2 : width);
             column.setPrefWidth(width);
@@ -160,7 +160,7 @@ final class FleetTable extends TableView<FleetRow> {
     private Node name(FleetRow row) {
         return lines(
                 Parts.label(row.name(), "fleet-name"),
-                Parts.label(isBrief ? words.tags(row) : words.kind(row), "fleet-second"));
+                Parts.label(hasOneLineRows ? words.tags(row) : words.kind(row), "fleet-second"));
     }
 
     private Node problem(FleetRow row, FleetView.Navigation navigation) {
@@ -177,7 +177,7 @@ final class FleetTable extends TableView<FleetRow> {
             return Parts.column("fleet-lines", problem, enter);
         }
         String next = words.next(row);
-        if (next.isEmpty() || isBrief) {
+        if (next.isEmpty() || hasOneLineRows) {
             return problem;
         }
         Label second = Parts.paragraph(next, "fleet-next");
@@ -214,13 +214,13 @@ final class FleetTable extends TableView<FleetRow> {
         bar.getStyleClass().add("fleet-bar");
         HBox line = new HBox(free, bar);
         line.getStyleClass().add("fleet-figure");
-        line.pseudoClassStateChanged(PseudoClass.getPseudoClass("warn"), share < LITTLE_MEMORY);
+        line.pseudoClassStateChanged(PseudoClass.getPseudoClass("warn"), share < LOW_FREE_MEMORY_SHARE);
         return line;
     }
 
     private Pane lines(Label first, Label second) {
-        first.setMinWidth(isBrief ? USE_PREF_SIZE : USE_COMPUTED_SIZE);
-        Pane lines = isBrief ? new HBox(first, second) : new VBox(first, second);
+        first.setMinWidth(hasOneLineRows ? USE_PREF_SIZE : USE_COMPUTED_SIZE);
+        Pane lines = hasOneLineRows ? new HBox(first, second) : new VBox(first, second);
         lines.getStyleClass().add("fleet-lines");
         lines.setMaxHeight(USE_PREF_SIZE);
         return lines;
@@ -248,7 +248,7 @@ final class FleetTable extends TableView<FleetRow> {
             Node made = row == null ? null : content.apply(row);
             String words = made == null ? "" : ScreenReaderText.words(made);
             List<Object> now = row == null ? List.of() : List.of(row.name(), row.deployment(), words);
-            // to style, lay out and paint a cell costs far more than to make it
+            // keep the old node if nothing changed: styling, layout and painting cost far more than building it
             if (!now.equals(shown)) {
                 shown = now;
                 isStyled = false;

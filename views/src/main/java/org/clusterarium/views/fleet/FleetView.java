@@ -64,7 +64,10 @@ public final class FleetView extends VBox {
         void forget(String name);
     }
 
-    private static final double WORDS_FROM_EM = 80;
+    private static final double MIN_WIDTH_FOR_BUTTON_TEXT_EM = 80;
+
+    /** The font size of the headline, as in base.css. */
+    private static final double HEADLINE_EM = 1.85;
 
     private final FleetViewModel viewModel;
     private final FleetWords words;
@@ -108,12 +111,14 @@ public final class FleetView extends VBox {
         lab = Parts.button("fleet-lab", words.text("lab"), new FontIcon("mdi2f-flask-outline"), navigation::startLab);
         HBox head = new HBox(sign, sentences, groups, toIncidents, notify, lab, connect);
         head.getStyleClass().add("answer");
-        // with large text, the sentences need the room
+        // show only the icons in a narrow window or with large text, to leave room for the headline
         for (Button button : List.of(notify, lab, connect)) {
             Hint.explain(button, button.getText());
             button.contentDisplayProperty()
                     .bind(Bindings.createObjectBinding(
-                            () -> getWidth() < WORDS_FROM_EM * button.getFont().getSize()
+                            () -> getWidth()
+                                            < MIN_WIDTH_FOR_BUTTON_TEXT_EM
+                                                    * button.getFont().getSize()
                                     ? ContentDisplay.GRAPHIC_ONLY
                                     : ContentDisplay.LEFT,
                             widthProperty(),
@@ -127,7 +132,7 @@ public final class FleetView extends VBox {
         updates = Subscription.combine(
                 viewModel.rows().subscribe(now -> show()),
                 viewModel.group().subscribe(now -> show()),
-                headline.fontProperty().subscribe(font -> table.fit(font.getSize() / 1.85)));
+                headline.fontProperty().subscribe(font -> table.fit(font.getSize() / HEADLINE_EM)));
     }
 
     /** The incidents take the place of the deployments while their button is pressed. */
@@ -164,7 +169,7 @@ public final class FleetView extends VBox {
                 names.contains(viewModel.group().get()) ? viewModel.group().get() : "";
         groups.setValue(group);
         Parts.show(groups, names.size() > 1);
-        // this page then stands in for the start page
+        // offer a lab while no deployment is watched, because this page then replaces the start page
         Parts.show(lab, all.stream().noneMatch(FleetRow::isWatched));
         List<FleetRow> chosen = all.stream()
                 .filter(row -> group.isEmpty() || row.group().equals(group))
@@ -195,26 +200,32 @@ public final class FleetView extends VBox {
         table.updateRows(now);
         Map<String, FleetRow> byName = new HashMap<>();
         now.forEach(row -> byName.put(row.name(), row));
-        boolean isSame = rows.size() == now.size() && rows.stream().allMatch(row -> byName.containsKey(row.name()));
+        boolean hasSameDeployments =
+                rows.size() == now.size() && rows.stream().allMatch(row -> byName.containsKey(row.name()));
         String chosen = Optional.ofNullable(table.getSelectionModel().getSelectedItem())
                 .map(FleetRow::name)
                 .orElse("");
         for (int at = 0; at < now.size(); at++) {
             // under the pointer rows keep their places, so that a click does not hit another deployment
-            FleetRow next = isSame && table.isPointedAt()
+            FleetRow next = hasSameDeployments && table.isPointedAt()
                     ? byName.getOrDefault(rows.get(at).name(), now.get(at))
                     : now.get(at);
             if (at >= rows.size()) {
                 rows.add(next);
-            } else if (next != rows.get(at)
-                    && (!words.next(next).isEmpty()
-                            || !words.problem(next).equals(words.problem(rows.get(at)))
-                            || !next.outline().equals(rows.get(at).outline()))) {
+            } else if (needsReplacing(rows.get(at), next)) {
                 rows.set(at, next);
             }
         }
         rows.remove(now.size(), rows.size());
         rows.stream().filter(row -> row.name().equals(chosen)).findFirst().ifPresent(table.getSelectionModel()::select);
+    }
+
+    /** Whether a row must be replaced in the table. Changed metrics reach the cells without that, through {@link FleetTable#updateRows}. */
+    private boolean needsReplacing(FleetRow shown, FleetRow next) {
+        return next != shown
+                && (!words.next(next).isEmpty()
+                        || !words.problem(next).equals(words.problem(shown))
+                        || !next.outline().equals(shown.outline()));
     }
 
     private ContextMenu menu() {

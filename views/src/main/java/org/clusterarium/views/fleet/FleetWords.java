@@ -140,7 +140,7 @@ final class FleetWords {
 
     /** Label and group. */
     String tags(FleetRow row) {
-        return String.join(" · ", filled(label(row), row.group()));
+        return String.join(" · ", nonEmpty(label(row), row.group()));
     }
 
     private static String label(FleetRow row) {
@@ -149,26 +149,27 @@ final class FleetWords {
 
     /** Label, product, kind and group. */
     String kind(FleetRow row) {
-        String version =
-                sentence(row.status().map(status -> status.figures().version()).orElse(""));
+        String version = capitalized(
+                row.status().map(status -> status.figures().version()).orElse(""));
         String kind = figures(row).isPresent() ? row.status().map(this::shape).orElse("") : "";
-        return Stream.of(label(row), String.join(texts.get("comma"), filled(version, kind)), row.group())
+        return Stream.of(label(row), String.join(texts.get("comma"), nonEmpty(version, kind)), row.group())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" · "));
     }
 
-    private static List<String> filled(String... parts) {
+    private static List<String> nonEmpty(String... parts) {
         return Arrays.stream(parts).filter(part -> !part.isEmpty()).toList();
     }
 
     private String shape(DeploymentStatus status) {
         var topology = status.snapshot().topology();
-        return texts.get(
-                topology.has(Capability.BUS)
-                        ? "shape.cluster"
-                        : status.snapshot().sentinels().isEmpty()
-                                ? topology.nodes().size() > 1 ? "shape.replication" : "shape.single"
-                                : "shape.sentinel");
+        if (topology.has(Capability.BUS)) {
+            return texts.get("shape.cluster");
+        }
+        if (!status.snapshot().sentinels().isEmpty()) {
+            return texts.get("shape.sentinel");
+        }
+        return texts.get(topology.nodes().size() > 1 ? "shape.replication" : "shape.single");
     }
 
     /** The reason of the state; empty for a deployment that is fine. */
@@ -176,7 +177,7 @@ final class FleetWords {
         String reason = row.status()
                 .map(status -> health.reason(status.verdict(), NodeNames.of(status.snapshot()), row.deployment()))
                 .orElse("");
-        return sentence(
+        return capitalized(
                 reason.isEmpty() && row.state().equals(Optional.of(HealthState.UNKNOWN)) ? trouble(row) : reason);
     }
 
@@ -190,14 +191,14 @@ final class FleetWords {
     }
 
     /** Capitalizes the first letter. */
-    private static String sentence(String text) {
+    private static String capitalized(String text) {
         return text.isEmpty() ? "" : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
     /** What happens now in an outage, and what it waits for. */
     String next(FleetRow row) {
         return row.state()
-                // the sentence may be about another master
+                // skip a row that shows only part of a deployment: the sentence may be about another master
                 .filter(state -> state == HealthState.OUTAGE && !row.isPart())
                 .flatMap(outage -> row.deployment())
                 .map(shown -> moments.write(shown.timeline(), shown.nowMicros()).whole())

@@ -67,10 +67,11 @@ final class FormulaReader {
         return isPlain ? base : new Formula.Scripts(base, index, exponent);
     }
 
-    /** @param isWholeNumber false for an argument: as in TeX, it takes one digit only */
-    private Formula part(boolean isWholeNumber) {
+    /** @param takesAllDigits false for an argument: as in TeX, it takes one digit only */
+    private Formula part(boolean takesAllDigits) {
         require(hasMore(), "The formula ends too early");
-        require(++depth <= MAX_DEPTH, "The formula is nested too deeply");
+        depth++;
+        require(depth <= MAX_DEPTH, "The formula is nested too deeply");
         int first = tex.codePointAt(at);
         at += Character.charCount(first);
         Formula part = switch (first) {
@@ -81,7 +82,7 @@ final class FormulaReader {
             case '+', '=', '<', '>', '*' -> new Symbol(Kind.OPERATOR, Character.toString(first));
             default ->
                 Character.isDigit(first)
-                        ? number(isWholeNumber)
+                        ? number(takesAllDigits)
                         : new Symbol(Character.isLetter(first) ? Kind.VARIABLE : Kind.FENCE, Character.toString(first));
         };
         depth--;
@@ -94,9 +95,9 @@ final class FormulaReader {
         return row;
     }
 
-    private Formula number(boolean isWhole) {
+    private Formula number(boolean takesAllDigits) {
         int start = at - 1;
-        while (isWhole && at < tex.length() && (Character.isDigit(tex.charAt(at)) || tex.charAt(at) == '.')) {
+        while (takesAllDigits && at < tex.length() && (Character.isDigit(tex.charAt(at)) || tex.charAt(at) == '.')) {
             at++;
         }
         return new Symbol(Kind.NUMBER, tex.substring(start, at));

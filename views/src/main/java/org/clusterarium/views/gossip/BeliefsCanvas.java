@@ -14,16 +14,16 @@ import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.NodeNames;
 
-/** Draws the matrix: a colour and a word or a shape for each belief, and a corner mark where an observer deviates from the majority. */
+/** Draws the matrix of beliefs: what each node (row) reports about each other node (column). A corner mark shows a belief that differs from the majority. */
 final class BeliefsCanvas {
     private static final double GUTTER = 64;
-    private static final double ABOVE = 46;
-    private static final double AXIS = 12;
-    private static final double NAMES = 32;
-    private static final double LEGEND_FROM = 150;
-    private static final double WORDS_FROM = 15;
-    private static final double NAMES_FROM = 12;
-    private static final double SHAPES_FROM = 7;
+    private static final double HEADER_HEIGHT = 46;
+    private static final double LEGEND_Y = 12;
+    private static final double COLUMN_NAMES_Y = 32;
+    private static final double MIN_HEIGHT_FOR_LEGEND = 150;
+    private static final double MIN_CELL_FOR_WORD = 15;
+    private static final double ROW_NAME_HEIGHT = 12;
+    private static final double MIN_CELL_FOR_SHAPE = 7;
     private static final List<Belief> LEGEND =
             List.of(Belief.ALIVE, Belief.SUSPECTED, Belief.FAILED, Belief.HANDSHAKE, Belief.UNKNOWN);
 
@@ -68,7 +68,7 @@ final class BeliefsCanvas {
                     next.width() - 6 * zoom,
                     next.height() - 6 * zoom,
                     gutter(matrix, names),
-                    (isLow() ? ABOVE - NAMES + AXIS : ABOVE) * zoom,
+                    (isLow() ? HEADER_HEIGHT - COLUMN_NAMES_Y + LEGEND_Y : HEADER_HEIGHT) * zoom,
                     zoom);
             drawMatrix(canvas.clearLayer(0), matrix, names);
             drawn = Optional.of(next);
@@ -80,7 +80,7 @@ final class BeliefsCanvas {
 
     /** Whether the canvas is too low for the legend; the cells then get its room. */
     private boolean isLow() {
-        return canvas.canvasHeight() < LEGEND_FROM * brush.zoom();
+        return canvas.canvasHeight() < MIN_HEIGHT_FOR_LEGEND * brush.zoom();
     }
 
     private double gutter(BeliefMatrix matrix, NodeNames names) {
@@ -97,7 +97,7 @@ final class BeliefsCanvas {
         }
         drawRowNames(graphics, matrix, names);
         drawColumnNames(graphics, matrix, names);
-        double gap = Math.min(grid.cellWidth(), grid.cellHeight()) >= SHAPES_FROM * brush.zoom() ? 1 : 0;
+        double gap = Math.min(grid.cellWidth(), grid.cellHeight()) >= MIN_CELL_FOR_SHAPE * brush.zoom() ? 1 : 0;
         for (int row = 0; row < matrix.size(); row++) {
             for (int column = 0; column < matrix.size(); column++) {
                 if (gap > 0) {
@@ -119,28 +119,28 @@ final class BeliefsCanvas {
             String word = words.word(belief);
             graphics.setFill(ink(belief));
             graphics.setStroke(ink(belief));
-            drawShape(graphics, belief, x + 5 * zoom, AXIS * zoom, 4 * zoom, ink(belief));
+            drawShape(graphics, belief, x + 5 * zoom, LEGEND_Y * zoom, 4 * zoom, ink(belief));
             graphics.setFill(brush.palette().color(Token.TEXT));
-            brush.text(graphics, word, x + 14 * zoom, AXIS * zoom, Lettering.SMALL, TextAlignment.LEFT);
+            brush.text(graphics, word, x + 14 * zoom, LEGEND_Y * zoom, Lettering.SMALL, TextAlignment.LEFT);
             x += brush.width(word, Lettering.SMALL) + 28 * zoom;
         }
         double side = 9 * zoom;
-        drawCorner(graphics, x + side, AXIS * zoom - side / 2, side);
+        drawCorner(graphics, x + side, LEGEND_Y * zoom - side / 2, side);
         graphics.setFill(brush.palette().color(Token.TEXT));
-        brush.text(graphics, words.deviating(), x + 14 * zoom, AXIS * zoom, Lettering.SMALL, TextAlignment.LEFT);
+        brush.text(graphics, words.deviating(), x + 14 * zoom, LEGEND_Y * zoom, Lettering.SMALL, TextAlignment.LEFT);
         x += brush.width(words.deviating(), Lettering.SMALL) + 34 * zoom;
         if (x + brush.width(axis, Lettering.SMALL) < canvas.canvasWidth()) {
             graphics.setFill(brush.palette().color(Token.MUTED));
-            brush.text(graphics, axis, x, AXIS * zoom, Lettering.SMALL, TextAlignment.LEFT);
+            brush.text(graphics, axis, x, LEGEND_Y * zoom, Lettering.SMALL, TextAlignment.LEFT);
         }
     }
 
     private void drawRowNames(GraphicsContext graphics, BeliefMatrix matrix, NodeNames names) {
-        int step = Math.max(1, (int) Math.ceil(NAMES_FROM * brush.zoom() / grid.cellHeight()));
+        int step = Math.max(1, (int) Math.ceil(ROW_NAME_HEIGHT * brush.zoom() / grid.cellHeight()));
         graphics.setFill(brush.palette().color(Token.TEXT));
         for (int i = 0; i < matrix.size(); i += step) {
-            double y = grid.y(i) + Math.max(grid.cellHeight(), NAMES_FROM * brush.zoom()) / 2;
-            if (y + NAMES_FROM * brush.zoom() / 2 > canvas.canvasHeight()) {
+            double y = grid.y(i) + Math.max(grid.cellHeight(), ROW_NAME_HEIGHT * brush.zoom()) / 2;
+            if (y + ROW_NAME_HEIGHT * brush.zoom() / 2 > canvas.canvasHeight()) {
                 return;
             }
             String name = names.of(matrix.nodes().get(i));
@@ -152,7 +152,7 @@ final class BeliefsCanvas {
     private void drawColumnNames(GraphicsContext graphics, BeliefMatrix matrix, NodeNames names) {
         double zoom = brush.zoom();
         Palette palette = brush.palette();
-        double free = 0;
+        double freeFromX = 0;
         int disputedNext = 0;
         for (int i = 0; i < matrix.size(); i++) {
             String name = names.of(matrix.nodes().get(i));
@@ -162,15 +162,21 @@ final class BeliefsCanvas {
                 disputedNext++;
             }
             boolean isDisputed = matrix.isDisputed(i);
-            double until = disputedNext < matrix.size() && !isDisputed
+            double freeUntilX = disputedNext < matrix.size() && !isDisputed
                     ? grid.x(disputedNext) + grid.cellWidth() / 2 - width / 2
                     : Double.MAX_VALUE;
-            boolean fits = x - width / 2 >= free && x + width / 2 + 8 * zoom <= until;
+            boolean fits = x - width / 2 >= freeFromX && x + width / 2 + 8 * zoom <= freeUntilX;
             if (fits && x + width / 2 <= canvas.canvasWidth()) {
                 graphics.setFill(palette.color(isDisputed ? Token.WARN : Token.TEXT));
                 Lettering lettering = isDisputed ? Lettering.BADGE : Lettering.SMALL;
-                brush.text(graphics, name, x, (isLow() ? AXIS : NAMES) * zoom, lettering, TextAlignment.CENTER);
-                free = x + width / 2 + 10 * zoom;
+                brush.text(
+                        graphics,
+                        name,
+                        x,
+                        (isLow() ? LEGEND_Y : COLUMN_NAMES_Y) * zoom,
+                        lettering,
+                        TextAlignment.CENTER);
+                freeFromX = x + width / 2 + 10 * zoom;
             }
             if (isDisputed) {
                 Brush.polygon(graphics, x, grid.top() - 4 * zoom, 4 * zoom, 3, 90, palette.color(Token.WARN));
@@ -205,11 +211,11 @@ final class BeliefsCanvas {
         graphics.setFill(background(matrix, row, column));
         graphics.fillRect(x, y, width, height);
         String word = words.word(belief);
-        boolean roomy =
-                height >= WORDS_FROM * brush.zoom() && brush.width(word, Lettering.BADGE) + 12 * brush.zoom() <= width;
+        boolean wordFits = height >= MIN_CELL_FOR_WORD * brush.zoom()
+                && brush.width(word, Lettering.BADGE) + 12 * brush.zoom() <= width;
         graphics.setFill(ink(belief));
         graphics.setStroke(ink(belief));
-        if (roomy) {
+        if (wordFits) {
             brush.text(
                     graphics,
                     word,
@@ -316,7 +322,7 @@ final class BeliefsCanvas {
         graphics.fillRect(grid.x(cell.subject()), grid.top(), grid.cellWidth(), grid.bottom() - grid.top());
         graphics.setStroke(palette.color(Token.SCRUBBER));
         graphics.setLineWidth(2 * brush.zoom());
-        double margin = Math.min(grid.cellWidth(), grid.cellHeight()) < SHAPES_FROM ? 3 : 0;
+        double margin = Math.min(grid.cellWidth(), grid.cellHeight()) < MIN_CELL_FOR_SHAPE ? 3 : 0;
         graphics.strokeRect(
                 grid.x(cell.subject()) - margin,
                 grid.y(cell.observer()) - margin,

@@ -171,11 +171,11 @@ final class ChartPainter {
 
     private void heat(GraphicsContext graphics, List<SlotSample> samples) {
         SlotShades shades = new SlotShades(samples);
-        double reached = 0;
+        double paintedUntilX = 0;
         for (SlotSample sample : samples) {
-            double from = Math.max(reached, Math.floor(x(sample.timeMicros())));
+            double from = Math.max(paintedUntilX, Math.floor(x(sample.timeMicros())));
             double to = Math.ceil(x(Math.min(review.nowMicros(), sample.timeMicros() + Period.HOUR)));
-            // a year has ten samples in a pixel
+            // skip a sample whose pixels are already painted: in a chart of a year, ten samples share a pixel
             for (int range = 0; range < SlotSample.RANGES && to > from; range++) {
                 long keys = sample.keys().get(range);
                 if (keys != SlotSample.UNKNOWN) {
@@ -185,7 +185,7 @@ final class ChartPainter {
                             from, upper, to - from, Math.round(y((double) range / SlotSample.RANGES)) - upper);
                 }
             }
-            reached = Math.max(reached, to);
+            paintedUntilX = Math.max(paintedUntilX, to);
         }
     }
 

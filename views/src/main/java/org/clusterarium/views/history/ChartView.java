@@ -44,7 +44,7 @@ final class ChartView extends VBox {
     private Optional<ChartPainter> painter = Optional.empty();
     private Optional<Long> cursor = Optional.empty();
     private Optional<Double> pressedX = Optional.empty();
-    private int range;
+    private int slotRangeIndex;
     private List<Object> drawn = List.of();
 
     ChartView(HistoryViewModel viewModel, HistoryWords words, HistoryView.Navigation navigation) {
@@ -61,7 +61,7 @@ final class ChartView extends VBox {
         getChildren().setAll(canvas, legend);
         canvas.setOnMouseMoved(this::follow);
         canvas.setOnMouseDragged(this::follow);
-        canvas.setOnMouseExited(event -> point(pressedX.isPresent() ? cursor : Optional.empty()));
+        canvas.setOnMouseExited(event -> moveCursor(pressedX.isPresent() ? cursor : Optional.empty()));
         canvas.addEventHandler(
                 MouseEvent.MOUSE_PRESSED,
                 event -> pressedX = Optional.of(event.getX()).filter(x -> event.isPrimaryButtonDown()));
@@ -91,13 +91,13 @@ final class ChartView extends VBox {
             GraphicsContext graphics = canvas.clearLayer(0);
             painter = review.flatMap(known -> chart.map(shown -> new ChartPainter(canvas, words, known, shown)));
             painter.ifPresent(known -> known.paint(graphics));
-            point(cursor);
+            moveCursor(cursor);
         }
     }
 
     private void follow(MouseEvent event) {
-        painter.ifPresent(known -> range = known.range(event.getY()));
-        point(painter.map(known -> known.time(event.getX())));
+        painter.ifPresent(known -> slotRangeIndex = known.range(event.getY()));
+        moveCursor(painter.map(known -> known.time(event.getX())));
     }
 
     private void release(MouseEvent event) {
@@ -129,11 +129,12 @@ final class ChartView extends VBox {
         long at = cursor.orElse(Math.min(review.get().nowMicros(), period.toMicros() - 1));
         long step = period.spanMicros() / CURSOR_STEPS * (event.isShiftDown() ? 8 : 1);
         switch (event.getCode()) {
-            case LEFT -> point(Optional.of(Math.max(period.fromMicros(), at - step)));
-            case RIGHT -> point(Optional.of(Math.min(period.toMicros() - 1, at + step)));
+            case LEFT -> moveCursor(Optional.of(Math.max(period.fromMicros(), at - step)));
+            case RIGHT -> moveCursor(Optional.of(Math.min(period.toMicros() - 1, at + step)));
             case UP, DOWN -> {
-                range = Math.clamp(range + (event.getCode() == KeyCode.UP ? 1 : -1), 0, SlotSample.RANGES - 1);
-                point(Optional.of(at));
+                slotRangeIndex =
+                        Math.clamp(slotRangeIndex + (event.getCode() == KeyCode.UP ? 1 : -1), 0, SlotSample.RANGES - 1);
+                moveCursor(Optional.of(at));
             }
             case PLUS, ADD, EQUALS -> viewModel.zoom(0.5, at);
             case MINUS, SUBTRACT -> viewModel.zoom(2, at);
@@ -147,7 +148,7 @@ final class ChartView extends VBox {
         event.consume();
     }
 
-    private void point(Optional<Long> micros) {
+    private void moveCursor(Optional<Long> micros) {
         cursor = micros;
         GraphicsContext graphics = canvas.clearLayer(1);
         painter.ifPresent(known -> micros.ifPresent(
@@ -205,12 +206,12 @@ final class ChartView extends VBox {
         cursor.ifPresent(micros -> {
             String keys = samples.stream()
                     .filter(sample -> sample.timeMicros() <= micros && micros < sample.timeMicros() + Period.HOUR)
-                    .map(sample -> sample.keys().get(range))
+                    .map(sample -> sample.keys().get(slotRangeIndex))
                     .filter(count -> count != SlotSample.UNKNOWN)
                     .map(count -> words.value(Metric.KEYS, count))
                     .findFirst()
                     .orElse("–");
-            SlotRange slots = SlotSample.range(range);
+            SlotRange slots = SlotSample.range(slotRangeIndex);
             entries.add(entry(words.text("legend.range", slots.first() + "–" + slots.last(), keys), "history-shade"));
         });
     }

@@ -67,7 +67,7 @@ public final class HistoryView extends StackPane {
     private final HBox waiting;
     private final Button retry;
     private final StackPane body = new StackPane();
-    private final HBox evidence;
+    private final HBox chartAndIncidents;
     private final Supplier<MetricsView> lastMinute;
     private Optional<MetricsView> live = Optional.empty();
     private final Subscription updates;
@@ -88,7 +88,7 @@ public final class HistoryView extends StackPane {
                 case ChronicleEntry.OfChange row -> navigation.open(row.change().toMicros());
             }
         });
-        evidence = evidence();
+        chartAndIncidents = buildChartAndIncidents();
         ProgressIndicator wheel = new ProgressIndicator();
         wheel.setAccessibleText(words.text("reading"));
         waiting = new HBox(wheel, button("cancel", this::cancel));
@@ -119,7 +119,7 @@ public final class HistoryView extends StackPane {
                 viewModel.slow().subscribe(slow -> updateHeader()));
     }
 
-    private HBox evidence() {
+    private HBox buildChartAndIncidents() {
         metrics.setId("history-metric");
         ScreenReaderText.name(metrics, words.text("metric"));
         metrics.setVisibleRowCount(Metric.values().length + 1);
@@ -164,7 +164,7 @@ public final class HistoryView extends StackPane {
         if (isLive && live.isEmpty()) {
             live = Optional.of(lastMinute.get());
         }
-        body.getChildren().setAll(isLive ? live.orElseThrow() : evidence);
+        body.getChildren().setAll(isLive ? live.orElseThrow() : chartAndIncidents);
         periods.show();
         updateHeader();
     }

@@ -63,13 +63,15 @@ public final class HistoryViewModel {
     private final ReadOnlyBooleanWrapper slow = new ReadOnlyBooleanWrapper();
     private final BooleanProperty live = new SimpleBooleanProperty();
     private final ObjectProperty<Optional<Long>> chosenIncident = new SimpleObjectProperty<>(Optional.empty());
-    private Optional<Deployment> subject = Optional.empty();
-    private Optional<Choice> queried = Optional.empty();
+    private Optional<Deployment> deployment = Optional.empty();
+    private Optional<Choice> queriedChoice = Optional.empty();
     private boolean isSpanChosen;
     private boolean isReading;
-    private boolean isAwaited;
+    private boolean isUserWaiting;
     private long waitedMicros;
+    /** When the latest query began, on the deployment's clock; {@code Long.MAX_VALUE} after {@link #cancel}, which stops the periodic refresh. */
     private long queriedMicros;
+
     private long forecastMicros;
     private int queryNumber;
 
@@ -81,12 +83,12 @@ public final class HistoryViewModel {
     }
 
     private void switchTo(Optional<Deployment> other) {
-        if (other.equals(subject)) {
+        if (other.equals(deployment)) {
             return;
         }
-        subject = other;
+        deployment = other;
         cancel();
-        queried = Optional.empty();
+        queriedChoice = Optional.empty();
         forecastMicros = 0;
         review.set(Optional.empty());
         forecast.set(Optional.empty());
@@ -137,7 +139,7 @@ public final class HistoryViewModel {
 
     /** The newest state of the deployment. */
     DeploymentSnapshot present() {
-        return subject.map(one -> one.timeline().snapshotAt(one.nowMicros())).orElse(DeploymentSnapshot.EMPTY);
+        return deployment.map(one -> one.timeline().snapshotAt(one.nowMicros())).orElse(DeploymentSnapshot.EMPTY);
     }
 
     private ClusterTopology topology() {
@@ -145,7 +147,7 @@ public final class HistoryViewModel {
     }
 
     long nowMicros() {
-        return subject.map(Deployment::nowMicros).orElse(0L);
+        return deployment.map(Deployment::nowMicros).orElse(0L);
     }
 
     /** The period that is chosen. */
@@ -217,7 +219,7 @@ public final class HistoryViewModel {
 
     /** Reads again with the next frame. */
     void retry() {
-        queried = Optional.empty();
+        queriedChoice = Optional.empty();
     }
 
     /** Stops waiting. The next choice, or {@link #retry}, asks again. */
@@ -230,27 +232,31 @@ public final class HistoryViewModel {
 
     /** Called once per frame while the page is shown, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
-        boolean isNew = !queried.equals(Optional.of(choice.get()));
+        boolean isNew = !queriedChoice.equals(Optional.of(choice.get()));
         if (isReading) {
             waitedMicros += elapsedWallMicros;
-            slow.set((isAwaited || isNew) && waitedMicros >= PROGRESS_DELAY_MICROS);
+            slow.set((isUserWaiting || isNew) && waitedMicros >= PROGRESS_DELAY_MICROS);
         } else if (!live.get() && (isNew || isStale())) {
-            isAwaited = isNew;
-            subject.ifPresent(one -> one.history().ifPresent(history -> query(history, one.name())));
+            isUserWaiting = isNew;
+            deployment.ifPresent(one -> one.history().ifPresent(history -> query(history, one.name())));
         }
     }
 
     /** Whether there were events since shortly before the last query. An incident is recorded some seconds after its events. */
-    private boolean hasNews() {
-        return subject.filter(one -> !one.timeline()
+    private boolean hasRecentEvents() {
+        return deployment
+                .filter(one -> !one.timeline()
                         .events(queriedMicros - MIN_REFRESH_MICROS, Long.MAX_VALUE)
                         .isEmpty())
                 .isPresent();
     }
 
     private boolean isStale() {
-        long rest = Math.clamp(period().spanMicros() / PIXELS, MIN_REFRESH_MICROS, MAX_REFRESH_MICROS);
-        return (nowMicros() - rest >= queriedMicros || (nowMicros() - MIN_REFRESH_MICROS >= queriedMicros && hasNews()))
+        long refreshIntervalMicros = Math.clamp(period().spanMicros() / PIXELS, MIN_REFRESH_MICROS, MAX_REFRESH_MICROS);
+        boolean isRefreshDue = nowMicros() - refreshIntervalMicros >= queriedMicros
+                || (nowMicros() - MIN_REFRESH_MICROS >= queriedMicros && hasRecentEvents());
+        // do not read a period again that was already over at the last query, unless that query failed
+        return isRefreshDue
                 && (period().toMicros() > queriedMicros || problem.get().isPresent());
     }
 
@@ -260,7 +266,7 @@ public final class HistoryViewModel {
         ClusterTopology topology = topology();
         long now = nowMicros();
         int mine = ++queryNumber;
-        queried = Optional.of(wanted);
+        queriedChoice = Optional.of(wanted);
         queriedMicros = now;
         isReading = true;
         waitedMicros = 0;
@@ -278,10 +284,10 @@ public final class HistoryViewModel {
                                         history.slots(name, period.fromMicros() - Period.HOUR + 1, period.toMicros())),
                         now);
                 deliverIfCurrent(mine, () -> {
-                    isAwaited = false;
+                    isUserWaiting = false;
                     problem.set(Optional.empty());
                     review.set(Optional.of(read));
-                    narrow(read);
+                    narrowDefaultSpan(read);
                 });
                 if (isForecastDue) {
                     MemoryForecast made = MemoryForecast.read(history, name, topology, now);
@@ -301,7 +307,7 @@ public final class HistoryViewModel {
     }
 
     /** Switches the default span from a day to an hour if only the last hour has data, which would otherwise be one thin spike. */
-    private void narrow(Review read) {
+    private void narrowDefaultSpan(Review read) {
         if (!isSpanChosen
                 && choice.get().span().equals(Optional.of(Span.DAY))
                 && read.isAllAfter(read.nowMicros() - Period.HOUR)) {

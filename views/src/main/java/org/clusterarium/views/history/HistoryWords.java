@@ -164,8 +164,8 @@ public final class HistoryWords {
                         .orElse(Times.at(review.nowMicros(), zone).toLocalDate()));
     }
 
-    private String moment(long micros, LocalDate clear) {
-        return Times.at(micros, zone).toLocalDate().equals(clear)
+    private String moment(long micros, LocalDate impliedDay) {
+        return Times.at(micros, zone).toLocalDate().equals(impliedDay)
                 ? text("moment.today", format("clock", micros))
                 : text("moment.day", format("clock", micros), format("day", micros));
     }
@@ -176,10 +176,10 @@ public final class HistoryWords {
                 "incident." + outcome(incident), duration(incident.endMicros().orElse(0) - incident.startMicros()));
         OptionalLong refused = incident.refusalMicros();
         if (refused.isPresent()) {
-            boolean isAll = incident.isResolved()
+            boolean isOutageWholeIncident = incident.isResolved()
                     && incident.endMicros().orElseThrow() - incident.startMicros()
                             < refused.getAsLong() + Period.MINUTE;
-            end = text(isAll ? "incident.over" : "incident.inside", duration(refused.getAsLong()), end);
+            end = text(isOutageWholeIncident ? "incident.over" : "incident.inside", duration(refused.getAsLong()), end);
         }
         return text("incident.title", second(incident.headlineMicros()), health.name(incident.worst()), end);
     }

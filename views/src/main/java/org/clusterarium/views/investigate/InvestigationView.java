@@ -54,7 +54,7 @@ public final class InvestigationView extends StackPane {
     private final Segments<Arrangement> arrangements;
     private final TextField filter = new TextField();
     private final Subscription updates;
-    private Optional<Arrangement> chosen = Optional.empty();
+    private Optional<Arrangement> chosenArrangement = Optional.empty();
     private final VBox facts = new VBox();
     private List<List<Object>> plotted = List.of();
     private Set<List<Object>> marked = Set.of();
@@ -92,14 +92,14 @@ public final class InvestigationView extends StackPane {
         page = new PageView(Parts.column("result-body", dots, table), language);
         page.setOnClose(() -> table.getSelectionModel().clearSelection());
         arrangements = new Segments<>("result-", one -> texts.get("arrangement." + one), one -> {
-            chosen = Optional.of(one);
-            arrange(true);
+            chosenArrangement = Optional.of(one);
+            updateTable(true);
         });
         filter.setId("result-filter");
         filter.setPrefColumnCount(6);
         filter.setPromptText(texts.get("filter"));
         ScreenReaderText.name(filter, texts.get("filter"));
-        filter.textProperty().subscribe(text -> arrange(true));
+        filter.textProperty().subscribe(text -> updateTable(true));
         Button refresh = button("refresh", "mdi2r-refresh", viewModel::refresh);
         Button save = button(
                 "save",
@@ -179,19 +179,20 @@ public final class InvestigationView extends StackPane {
         notes.addAll(words.missing(report.participation()));
         page.note(notes);
         offer(List.copyOf(report.tables().keySet()));
-        arrange(state.isUserRequested());
+        updateTable(state.isUserRequested());
     }
 
     /** Lets the user choose where there is more than one arrangement. */
     private void offer(List<Arrangement> all) {
-        chosen = chosen.filter(all::contains).or(() -> Optional.of(all.getFirst()));
-        arrangements.offer(all, chosen.orElseThrow());
+        chosenArrangement = chosenArrangement.filter(all::contains).or(() -> Optional.of(all.getFirst()));
+        arrangements.offer(all, chosenArrangement.orElseThrow());
         Parts.show(arrangements, all.size() > 1);
     }
 
-    private void arrange(boolean isUserRequested) {
+    private void updateTable(boolean isUserRequested) {
         viewModel.state().get().report().ifPresent(report -> {
-            Table whole = chosen.map(report.tables()::get)
+            Table whole = chosenArrangement
+                    .map(report.tables()::get)
                     .orElseGet(() -> report.tables().firstEntry().getValue());
             Table matching = filter.getText().isBlank()
                     ? whole
@@ -216,7 +217,7 @@ public final class InvestigationView extends StackPane {
                 .map(row -> new DotChart.Dot((Long) row.get(0), (Long) row.get(1), marked.contains(row)))
                 .toList());
         if (isFirstResult && !plotted.isEmpty()) {
-            // the page opens with the newest command of the culprit, and with the advice for it
+            // select the newest highlighted command, so that the page opens with the advice for it
             isFirstResult = false;
             plotted.stream().filter(marked::contains).findFirst().ifPresent(table.getSelectionModel()::select);
         }

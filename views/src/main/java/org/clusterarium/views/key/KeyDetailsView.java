@@ -42,7 +42,7 @@ public final class KeyDetailsView extends VBox {
         getStyleClass().add("page-column-content");
         Parts.style(this, KeyDetailsView.class, "Key.css");
         for (VBox part : List.of(form, question)) {
-            // an empty box keeps its last size, and would take the clicks of what is there now
+            // hide an empty box: it keeps its last size, and would catch clicks meant for other controls
             part.visibleProperty().bind(Bindings.isNotEmpty(part.getChildren()));
             part.managedProperty().bind(part.visibleProperty());
         }
@@ -114,10 +114,10 @@ public final class KeyDetailsView extends VBox {
     private void addActions(KeyDetails details) {
         HBox actions = Parts.row(
                 "key-actions",
-                button("expire", () -> type("expire.prompt", "", this::expire)),
+                button("expire", () -> promptForText("expire.prompt", "", this::expire)),
                 button(
                         "rename",
-                        () -> type(
+                        () -> promptForText(
                                 "rename.prompt",
                                 details.key().name(),
                                 name -> viewModel.change(new KeyChange.Rename(name)))),
@@ -141,7 +141,7 @@ public final class KeyDetailsView extends VBox {
     }
 
     /** Lets the user type a text below the buttons. */
-    private void type(String prompt, String text, Consumer<String> then) {
+    private void promptForText(String prompt, String text, Consumer<String> then) {
         TextField field = field("key-text", prompt, text, then);
         HBox.setHgrow(field, Priority.ALWAYS);
         form.getChildren()

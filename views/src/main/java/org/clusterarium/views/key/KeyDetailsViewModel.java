@@ -164,29 +164,29 @@ public final class KeyDetailsViewModel {
     /** Reads the first elements. Keys that are opened later show theirs at once, except in production. */
     public void reveal() {
         isRevealed = true;
-        existing()
+        detailsIfKeyExists()
                 .ifPresent(details ->
                         ask(keyService -> keyService.read(details), content -> show(details, Optional.of(content))));
     }
 
     public void hide() {
         isRevealed = false;
-        existing().ifPresent(details -> show(details, Optional.empty()));
+        detailsIfKeyExists().ifPresent(details -> show(details, Optional.empty()));
     }
 
     /** Shows a single element of a key that has more than are shown. */
     public void find(String element) {
-        existing()
+        detailsIfKeyExists()
                 .ifPresent(details -> ask(keyService -> keyService.element(details, element), found -> {
                     if (found.isPresent()) {
                         show(details, Optional.of(new KeyContent(List.of(found.get()))));
                     } else {
-                        refused(new KeyRefusedException(KeyProblem.NO_SUCH_ELEMENT));
+                        showFailure(new KeyRefusedException(KeyProblem.NO_SUCH_ELEMENT));
                     }
                 }));
     }
 
-    private Optional<KeyDetails> existing() {
+    private Optional<KeyDetails> detailsIfKeyExists() {
         return shown.get()
                 .flatMap(Shown::details)
                 .filter(details -> details.facts().isPresent());
@@ -199,7 +199,7 @@ public final class KeyDetailsViewModel {
 
     /** Replaces the value of an element that is shown; empty removes it. */
     public void put(KeyContent.Element element, Optional<String> value) {
-        existing()
+        detailsIfKeyExists()
                 .flatMap(KeyDetails::facts)
                 .ifPresent(facts -> change(new KeyChange.Put(
                         facts.type(),
@@ -256,7 +256,7 @@ public final class KeyDetailsViewModel {
                             boolean isShown = asked.equals(moment.deployment().get())
                                     && shown.get().map(Shown::key).equals(Optional.of(wanted.key()));
                             if (failure == null) {
-                                // also if the user has chosen another key or deployment meanwhile
+                                // log the change even if the user has chosen another key or deployment meanwhile
                                 AppliedChange made = new AppliedChange(wanted.key(), wanted.change(), done);
                                 wanted.undone().ifPresent(log::remove);
                                 log.addFirst(made);
@@ -264,15 +264,16 @@ public final class KeyDetailsViewModel {
                                     open(Shown.of(done.key(), Optional.of(made)));
                                 }
                             } else if (isShown) {
-                                notChanged(failure);
+                                onChangeFailed(failure);
                             }
                         })));
     }
 
-    private void notChanged(Throwable why) {
-        refused(why);
+    private void onChangeFailed(Throwable why) {
+        showFailure(why);
         if (Failures.cause(why) instanceof KeyRefusedException refused
                 && refused.problem() == KeyProblem.TOO_LARGE_TO_UNDO) {
+            // ask the user to confirm a deletion that cannot be undone
             change(new KeyChange.Delete(true));
         }
     }
@@ -293,12 +294,12 @@ public final class KeyDetailsViewModel {
                             if (failure == null) {
                                 then.accept(answer);
                             } else {
-                                refused(failure);
+                                showFailure(failure);
                             }
                         })));
     }
 
-    private void refused(Throwable why) {
+    private void showFailure(Throwable why) {
         shown.set(shown.get().map(now -> now.withFailure(why)));
     }
 }

@@ -157,8 +157,11 @@ public final class ExperimentViewModel {
         int steps = 0;
         for (int i = 0; i < lines.size(); i++) {
             String one = lines.get(i).strip();
-            if (!one.isEmpty() && !one.startsWith("#") && steps++ == step) {
-                return i + 1;
+            if (!one.isEmpty() && !one.startsWith("#")) {
+                if (steps == step) {
+                    return i + 1;
+                }
+                steps++;
             }
         }
         return lines.size();

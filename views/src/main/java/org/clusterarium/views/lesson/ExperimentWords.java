@@ -54,11 +54,11 @@ public final class ExperimentWords {
      * @param result of the experiment of the page, if it is over and nothing was done since
      */
     public MomentSentence sentence(MomentSentence usual, boolean isAsking, Optional<ExperimentRun.Result> result) {
-        // while the lab is still broken, its state is the result
+        // use the result only once the lost writes are counted; until then, describe the current state
         return result.filter(known -> known.lost().isPresent())
                 .map(known -> {
                     List<String> all = outcome(known);
-                    // beside lost writes, "Writes did not stop" would sound like good news
+                    // omit "Writes did not stop" if writes were lost: it would sound like good news
                     boolean isCalm = known.refused() == 0 && known.outageMicros() < SHORTEST_OUTAGE_MICROS;
                     String outage = all.size() > 2 && !(isCalm && known.lost().orElseThrow() > 0) ? all.get(1) : "";
                     return known.lost().orElseThrow() > 0 || outage.isEmpty()

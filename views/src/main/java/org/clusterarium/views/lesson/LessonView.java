@@ -130,7 +130,7 @@ public final class LessonView extends VBox {
         int number = viewModel.page().get() + 1;
         int all = given.get().pages().size();
         String place = texts.get("title", given.get().title(), number, all);
-        // the class must see the right answer when it appears
+        // scroll to the top on a new page, and when the right answer appears, so that the class sees it
         boolean isAnswered = wasAsking && !viewModel.isAsking();
         wasAsking = viewModel.isAsking();
         if (!place.equals(title.getText()) || isAnswered) {
@@ -144,11 +144,11 @@ public final class LessonView extends VBox {
                 .orElse(""));
         back.setDisable(number == 1 || viewModel.isRunning());
         next.setDisable(number == all || viewModel.isRunning());
-        boolean isToTry = page.blocks().stream()
+        boolean hasUnstartedExperiment = page.blocks().stream()
                 .anyMatch(block -> block instanceof Lesson.ExperimentBlock trial
                         && viewModel.run(trial.experiment()).isEmpty());
         next.getStyleClass().remove("accent");
-        if (!isToTry) {
+        if (!hasUnstartedExperiment) {
             next.getStyleClass().add("accent");
         }
         Label heading = new Label(page.title());
@@ -253,7 +253,7 @@ public final class LessonView extends VBox {
         VBox box = new VBox();
         box.getStyleClass().add("lesson-trial");
         Optional<ExperimentRun> run = viewModel.run(experiment);
-        // before the commands, so that it is in sight however many they are
+        // put Start or Skip above the commands, so that a long list does not push it out of sight
         if (run.isEmpty()) {
             box.getChildren().add(start(experiment));
         } else if (!viewModel.isOver(run.get())) {
@@ -280,7 +280,7 @@ public final class LessonView extends VBox {
 
     private HBox start(Experiment experiment) {
         Button begin = button("begin", () -> {
-            // this button disappears; if the next one got the focus, the space bar would not pause
+            // take the focus before this button disappears: on the next button, the space bar would not pause
             requestFocus();
             viewModel.begin(experiment);
         });

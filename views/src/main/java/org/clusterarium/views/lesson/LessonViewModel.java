@@ -55,7 +55,7 @@ public final class LessonViewModel {
     private final Map<Experiment, ExperimentDriver> runs = new IdentityHashMap<>();
     private Optional<Deployment> lab = Optional.empty();
     private IntPredicate scroll = direction -> false;
-    private List<String> previewed = List.of();
+    private List<String> shownCommands = List.of();
     private Optional<Challenge.Judge> judge = Optional.empty();
     private Optional<ChallengeViewModel> attempt = Optional.empty();
     private boolean isStarting;
@@ -67,7 +67,7 @@ public final class LessonViewModel {
         this.moment = moment;
         this.labs = labs;
         this.windowThread = windowThread;
-        moment.deployment().subscribe(this::shown);
+        moment.deployment().subscribe(this::adoptLabIfOurs);
     }
 
     /** Sets the judge of challenges. */
@@ -183,7 +183,7 @@ public final class LessonViewModel {
         changed();
     }
 
-    /** Whether an experiment is under way. Later ones build on it, so the page stays. */
+    /** Whether an experiment is under way. The page cannot be turned meanwhile, because later experiments build on it. */
     public boolean isRunning() {
         return runs.values().stream().anyMatch(driver -> !isOver(driver.run()));
     }
@@ -224,7 +224,7 @@ public final class LessonViewModel {
         lab = Optional.empty();
     }
 
-    private void shown(Optional<Deployment> deployment) {
+    private void adoptLabIfOurs(Optional<Deployment> deployment) {
         boolean isOurs = isStarting && deployment.filter(this::isOpen).isPresent();
         if (isOurs) {
             isStarting = false;
@@ -466,14 +466,14 @@ public final class LessonViewModel {
             return;
         }
         untilRefreshMicros = REFRESH_MICROS;
-        // the addresses of Sentinels are known later than the lab
+        // rebuild the page when an address becomes known; {s1} detects Sentinels, which appear after the lab
         List<String> commands = new ArrayList<>(List.of(withAddresses("{s1}")));
         lesson.get()
                 .flatMap(given -> current().experiment())
                 .map(this::commands)
                 .ifPresent(commands::addAll);
-        if (!commands.equals(previewed)) {
-            previewed = commands;
+        if (!commands.equals(shownCommands)) {
+            shownCommands = commands;
             changed();
         }
         for (ExperimentDriver driver : List.copyOf(runs.values())) {

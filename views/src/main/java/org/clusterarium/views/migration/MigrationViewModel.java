@@ -247,7 +247,7 @@ public final class MigrationViewModel {
                     step.set(new Running(migration));
                 },
                 failure -> {
-                    // the sides have changed since the preview
+                    // add the risk to the preview, so that the user can accept it: the sides have changed since
                     if (failure instanceof MigrationException known && isRisk(known.notice())) {
                         step.set(new Preview(
                                 shown.outlook(),

@@ -28,7 +28,7 @@ final class RunningMigrationViewModel {
     private static final long PACE_MICROS = 500_000;
     private static final long SECOND_MICROS = 1_000_000;
     /** The number of keys is an estimate, so a bar is full only when its phase is over. */
-    private static final double ALMOST = 0.99;
+    private static final double MAX_UNFINISHED_SHARE = 0.99;
 
     /**
      * What is computed from several statuses.
@@ -108,7 +108,7 @@ final class RunningMigrationViewModel {
     }
 
     private static double share(long keys, MigrationStatus now) {
-        return Math.min(ALMOST, keys / (double) Math.max(1, now.sourceKeys()));
+        return Math.min(MAX_UNFINISHED_SHARE, keys / (double) Math.max(1, now.sourceKeys()));
     }
 
     /** Calls back at once, and after each change. */
@@ -237,7 +237,7 @@ final class RunningMigrationViewModel {
         plan.set(Optional.empty());
         awaited.whenDone(migration.switchOver(command, areWritesStopped.get()), done -> switched(), failure -> {
             switched();
-            // the status tells why a migration has failed
+            // do not report the error of a failed migration here: its status already shows it
             if (!(failure instanceof CancellationException) && status.get().phase() != Phase.FAILED) {
                 awaited.fail(failure);
             }

@@ -46,7 +46,7 @@ public final class MomentViewModel {
     private static final double LAG_MICROS = 500_000;
 
     /** The speed of a simulation while a step is explained. With speed 0 it would count as paused. */
-    private static final double CRAWL = 0.001;
+    private static final double CRAWL_SPEED = 0.001;
 
     private final ObjectProperty<Optional<Deployment>> deployment = new SimpleObjectProperty<>(Optional.empty());
     private final ReadOnlyLongWrapper timeMicros = new ReadOnlyLongWrapper();
@@ -60,7 +60,7 @@ public final class MomentViewModel {
     private final BooleanProperty slowsElections = new SimpleBooleanProperty();
     private final ReadOnlyBooleanWrapper waiting = new ReadOnlyBooleanWrapper();
     private long messageMicros;
-    private Optional<StepTimes> explained = Optional.empty();
+    private Optional<StepTimes> stepsToExplain = Optional.empty();
     private StepPace pace = new StepPace(0);
 
     /** Supplies the times of the story steps that have an explanation. */
@@ -76,7 +76,7 @@ public final class MomentViewModel {
             before.filter(any -> explainedStep().isPresent())
                     .flatMap(Deployment::clock)
                     .ifPresent(time -> time.run(1));
-            explained = Optional.empty();
+            stepsToExplain = Optional.empty();
             shards = after.map(chosen -> new ShardHistory(chosen.timeline()));
             snapshot.set(DeploymentSnapshot.EMPTY);
             timeMicros.set(0);
@@ -113,22 +113,22 @@ public final class MomentViewModel {
     /** Plays at normal speed from now on, and pauses at each of these steps. */
     public void explain(StepTimes steps) {
         play(1);
-        explained = Optional.of(steps);
+        stepsToExplain = Optional.of(steps);
         pace = new StepPace(timeMicros.get());
     }
 
     /** Ends {@link #explain}. */
     public void stopExplaining() {
-        explained = Optional.empty();
+        stepsToExplain = Optional.empty();
     }
 
     public boolean explains() {
-        return explained.isPresent();
+        return stepsToExplain.isPresent();
     }
 
     /** The step at which playback is paused, so that the user can read its explanation. */
     public Optional<StepPace.Step> explainedStep() {
-        return explained.flatMap(any -> pace.pausedStep());
+        return stepsToExplain.flatMap(any -> pace.pausedStep());
     }
 
     /** Whether the moment is behind the messages of an election now. */
@@ -266,11 +266,11 @@ public final class MomentViewModel {
             if (!live.get()) {
                 deployment.get().ifPresent(current -> pace = new StepPace(current.nowMicros()));
             }
-            follow(1);
+            followPresent(1);
         }
     }
 
-    private void follow(double presentSpeed) {
+    private void followPresent(double presentSpeed) {
         live.set(true);
         playing.set(true);
         speed.set(presentSpeed);
@@ -285,7 +285,7 @@ public final class MomentViewModel {
      */
     public void play(double wanted) {
         if (live.get()) {
-            follow(clock().isPresent() ? wanted : 1);
+            followPresent(clock().isPresent() ? wanted : 1);
         } else {
             speed.set(wanted);
             playing.set(true);
@@ -360,43 +360,44 @@ public final class MomentViewModel {
             if (live.get()) {
                 current.clock().ifPresent(time -> playing.set(time.speed() > 0));
             }
-            if (explained.isPresent() && playing.get()) {
-                explain(current, explained.get(), elapsedWallMicros);
+            if (stepsToExplain.isPresent() && playing.get()) {
+                advanceExplanation(current, stepsToExplain.get(), elapsedWallMicros);
             } else if (live.get() && explainedStep().isEmpty()) {
-                showPlayback(current.timeline(), present(current, elapsedWallMicros));
+                showPlayback(current.timeline(), smoothedLiveMicros(current, elapsedWallMicros));
             } else if (playing.get()) {
-                advance(current, elapsedWallMicros);
+                advanceReplay(current, elapsedWallMicros);
             }
         });
     }
 
-    private void explain(Deployment current, StepTimes steps, long elapsedWallMicros) {
+    private void advanceExplanation(Deployment current, StepTimes steps, long elapsedWallMicros) {
         Timeline timeline = current.timeline();
-        long reach = Math.min(current.nowMicros(), live.get() ? Long.MAX_VALUE : timeMicros.get() + elapsedWallMicros);
-        long shown = pace.advance(() -> steps.since(timeline, pace.lastStepMicros()), reach, elapsedWallMicros);
+        long targetMicros =
+                Math.min(current.nowMicros(), live.get() ? Long.MAX_VALUE : timeMicros.get() + elapsedWallMicros);
+        long shown = pace.advance(() -> steps.since(timeline, pace.lastStepMicros()), targetMicros, elapsedWallMicros);
         show(timeline, shown, pace.pausedStep().isPresent() ? SlowMotion.messageTime(timeline, shown) : shown);
         if (live.get()) {
-            current.clock().ifPresent(time -> time.run(pace.pausedStep().isPresent() ? CRAWL : 1));
+            current.clock().ifPresent(time -> time.run(pace.pausedStep().isPresent() ? CRAWL_SPEED : 1));
         } else if (shown >= current.nowMicros() && pace.pausedStep().isEmpty()) {
-            advance(current, 0);
+            advanceReplay(current, 0);
         }
     }
 
     /** The live moment to show. It trails a large running simulation and makes up part of its lag in each frame, so messages keep moving during a long step. */
-    private long present(Deployment current, long elapsedWallMicros) {
+    private long smoothedLiveMicros(Deployment current, long elapsedWallMicros) {
         long now = current.nowMicros();
         boolean isJerky = snapshot.get().nodes().size() > MANY_NODES
                 && current.clock().filter(time -> time.speed() > 0).isPresent();
-        double kept = isJerky && elapsedWallMicros > 0 ? Math.exp(-elapsedWallMicros / LAG_MICROS) : 0;
-        return now - (long) (kept * Math.max(0, now - timeMicros.get()));
+        double remainingLagShare = isJerky && elapsedWallMicros > 0 ? Math.exp(-elapsedWallMicros / LAG_MICROS) : 0;
+        return now - (long) (remainingLagShare * Math.max(0, now - timeMicros.get()));
     }
 
-    private void advance(Deployment current, long elapsedWallMicros) {
+    private void advanceReplay(Deployment current, long elapsedWallMicros) {
         double next = messageMicros + elapsedWallMicros * speed.get();
         if (next < current.nowMicros()) {
             showPlayback(current.timeline(), Math.round(next));
         } else if (current.clock().isPresent()) {
-            follow(speed.get());
+            followPresent(speed.get());
         } else if (isRecording()) {
             seek(Long.MAX_VALUE);
         } else {
@@ -406,8 +407,8 @@ public final class MomentViewModel {
 
     /** Shows a moment reached by playback, slowed during elections. A simulation that is paused in an election keeps its picture. */
     private void showPlayback(Timeline timeline, long micros) {
-        boolean goesOn = playing.get() ? speed.get() <= 1 : waiting.get() && micros == messageMicros;
-        if (goesOn && isSlowed()) {
+        boolean maySlowDown = playing.get() ? speed.get() <= 1 : waiting.get() && micros == messageMicros;
+        if (maySlowDown && isSlowed()) {
             show(timeline, SlowMotion.moment(timeline, micros), micros);
         } else {
             show(timeline, micros, micros);
@@ -415,7 +416,8 @@ public final class MomentViewModel {
     }
 
     private boolean isSlowed() {
-        // real Sentinels publish each step with its time. The election of a real cluster is only inferred afterwards
+        // Slow down live real servers only if they have Sentinels, which publish each step with its time.
+        // The election of a real cluster is only inferred afterwards.
         boolean isRealPresent =
                 live.get() && deployment.get().flatMap(Deployment::remote).isPresent();
         return slowsElections.get()

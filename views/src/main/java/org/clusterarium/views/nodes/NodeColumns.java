@@ -58,13 +58,15 @@ final class NodeColumns {
             Predicate<NodeRow> standsOut) {}
 
     private final List<Column> columns = new ArrayList<>();
-    private final Map<Column, Boolean> chosen = new HashMap<>();
+    private final Map<Column, Boolean> userVisibility = new HashMap<>();
     /** The longest text of each column. It never shrinks while the same nodes are shown: figures change all the time, and columns must not jump. */
     private final Map<Column, String> longest = new HashMap<>();
 
+    /** The columns in which a value has stood out. They get room before the other automatic columns. */
     private final Set<Column> urgent = new HashSet<>();
+
     private Set<NodeId> nodes = Set.of();
-    private List<Object> fitted = List.of();
+    private List<Object> lastFitInputs = List.of();
     private boolean isFitting;
     private final Runnable onChoice;
 
@@ -78,7 +80,7 @@ final class NodeColumns {
         columns.sort(Comparator.comparingInt(one -> ORDER.indexOf(one.id())));
         column.view().visibleProperty().subscribe((before, isVisible) -> {
             if (!isFitting) {
-                chosen.put(column, isVisible);
+                userVisibility.put(column, isVisible);
                 onChoice.run();
             }
         });
@@ -86,32 +88,33 @@ final class NodeColumns {
 
     /** @param width of the table in pixels */
     void fit(List<NodeRow> rows, double width, Font font) {
-        note(rows);
-        List<Object> now = List.of(Map.copyOf(longest), Map.copyOf(chosen), Set.copyOf(urgent), width, font);
-        if (now.equals(fitted) || rows.isEmpty()) {
+        updateLongestAndUrgent(rows);
+        List<Object> now = List.of(Map.copyOf(longest), Map.copyOf(userVisibility), Set.copyOf(urgent), width, font);
+        if (now.equals(lastFitInputs) || rows.isEmpty()) {
             return;
         }
-        fitted = now;
+        lastFitInputs = now;
         Map<Column, Double> shown = new HashMap<>();
         double room = width - MENU_EM * font.getSize();
         for (Column column : columns.stream()
-                .sorted(Comparator.comparing((Column one) -> !chosen.containsKey(one))
+                .sorted(Comparator.comparing((Column one) -> !userVisibility.containsKey(one))
                         .thenComparing(one -> !one.id().equals("name") && !urgent.contains(one)))
                 .toList()) {
-            double wide = width(column, font);
-            if (chosen.getOrDefault(column, longest.containsKey(column) && (wide <= room || shown.isEmpty()))) {
-                shown.put(column, wide);
-                room -= wide;
+            double neededWidth = width(column, font);
+            boolean isShownByDefault = longest.containsKey(column) && (neededWidth <= room || shown.isEmpty());
+            if (userVisibility.getOrDefault(column, isShownByDefault)) {
+                shown.put(column, neededWidth);
+                room -= neededWidth;
             }
         }
         double spare = Math.floor(Math.max(0, room) / Math.max(1, shown.size()));
         isFitting = true;
         columns.forEach(column -> column.view().setVisible(shown.containsKey(column)));
-        shown.forEach((column, wide) -> column.view().setPrefWidth(wide + spare));
+        shown.forEach((column, neededWidth) -> column.view().setPrefWidth(neededWidth + spare));
         isFitting = false;
     }
 
-    private void note(List<NodeRow> rows) {
+    private void updateLongestAndUrgent(List<NodeRow> rows) {
         Set<NodeId> ids = rows.stream().map(NodeRow::id).collect(Collectors.toSet());
         if (!ids.equals(nodes)) {
             nodes = ids;
@@ -133,7 +136,7 @@ final class NodeColumns {
 
     private double width(Column column, Font font) {
         double glyph = column.id().equals("role") ? GLYPH_EM * font.getSize() : 0;
-        // a figure that stands out is bold, and a name of the same length can be wider
+        // measure in bold: a figure that stands out is bold, and another name of the same length can be wider
         double text =
                 width(longest.getOrDefault(column, ""), Font.font(font.getFamily(), FontWeight.BOLD, font.getSize()))
                         + glyph;

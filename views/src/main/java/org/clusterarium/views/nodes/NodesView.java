@@ -50,7 +50,7 @@ public final class NodesView extends StackPane {
     private final Label ruler = new Label();
 
     private final NodeColumns columns = new NodeColumns(this::fit);
-    private boolean isShowing;
+    private boolean isUpdatingRows;
 
     /** @param texts of the bundle {@code Nodes} */
     public NodesView(NodesViewModel viewModel, SelectionViewModel selection, Messages texts) {
@@ -99,7 +99,7 @@ public final class NodesView extends StackPane {
                 table.widthProperty().subscribe(width -> fit()),
                 viewModel.rows().subscribe(now -> show(now, table.isHover())),
                 table.getSelectionModel().selectedItemProperty().subscribe(chosen -> {
-                    if (chosen != null && !isShowing) {
+                    if (chosen != null && !isUpdatingRows) {
                         selection.node().set(Optional.of(chosen.id()));
                     }
                 }));
@@ -134,7 +134,7 @@ public final class NodesView extends StackPane {
     private <T extends Comparable<? super T>> void add(
             String id, Function<NodeRow, T> value, Function<NodeRow, String> text) {
         TableColumn<NodeRow, NodeRow> column = new TableColumn<>(texts.get("column." + id));
-        // the last figures of a node that does not reply are stale
+        // hide the figures of a node that does not reply, because they are stale
         Function<NodeRow, String> shown =
                 row -> row.answers() || TEXT_COLUMNS.contains(id) || id.equals("slots") ? text.apply(row) : "";
         column.setId("nodes-" + id);
@@ -192,7 +192,7 @@ public final class NodesView extends StackPane {
     /** @param keepsOrder while the pointer is over the table: a click must not hit another node */
     private void show(List<NodeRow> now, boolean keepsOrder) {
         NodeRow chosen = table.getSelectionModel().getSelectedItem();
-        isShowing = true;
+        isUpdatingRows = true;
         Map<NodeId, Integer> places = new HashMap<>();
         rows.forEach(row -> places.put(row.id(), places.size()));
         Comparator<NodeRow> order = keepsOrder
@@ -206,6 +206,6 @@ public final class NodesView extends StackPane {
                     .findFirst()
                     .ifPresent(table.getSelectionModel()::select);
         }
-        isShowing = false;
+        isUpdatingRows = false;
     }
 }

@@ -56,9 +56,9 @@ public final class DragGhost extends Pane {
     public void follow(Pane root) {
         root.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::move);
         root.addEventFilter(MouseEvent.MOUSE_PRESSED, this::move);
-        // the target is known from the moves before: the drag ends here, even if another view gets the release
+        // end the drag here, even if another view gets the release; the earlier moves have set the target
         root.addEventFilter(MouseEvent.MOUSE_RELEASED, event -> drop());
-        root.addEventFilter(MouseEvent.MOUSE_MOVED, this::leave);
+        root.addEventFilter(MouseEvent.MOUSE_MOVED, this::hideIfPointerLeft);
         root.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ESCAPE && model.drag().get().isPresent()) {
                 model.cancel();
@@ -74,7 +74,7 @@ public final class DragGhost extends Pane {
         ghost.setVisible(isRefused);
     }
 
-    private void leave(MouseEvent event) {
+    private void hideIfPointerLeft(MouseEvent event) {
         if (ghost.isVisible()
                 && Math.hypot(event.getSceneX() - ghost.getLayoutX(), event.getSceneY() - ghost.getLayoutY())
                         > HIDE_DISTANCE) {

@@ -131,10 +131,10 @@ public final class OperationStrip extends VBox {
         if (isRunning) {
             parts.add(running);
         }
-        boolean isNext = hasPlan && !model.running().isUnderWay();
-        running.setBrief(isNext);
-        VBox.setVgrow(running, isNext ? Priority.NEVER : Priority.ALWAYS);
-        if (isNext) {
+        boolean showsPlan = hasPlan && !model.running().isUnderWay();
+        running.setBrief(showsPlan);
+        VBox.setVgrow(running, showsPlan ? Priority.NEVER : Priority.ALWAYS);
+        if (showsPlan) {
             parts.add(staged);
         }
         model.staged().problem().get().ifPresent(problem -> parts.add(problem(problem)));
@@ -148,15 +148,15 @@ public final class OperationStrip extends VBox {
                         .get()
                         .filter(OperationSummary::isOver)
                         .isPresent());
-        operating.set(isRunning && !isNext);
-        filling.set(isNext && !folded.get());
+        operating.set(isRunning && !showsPlan);
+        filling.set(showsPlan && !folded.get());
     }
 
     private Node problem(StagingProblem problem) {
         String words = context.words().problem(problem);
         HBox note = RunningView.note(Tone.DANGER, "mdi2a-alert", "", words);
         note.setId("operation-problem");
-        // it may hold a command that another person has to run
+        // offer Copy, because the text may contain a command that another person must run
         RunningView.addButtons(
                 note,
                 context.icon("problem.copy", "mdi2c-content-copy", () -> Clip.copy(words)),

@@ -32,7 +32,7 @@ public final class OperationsViewModel {
     static final long TYPED_MICROS = 300_000_000;
 
     private final MomentViewModel moment;
-    private final LatestRequest start;
+    private final LatestRequest startRequest;
     private final StagedPlanViewModel staged;
     private final DragViewModel drag;
     private final RunningOperationViewModel running;
@@ -40,29 +40,30 @@ public final class OperationsViewModel {
     private final ObjectProperty<OperationPace> pace = new SimpleObjectProperty<>(OperationPace.FULL);
     private final ReadOnlyObjectWrapper<Optional<Confirmation>> confirmation =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final StringProperty typed = new SimpleStringProperty("");
+    private final StringProperty typedName = new SimpleStringProperty("");
     private final ReadOnlyBooleanWrapper starting = new ReadOnlyBooleanWrapper();
-    private final Set<Harm> accepted = EnumSet.noneOf(Harm.class);
-    private long typedUntilMicros;
+    private final Set<Harm> acceptedHarms = EnumSet.noneOf(Harm.class);
+    /** Until this time on the deployment's clock, only a dangerous plan asks for the name again; 0 if it was not typed. */
+    private long nameValidUntilMicros;
 
     public OperationsViewModel(MomentViewModel moment, SelectionViewModel selection, Executor windowThread) {
         this.moment = moment;
-        start = new LatestRequest(windowThread);
+        startRequest = new LatestRequest(windowThread);
         staged = new StagedPlanViewModel(moment, windowThread);
         drag = new DragViewModel(moment, selection, staged);
         running = new RunningOperationViewModel(moment, staged, windowThread);
         unfinished = new UnfinishedOperationsViewModel(moment, windowThread, running::refresh);
         moment.deployment().subscribe((before, after) -> {
-            start.cancel();
+            startRequest.cancel();
             starting.set(false);
             confirmation.set(Optional.empty());
-            typedUntilMicros = 0;
+            nameValidUntilMicros = 0;
             drag.cancel();
         });
         moment.deployment()
                 .map(shown -> shown.flatMap(Deployment::lab).isPresent())
                 .subscribe(isLab -> pace.set(isLab ? OperationPace.CLASSROOM : OperationPace.FULL));
-        staged.staged().map(shown -> shown.map(StagedPlan::plan)).subscribe((before, after) -> accepted.clear());
+        staged.staged().map(shown -> shown.map(StagedPlan::plan)).subscribe((before, after) -> acceptedHarms.clear());
     }
 
     public StagedPlanViewModel staged() {
@@ -93,7 +94,7 @@ public final class OperationsViewModel {
 
     /** The deployment name that the user has typed as confirmation. */
     public StringProperty typed() {
-        return typed;
+        return typedName;
     }
 
     /** Whether an operation is being started and the start has not completed yet. */
@@ -131,21 +132,21 @@ public final class OperationsViewModel {
             if (plan.staleness().isBlocking()) {
                 return Optional.of(Obstacle.STALE);
             }
-            return accepted.containsAll(plan.harms()) ? Optional.empty() : Optional.of(Obstacle.UNACCEPTED);
+            return acceptedHarms.containsAll(plan.harms()) ? Optional.empty() : Optional.of(Obstacle.UNACCEPTED);
         });
     }
 
     /** Accepts a harm of the staged plan, or takes that back. Another plan needs a new consent. */
     public void accept(Harm harm, boolean isAccepted) {
         if (isAccepted) {
-            accepted.add(harm);
+            acceptedHarms.add(harm);
         } else {
-            accepted.remove(harm);
+            acceptedHarms.remove(harm);
         }
     }
 
     boolean isAccepted(Harm harm) {
-        return accepted.contains(harm);
+        return acceptedHarms.contains(harm);
     }
 
     /** Begins the staged plan; asks first where it is production, or data could be lost. */
@@ -154,13 +155,13 @@ public final class OperationsViewModel {
             return;
         }
         StagedPlan plan = staged.staged().get().orElseThrow();
-        confirmed(Verb.APPLY, plan.plan(), plan.isDangerous(), this::begin);
+        runAfterConfirmation(Verb.APPLY, plan.plan(), plan.isDangerous(), this::begin);
     }
 
     /** Resumes an unfinished operation of an earlier session. */
     public void resume(UnfinishedOperation operation) {
         if (obstacleToChange().isEmpty()) {
-            confirmed(
+            runAfterConfirmation(
                     Verb.RESUME,
                     operation.state().operation().plan(),
                     false,
@@ -171,7 +172,7 @@ public final class OperationsViewModel {
     /** Rolls back an unfinished operation of an earlier session. */
     public void rollBack(UnfinishedOperation operation) {
         if (obstacleToChange().isEmpty()) {
-            confirmed(
+            runAfterConfirmation(
                     Verb.ROLL_BACK,
                     operation.state().operation().plan(),
                     false,
@@ -179,14 +180,15 @@ public final class OperationsViewModel {
         }
     }
 
-    private void confirmed(Verb verb, Plan plan, boolean dangerous, Runnable action) {
+    private void runAfterConfirmation(Verb verb, Plan plan, boolean dangerous, Runnable action) {
         Deployment deployment = moment.deployment().get().orElseThrow();
         boolean production = moment.isProduction();
         if (production || dangerous) {
-            // an undo is often urgent, and a name that is typed all the time is typed without reading
+            // Unless the plan is dangerous, skip the name for an undo, which is often urgent.
+            // Also skip it if it was typed recently: users who type it all the time stop reading.
             boolean isUndo = verb == Verb.ROLL_BACK || plan.kind() == Plan.PlanKind.UNDO;
-            boolean needsName = dangerous || (!isUndo && deployment.nowMicros() >= typedUntilMicros);
-            typed.set("");
+            boolean needsName = dangerous || (!isUndo && deployment.nowMicros() >= nameValidUntilMicros);
+            typedName.set("");
             confirmation.set(Optional.of(
                     new Confirmation(verb, plan, deployment.name(), production, dangerous, needsName, action)));
         } else {
@@ -196,7 +198,7 @@ public final class OperationsViewModel {
 
     /** The user has just typed the name of the deployment, here or to switch its mode. */
     public void nameWasTyped() {
-        moment.deployment().get().ifPresent(shown -> typedUntilMicros = shown.nowMicros() + TYPED_MICROS);
+        moment.deployment().get().ifPresent(shown -> nameValidUntilMicros = shown.nowMicros() + TYPED_MICROS);
     }
 
     /** Whether the name was typed as asked, or need not be. */
@@ -204,7 +206,7 @@ public final class OperationsViewModel {
         return confirmation
                 .get()
                 .filter(question -> !question.needsName()
-                        || question.deployment().equals(typed.get().strip()))
+                        || question.deployment().equals(typedName.get().strip()))
                 .isPresent();
     }
 
@@ -232,14 +234,14 @@ public final class OperationsViewModel {
         starting.set(true);
         staged.dismissProblem();
         StagedPlan plan = staged.staged().get().orElseThrow();
-        start.await(
+        startRequest.await(
                 moment.operations().orElseThrow().start(plan.plan(), pace.get()),
-                begun -> answered(staged::begun),
-                failure -> answered(
+                begun -> finishStarting(staged::begun),
+                failure -> finishStarting(
                         () -> staged.showProblem(StagingProblem.of(StagingProblem.Kind.NOT_STARTED, failure))));
     }
 
-    private void answered(Runnable result) {
+    private void finishStarting(Runnable result) {
         starting.set(false);
         result.run();
         running.refresh();

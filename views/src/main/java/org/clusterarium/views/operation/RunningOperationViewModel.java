@@ -30,10 +30,12 @@ public final class RunningOperationViewModel {
     private final ReadOnlyObjectWrapper<Optional<OperationSummary>> shown =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<Finding>> strayKeys = new ReadOnlyObjectWrapper<>(List.of());
-    private final Set<String> dismissed = new TreeSet<>();
-    private Optional<OperationProgress> seen = Optional.empty();
-    private String movedByServers = "";
-    private Optional<String> repaired = Optional.empty();
+    private final Set<String> dismissedIds = new TreeSet<>();
+    private Optional<OperationProgress> lastProgress = Optional.empty();
+    /** The id of the latest operation seen to use atomic slot migration; empty if there was none. */
+    private String atomicOperationId = "";
+
+    private Optional<String> strayKeysOperationId = Optional.empty();
     private long waitedMicros;
 
     RunningOperationViewModel(MomentViewModel moment, StagedPlanViewModel staged, Executor windowThread) {
@@ -70,7 +72,7 @@ public final class RunningOperationViewModel {
                 .map(OperationSummary::progress)
                 .filter(progress -> progress.allSlots() > 0
                         && !staged.isMovedByServers(progress.state().operation().plan())
-                        && !progress.state().operation().id().equals(movedByServers))
+                        && !progress.state().operation().id().equals(atomicOperationId))
                 .isPresent();
     }
 
@@ -78,7 +80,7 @@ public final class RunningOperationViewModel {
     public void pulse(long elapsedWallMicros) {
         waitedMicros += elapsedWallMicros;
         Optional<OperationProgress> now = current();
-        boolean hasMovedOn = !now.map(OperationProgress::state).equals(seen.map(OperationProgress::state));
+        boolean hasMovedOn = !now.map(OperationProgress::state).equals(lastProgress.map(OperationProgress::state));
         if (hasMovedOn || waitedMicros >= STEP_MICROS) {
             refresh();
         }
@@ -88,11 +90,11 @@ public final class RunningOperationViewModel {
     void refresh() {
         waitedMicros = 0;
         Optional<OperationProgress> now = current();
-        if (!now.equals(seen)) {
-            seen = now;
+        if (!now.equals(lastProgress)) {
+            lastProgress = now;
             now.filter(OperationProgress::estimated)
                     .ifPresent(progress ->
-                            movedByServers = progress.state().operation().id());
+                            atomicOperationId = progress.state().operation().id());
             shown.set(now.map(OperationSummary::of));
             findStrayKeys(now.map(OperationProgress::state)
                     .filter(state -> state.phase() == OperationPhase.DONE)
@@ -102,17 +104,17 @@ public final class RunningOperationViewModel {
         }
     }
 
-    private void findStrayKeys(Optional<String> done) {
-        if (done.equals(repaired)) {
+    private void findStrayKeys(Optional<String> doneOperationId) {
+        if (doneOperationId.equals(strayKeysOperationId)) {
             return;
         }
-        repaired = done;
+        strayKeysOperationId = doneOperationId;
         strayKeys.set(List.of());
-        if (done.isPresent()) {
+        if (doneOperationId.isPresent()) {
             moment.inspection()
                     .ifPresent(port -> port.survey(Set.of(Measure.KEYS))
                             .thenAccept(survey -> windowThread.execute(() -> {
-                                if (done.equals(repaired)) {
+                                if (doneOperationId.equals(strayKeysOperationId)) {
                                     strayKeys.set(FixPlanner.strayKeys(survey.observation(), survey.holdings()));
                                 }
                             })));
@@ -124,7 +126,7 @@ public final class RunningOperationViewModel {
                 .flatMap(Operations::current)
                 // a failed operation that could not be ended stays visible
                 .filter(progress -> progress.state().phase() == OperationPhase.FAILED
-                        || !dismissed.contains(progress.state().operation().id()))
+                        || !dismissedIds.contains(progress.state().operation().id()))
                 .map(progress -> moment.live().get() && progress.state().phase() == OperationPhase.FAILED
                         ? progress.reconciledWith(moment.snapshot().get().topology())
                         : progress);
@@ -171,14 +173,14 @@ public final class RunningOperationViewModel {
     void end() {
         shown.get()
                 .ifPresent(failed ->
-                        dismissed.add(failed.progress().state().operation().id()));
+                        dismissedIds.add(failed.progress().state().operation().id()));
         cancel();
     }
 
     /** Hides an operation that is over. */
     public void dismiss() {
         shown.get().filter(OperationSummary::isOver).ifPresent(operation -> {
-            dismissed.add(operation.progress().state().operation().id());
+            dismissedIds.add(operation.progress().state().operation().id());
             refresh();
         });
     }

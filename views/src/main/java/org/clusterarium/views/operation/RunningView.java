@@ -49,7 +49,9 @@ final class RunningView extends VBox {
     private final DetailsScroll scroll = new DetailsScroll(lines);
     private final Subscription subscription;
     private boolean isBrief;
+    /** Identifies the buttons that are shown, so that they are rebuilt only after a change. */
     private String shownButtons = "";
+
     private String shownLines = "";
     private int shownDone;
 
@@ -169,12 +171,12 @@ final class RunningView extends VBox {
     }
 
     private void showButtons(OperationSummary operation) {
-        String wanted =
+        String contentKey =
                 operation.phase() + operation.progress().state().operation().id();
-        if (wanted.equals(shownButtons)) {
+        if (contentKey.equals(shownButtons)) {
             return;
         }
-        shownButtons = wanted;
+        shownButtons = contentKey;
         Button pause = context.button("running.pause", "mdi2p-pause", model::pause);
         Button resume = context.button("running.resume", "mdi2p-play", model::resume, "accent");
         Button retry = context.button("running.retry", "", model::resume, "accent");
@@ -215,12 +217,12 @@ final class RunningView extends VBox {
         Optional<NodeAddress> sentinel = operation.sentinelToRestart();
         OperationState state = operation.progress().state();
         boolean isDone = state.phase() == OperationPhase.DONE;
-        String wanted = host + "" + sentinel + reason + interrupted + awaited + problem + keysLeft + isDone
+        String contentKey = host + "" + sentinel + reason + interrupted + awaited + problem + keysLeft + isDone
                 + (isDone ? state.operation().id() : "");
-        if (wanted.equals(notes.getUserData())) {
+        if (contentKey.equals(notes.getUserData())) {
             return;
         }
-        notes.setUserData(wanted);
+        notes.setUserData(contentKey);
         List<Node> shown = notes.getChildren();
         shown.clear();
         if (!reason.isEmpty()) {
@@ -240,7 +242,7 @@ final class RunningView extends VBox {
             shown.add(note(Tone.WARN, "mdi2a-alert", left, words.get("running.keysLeft.help")));
         }
         if (!awaited.isEmpty()) {
-            shown.add(awaited(words, awaited, operation.progress().waitsForPerson()));
+            shown.add(waitingNote(words, awaited, operation.progress().waitsForPerson()));
         }
         host.ifPresent(free -> shown.add(handOver(words, free)));
         sentinel.ifPresent(free -> shown.add(handOver(
@@ -255,7 +257,7 @@ final class RunningView extends VBox {
                 .forEach(doubt -> all.add(warning(words.get("running.unverified", words.reason(doubt)))));
         state.unsaved().forEach(unsaved -> all.add(warning(words.get("running.unsaved", words.reason(unsaved)))));
         if (state.unverifiedReasons().isEmpty()) {
-            // green would hide that a restart brings the old value back
+            // use green only if the change was also saved; otherwise a restart brings the old value back
             Tone tone = state.unsaved().isEmpty() ? Tone.OK : Tone.MUTED;
             all.add(note(
                     tone, "mdi2c-check-circle", "", words.get("running.checked", words.reasons(state.confirmed()))));
@@ -283,7 +285,7 @@ final class RunningView extends VBox {
     }
 
     /** @param isQuestion whether the user can accept what the operation waits for */
-    private HBox awaited(OperationWords words, String awaited, boolean isQuestion) {
+    private HBox waitingNote(OperationWords words, String awaited, boolean isQuestion) {
         if (!isQuestion) {
             return note(Tone.INFO, "mdi2t-timer-sand", "", words.get("running.waits", awaited));
         }
@@ -315,13 +317,13 @@ final class RunningView extends VBox {
     }
 
     private void showLines(OperationSummary operation) {
-        String wanted = operation.progress().state().operation().id()
+        String contentKey = operation.progress().state().operation().id()
                 + operation.lines().size();
         List<OperationSummary.Line> all = operation
                 .lines()
                 .subList(0, Math.min(MAX_LINES, operation.lines().size()));
-        if (!wanted.equals(shownLines)) {
-            shownLines = wanted;
+        if (!contentKey.equals(shownLines)) {
+            shownLines = contentKey;
             Plan plan = operation.progress().state().operation().plan();
             lines.getChildren().clear();
             all.forEach(line -> lines.getChildren().add(new RunningLine(context, plan, line.what())));

@@ -178,7 +178,7 @@ final class StagedBody {
             Label text = Parts.paragraph(words.reason(difference.reason()));
             box.getChildren().addAll(pill, text);
         }
-        // checks that found no risk looked at a cluster that has changed since
+        // for a stale plan, do not say that there are no risks: the cluster has changed since the checks
         if (box.getChildren().isEmpty() || !story.warnings().isEmpty()) {
             box.getChildren().add(preview.warnings(story));
         }

@@ -62,16 +62,16 @@ public final class StagedPlanViewModel {
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyBooleanWrapper surveying = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper undoable = new ReadOnlyBooleanWrapper();
-    private final Deque<Optional<Plan>> history = new ArrayDeque<>();
+    private final Deque<Optional<Plan>> undoStack = new ArrayDeque<>();
     private final List<PlanEdit> pendingEdits = new ArrayList<>();
     private Optional<ClusterSurvey> survey = Optional.empty();
     private Optional<Plan> movedByServers = Optional.empty();
-    private boolean outdated;
+    private boolean isSurveyOutdated;
     private final ReadOnlyBooleanWrapper scanningKeys = new ReadOnlyBooleanWrapper();
-    private final SurveyTracker awaitedKeys;
-    private ClusterTopology compared = ClusterTopology.EMPTY;
+    private final SurveyTracker keyScanTracker;
+    private ClusterTopology comparedTopology = ClusterTopology.EMPTY;
     private final LatestRequest surveyRequest;
-    private final SurveyTracker awaited;
+    private final SurveyTracker surveyTracker;
 
     /** A change to the plan, applied once a fresh survey is available. */
     private interface PlanEdit {
@@ -83,10 +83,10 @@ public final class StagedPlanViewModel {
         this.moment = moment;
         this.windowThread = windowThread;
         surveyRequest = new LatestRequest(windowThread);
-        awaited = new SurveyTracker(windowThread);
-        awaitedKeys = new SurveyTracker(windowThread);
-        moment.deployment().subscribe((before, after) -> forget());
-        moment.snapshot().subscribe(this::compare);
+        surveyTracker = new SurveyTracker(windowThread);
+        keyScanTracker = new SurveyTracker(windowThread);
+        moment.deployment().subscribe((before, after) -> reset());
+        moment.snapshot().subscribe(this::updateStaleness);
     }
 
     /** What is staged, empty while nothing is. */
@@ -101,7 +101,7 @@ public final class StagedPlanViewModel {
 
     /** The progress of the survey. */
     public ReadOnlyObjectProperty<SurveyProgress.Counts> counts() {
-        return awaited.counts();
+        return surveyTracker.counts();
     }
 
     /** Whether the keys that would move are being scanned. */
@@ -111,12 +111,12 @@ public final class StagedPlanViewModel {
 
     /** The progress of the key scan; {@code questions} counts keys. */
     public ReadOnlyObjectProperty<SurveyProgress.Counts> keysSeen() {
-        return awaitedKeys.counts();
+        return keyScanTracker.counts();
     }
 
     /** Stops the key scan; the plan stays, without the scan's results. */
     public void stopKeyScan() {
-        awaitedKeys.cancel();
+        keyScanTracker.cancel();
         scanningKeys.set(false);
     }
 
@@ -141,7 +141,7 @@ public final class StagedPlanViewModel {
     /** Stages a plan together with the survey that it was made from, so that no new survey is needed. */
     public void stage(Plan plan, ClusterSurvey plannedFrom) {
         survey = Optional.of(plannedFrom);
-        outdated = false;
+        isSurveyOutdated = false;
         stage(plan);
     }
 
@@ -157,7 +157,7 @@ public final class StagedPlanViewModel {
 
     /** Replaces the staged plan with the rollback of an ended or stopped operation. It is based on the cluster's actual state, not on the operation's plan. */
     public void stageRollback(OperationState operation) {
-        outdated = true;
+        isSurveyOutdated = true;
         edit((now, seen) -> {
             Plan back = RecoveryAdvisor.advise(operation, seen.observation().views())
                     .rollBack();
@@ -222,13 +222,16 @@ public final class StagedPlanViewModel {
         stopKeyScan();
         problem.set(Optional.empty());
         staged.get().ifPresent(discarded -> {
-            remember();
-            moment.deployment().get().flatMap(Deployment::lab).ifPresent(lab -> endNewcomers(discarded.plan(), lab));
+            pushUndo();
+            moment.deployment()
+                    .get()
+                    .flatMap(Deployment::lab)
+                    .ifPresent(lab -> removeUnjoinedLabNodes(discarded.plan(), lab));
             staged.set(Optional.empty());
         });
     }
 
-    private void endNewcomers(Plan plan, Lab lab) {
+    private void removeUnjoinedLabNodes(Plan plan, Lab lab) {
         DeploymentSnapshot now = moment.snapshot().get();
         Set<String> members = Stream.concat(
                         now.topology().nodes().stream().map(ClusterNode::address),
@@ -244,7 +247,7 @@ public final class StagedPlanViewModel {
                 .filter(node -> !members.contains(node.hostAndPort()))
                 .forEach(idle -> {
                     lab.removeNode(idle);
-                    history.clear();
+                    undoStack.clear();
                     undoable.set(false);
                 });
     }
@@ -252,14 +255,14 @@ public final class StagedPlanViewModel {
     /** Takes the latest change of what is staged back. */
     public void undo() {
         problem.set(Optional.empty());
-        Optional<Plan> before = Optional.ofNullable(history.poll()).orElse(Optional.empty());
-        undoable.set(!history.isEmpty());
+        Optional<Plan> before = Optional.ofNullable(undoStack.poll()).orElse(Optional.empty());
+        undoable.set(!undoStack.isEmpty());
         show(before.flatMap(plan -> survey.map(seen -> StagedPlan.of(plan, seen.picture(), moment.moveRates()))));
     }
 
     /** Surveys the cluster again. A staged plan that is an editable draft is replanned for the current state. */
     public void resurvey() {
-        outdated = true;
+        isSurveyOutdated = true;
         edit((now, seen) -> {
             Optional<PlanDraft> draft = now.flatMap(PlanDraft::of);
             return draft.isPresent() ? draft.map(wished -> wished.plan(seen.picture())) : now;
@@ -269,7 +272,7 @@ public final class StagedPlanViewModel {
     /** Cancels the survey, and drops the changes that were waiting for it. */
     public void stopSurvey() {
         surveyRequest.cancel();
-        awaited.cancel();
+        surveyTracker.cancel();
         pendingEdits.clear();
         surveying.set(false);
     }
@@ -290,7 +293,7 @@ public final class StagedPlanViewModel {
                         .anyMatch(risk -> risk instanceof Risk.ByServers by
                                 && by.slots().equals(one.plan().movedSlots())))
                 .map(StagedPlan::plan);
-        history.clear();
+        undoStack.clear();
         undoable.set(false);
         survey = Optional.empty();
         problem.set(Optional.empty());
@@ -303,7 +306,7 @@ public final class StagedPlanViewModel {
         return movedByServers.filter(plan::equals).isPresent();
     }
 
-    private void forget() {
+    private void reset() {
         stopSurvey();
         begun();
     }
@@ -337,27 +340,28 @@ public final class StagedPlanViewModel {
             return;
         }
         if (survey.filter(this::isFresh).isPresent()) {
-            apply();
+            applyPendingEdits();
         } else {
             surveying.set(true);
-            surveyRequest.await(port.get().survey(Set.of(), awaited.begin()), this::surveyed, this::surveyFailed);
+            surveyRequest.await(
+                    port.get().survey(Set.of(), surveyTracker.begin()), this::onSurveyDone, this::onSurveyFailed);
         }
     }
 
-    private void surveyed(ClusterSurvey seen) {
+    private void onSurveyDone(ClusterSurvey seen) {
         surveying.set(false);
         survey = Optional.of(seen);
-        outdated = false;
-        apply();
+        isSurveyOutdated = false;
+        applyPendingEdits();
     }
 
-    private void surveyFailed(Throwable failure) {
+    private void onSurveyFailed(Throwable failure) {
         surveying.set(false);
         pendingEdits.clear();
         showProblem(StagingProblem.of(StagingProblem.Kind.SURVEY_FAILED, failure));
     }
 
-    private void apply() {
+    private void applyPendingEdits() {
         ClusterSurvey seen = survey.orElseThrow();
         Optional<Plan> before = staged.get().map(StagedPlan::plan);
         Optional<Plan> now = before;
@@ -370,15 +374,15 @@ public final class StagedPlanViewModel {
         }
         pendingEdits.clear();
         if (!now.equals(before)) {
-            remember();
+            pushUndo();
         }
         show(now.map(plan -> StagedPlan.of(plan, seen.picture(), moment.moveRates())));
     }
 
     private void show(Optional<StagedPlan> plan) {
-        compared = ClusterTopology.EMPTY;
+        comparedTopology = ClusterTopology.EMPTY;
         staged.set(plan);
-        compare(moment.snapshot().get());
+        updateStaleness(moment.snapshot().get());
         scanKeys();
     }
 
@@ -392,12 +396,12 @@ public final class StagedPlanViewModel {
         if (plan.isEmpty() || port.isEmpty()) {
             return;
         }
-        SurveyProgress following = awaitedKeys.begin();
+        SurveyProgress scanProgress = keyScanTracker.begin();
         scanningKeys.set(true);
         port.get()
-                .contents(plan.get(), following)
+                .contents(plan.get(), scanProgress)
                 .whenComplete((found, failure) -> windowThread.execute(() -> {
-                    if (following.isWanted()) {
+                    if (scanProgress.isWanted()) {
                         stopKeyScan();
                         if (found != null) {
                             staged.set(staged.get().map(one -> one.with(found, moment.moveRates())));
@@ -406,10 +410,10 @@ public final class StagedPlanViewModel {
                 }));
     }
 
-    private void remember() {
-        history.push(staged.get().map(StagedPlan::plan));
-        while (history.size() > MAX_UNDONE) {
-            history.removeLast();
+    private void pushUndo() {
+        undoStack.push(staged.get().map(StagedPlan::plan));
+        while (undoStack.size() > MAX_UNDONE) {
+            undoStack.removeLast();
         }
         undoable.set(true);
     }
@@ -419,7 +423,7 @@ public final class StagedPlanViewModel {
         Optional<Deployment> deployment = moment.deployment().get();
         boolean isYoung = deployment.isPresent() && deployment.get().nowMicros() - seen.timeMicros() < FRESH_MICROS;
         return isYoung
-                && !outdated
+                && !isSurveyOutdated
                 && !hasChanged(
                         seen.picture().topology(),
                         ClusterObservation.mergedTopology(moment.snapshot().get()))
@@ -441,14 +445,14 @@ public final class StagedPlanViewModel {
     }
 
     /** Notices when the cluster is no longer the one that the plan was made for; the past does not count. */
-    private void compare(DeploymentSnapshot snapshot) {
+    private void updateStaleness(DeploymentSnapshot snapshot) {
         ClusterTopology now = snapshot.topology();
-        boolean counts =
+        boolean needsCheck =
                 staged.get().isPresent() && moment.live().get() && !now.nodes().isEmpty();
-        if (counts && !isSame(now, compared)) {
-            compared = now;
-            // a plan is made from each node's view of itself: other nodes may still name the old owner of a slot that
-            // it disclaims
+        if (needsCheck && !isSame(now, comparedTopology)) {
+            comparedTopology = now;
+            // Compare with each node's view of itself, as the planner does.
+            // Other nodes may still name the old owner of a slot.
             ClusterTopology merged = ClusterObservation.mergedTopology(snapshot);
             staged.get().map(plan -> plan.seenWith(merged)).ifPresent(plan -> staged.set(Optional.of(plan)));
         }

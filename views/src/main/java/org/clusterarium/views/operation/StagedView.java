@@ -87,7 +87,7 @@ final class StagedView extends VBox {
                 parts.addAll(List.of(body, pace));
             }
             plan.get().harms().forEach(harm -> parts.add(consent(harm)));
-            // the operate-mode button disappears when pressed; above the last row, that moves nothing under the pointer
+            // put the operate-mode button above the last row, so that the row stays in place when it disappears
             parts.addAll(List.of(operate, buttons(plan.get())));
             getChildren().setAll(parts);
             if (getScene() != null && getScene().getFocusOwner() instanceof SlotCountField) {

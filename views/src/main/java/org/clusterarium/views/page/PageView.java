@@ -49,7 +49,7 @@ public final class PageView extends VBox {
         VBox.setVgrow(body, Priority.ALWAYS);
         HBox.setHgrow(main, Priority.ALWAYS);
         main.setMinWidth(0);
-        // wrapped texts would ask for the height that they have without any width
+        // set no minimum height: wrapped texts would ask for the height that they need at zero width
         below.setMinHeight(0);
         column.getStyleClass().addAll("panel", "page-column");
         main.setPrefWidth(0);

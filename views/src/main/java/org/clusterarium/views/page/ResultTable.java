@@ -61,7 +61,7 @@ public final class ResultTable extends TableView<List<Object>> {
     private final InvestigationWords words;
     private final ObservableList<List<Object>> rows = FXCollections.observableArrayList();
     private Table shown = new Table(List.of(), List.of());
-    private Optional<Table> waiting = Optional.empty();
+    private Optional<Table> deferredTable = Optional.empty();
     private Set<List<Object>> marked = Set.of();
     private Runnable onPut = () -> {};
     private int barColumn;
@@ -87,7 +87,7 @@ public final class ResultTable extends TableView<List<Object>> {
         setItems(sorted);
         hoverProperty().subscribe(isOver -> {
             if (!isOver) {
-                waiting.ifPresent(this::put);
+                deferredTable.ifPresent(this::put);
             }
         });
         addEventHandler(KeyEvent.KEY_PRESSED, event -> {
@@ -102,7 +102,7 @@ public final class ResultTable extends TableView<List<Object>> {
 
     /** Shows a result at once, because the user has asked for it. */
     public void put(Table table) {
-        waiting = Optional.empty();
+        deferredTable = Optional.empty();
         Optional<List<Object>> before = chosen();
         measure(table);
         if (!table.columns().equals(shown.columns())) {
@@ -111,14 +111,14 @@ public final class ResultTable extends TableView<List<Object>> {
             getColumns().setAll(columns(table));
         }
         shown = table;
-        grow();
+        widenColumns();
         // a header without columns looks like a mistake
         setVisible(!table.columns().isEmpty());
         isRenewing = true;
         rows.setAll(table.rows());
         before.flatMap(table::successorOf).ifPresent(getSelectionModel()::select);
         isRenewing = false;
-        // cells whose value is the same may need another bar
+        // redraw all cells: an unchanged value needs another bar if the maximum has changed
         refresh();
         onPut.run();
     }
@@ -148,7 +148,7 @@ public final class ResultTable extends TableView<List<Object>> {
     /** Shows a newer result, which the user has not asked for, as soon as the pointer is elsewhere. */
     public void renew(Table table) {
         if (isHover() && table.columns().equals(shown.columns())) {
-            waiting = Optional.of(table);
+            deferredTable = Optional.of(table);
         } else {
             put(table);
         }
@@ -214,7 +214,7 @@ public final class ResultTable extends TableView<List<Object>> {
     }
 
     /** Makes room for longer texts, such as arguments that were hidden before. */
-    private void grow() {
+    private void widenColumns() {
         for (TableColumn<List<Object>, ?> column : getColumns()) {
             int at = (int) column.getUserData();
             double widest = shown.rows().stream()
@@ -244,15 +244,18 @@ public final class ResultTable extends TableView<List<Object>> {
     private void fit() {
         double em = ruler.getFont().getSize();
         double spare = getWidth() / em - 1 - DoubleStream.of(neededEm).sum();
-        double yielding = DoubleStream.of(neededEm).map(ResultTable::yielding).sum();
+        double totalShrinkableEm =
+                DoubleStream.of(neededEm).map(ResultTable::shrinkableEm).sum();
         for (TableColumn<List<Object>, ?> column : getColumns()) {
             double needed = neededEm[(int) column.getUserData()];
-            double more = spare >= 0 ? spare / getColumns().size() : -yielding(needed) * Math.min(1, -spare / yielding);
+            double more = spare >= 0
+                    ? spare / getColumns().size()
+                    : -shrinkableEm(needed) * Math.min(1, -spare / totalShrinkableEm);
             column.setPrefWidth(Math.floor(em * (needed + more)));
         }
     }
 
-    private static double yielding(double neededEm) {
+    private static double shrinkableEm(double neededEm) {
         return Math.max(0, neededEm - SHORTENED_EM);
     }
 

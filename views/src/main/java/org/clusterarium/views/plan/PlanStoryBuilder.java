@@ -132,7 +132,7 @@ public final class PlanStoryBuilder {
                 numbers.of(leader),
                 slots(change.before()),
                 slots(change.after()),
-                words(change, nameOf),
+                describeChange(change, nameOf),
                 load,
                 change.isChanged());
     }
@@ -141,7 +141,7 @@ public final class PlanStoryBuilder {
         return shape.map(NodeState::slots).map(SlotSet::size).orElse(0);
     }
 
-    private String words(NodeChange change, Function<NodeId, String> nameOf) {
+    private String describeChange(NodeChange change, Function<NodeId, String> nameOf) {
         if (!change.isChanged()) {
             return texts.get("change.same");
         }
@@ -169,7 +169,7 @@ public final class PlanStoryBuilder {
                         quantities.count(slots(change.after()))));
     }
 
-    private static boolean isListed(Risk risk) {
+    private static boolean belongsToCombinedWarning(Risk risk) {
         return risk instanceof Risk.Irreversible(PlanStep step) && !(step instanceof PlanStep.Forget);
     }
 
@@ -177,17 +177,17 @@ public final class PlanStoryBuilder {
     private List<Warning> warnings(List<Risk> risks, PlanWords words) {
         List<Warning> warnings = new ArrayList<>();
         for (Risk risk : risks) {
-            if (!isListed(risk)) {
+            if (!belongsToCombinedWarning(risk)) {
                 warnings.add(new Warning(risk.level(), words.level(risk.level()), words.risk(risk)));
             }
         }
-        String lasting = risks.stream()
-                .filter(PlanStoryBuilder::isListed)
+        String irreversibleSteps = risks.stream()
+                .filter(PlanStoryBuilder::belongsToCombinedWarning)
                 .map(risk -> words.step(((Risk.Irreversible) risk).step()))
                 .collect(Collectors.joining(texts.get("separator")));
-        if (!lasting.isEmpty()) {
-            warnings.add(
-                    new Warning(Risk.Level.LOW, words.level(Risk.Level.LOW), texts.get("risk.Irreversible", lasting)));
+        if (!irreversibleSteps.isEmpty()) {
+            warnings.add(new Warning(
+                    Risk.Level.LOW, words.level(Risk.Level.LOW), texts.get("risk.Irreversible", irreversibleSteps)));
         }
         return warnings;
     }

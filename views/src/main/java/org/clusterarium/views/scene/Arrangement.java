@@ -21,7 +21,7 @@ import org.clusterarium.views.scene.Layout.Grouping;
 final class Arrangement {
     private static final double FOOTER = 40;
     private static final double LOW_FOOTER = 29;
-    private static final double LOW_BELOW = 240;
+    private static final double MIN_HEIGHT_FOR_FULL_FOOTER = 240;
     /** Height of the one shard that stands above the cells. */
     private static final double SHARD_HEIGHT = 112;
 
@@ -45,13 +45,14 @@ final class Arrangement {
             return cells(area, focus);
         }
         boolean isByHost = actors.size() <= Layout.MAX_BY_HOST || focus.byHost();
-        boolean isLow = area.height() < LOW_BELOW
+        boolean isLow = area.height() < MIN_HEIGHT_FOR_FULL_FOOTER
                 || !moment.isLab() && moment.snapshot().hosts().size() > Layout.MAX_BY_HOST / 3;
         Columns columns =
                 isByHost ? new Columns(hosts(), area, isLow ? LOW_FOOTER : FOOTER) : new Columns(shards(), area, 0);
         return Layout.of(isByHost ? Grouping.HOSTS : Grouping.SHARDS, columns.groups(), columns.spots());
     }
 
+    /** Lays out a large cluster: every node as a small cell, and above them one shard at full size. That is the selected shard, or else one in trouble. */
     private Layout cells(Box area, Focus focus) {
         double height = Math.min(SHARD_HEIGHT, area.height() / 2);
         Cells cells = new Cells(

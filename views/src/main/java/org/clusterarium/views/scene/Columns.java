@@ -11,7 +11,10 @@ import org.clusterarium.views.scene.Figure.Face;
 import org.clusterarium.views.scene.Layout.Group;
 import org.clusterarium.views.scene.Layout.Spot;
 
-/** Lays out boxes of nodes side by side. Tries several grids and picks the one with the largest nodes that still have room for captions. */
+/**
+ * Lays out boxes of nodes side by side. Tries several grids and picks the one with the largest nodes that still have room for captions.
+ * A <i>tier</i> is a row of boxes; a <i>row</i> is a row of nodes inside a box.
+ */
 final class Columns {
     /** The gap between two boxes; wide enough for the button that cuts their link. */
     static final double GAP = 24;
@@ -83,7 +86,7 @@ final class Columns {
         List<Choice> choices = new ArrayList<>();
         for (int tiers = 1; tiers <= Math.min(MAX_TIERS, columns.size()); tiers++) {
             for (int rows = 1; rows <= Math.clamp(maxServers, 1, MAX_ROWS); rows++) {
-                choices.add(choose(grid(tiers, rows), preference(tiers, rows, maxServers)));
+                choices.add(chooseCaption(grid(tiers, rows), preference(tiers, rows, maxServers)));
             }
         }
         return choices.stream().max(Comparator.comparingDouble(Choice::score)).orElseThrow();
@@ -92,7 +95,7 @@ final class Columns {
     /** A score bonus, in pixels of radius, for readable grids: masters above replicas, and the nodes of a box in one column. */
     private double preference(int tiers, int rows, int maxServers) {
         if (columns.getFirst().host().isEmpty()) {
-            // a shard must stand below its slots
+            // boxes of shards: strongly prefer a single tier, so that each shard stands below its slots
             boolean isWanted = rows == (columns.size() == 1 ? 1 : Math.min(maxServers, MAX_ROWS));
             return (isWanted ? 0 : -8 * MAX_RADIUS)
                     - (columns.size() * MIN_SHARD_WIDTH <= area.width() ? 8 * MAX_RADIUS : 4) * (tiers - 1);
@@ -112,8 +115,8 @@ final class Columns {
                             .mapToInt(column -> column.across(rows))
                             .sum());
         }
-        int used = Math.ceilDiv(columns.size(), perTier);
-        double height = (area.height() - 2 * NARROW_GAP * (used - 1)) / used;
+        int usedTiers = Math.ceilDiv(columns.size(), perTier);
+        double height = (area.height() - 2 * NARROW_GAP * (usedTiers - 1)) / usedTiers;
         return new Grid(
                 perTier,
                 rows,
@@ -127,24 +130,25 @@ final class Columns {
         return columns.subList(first, Math.min(columns.size(), first + perTier));
     }
 
-    private Choice choose(Grid grid, double preference) {
+    private Choice chooseCaption(Grid grid, double preference) {
         double width = grid.cellWidth();
         double height = grid.cellHeight();
-        double beside = Math.min(MAX_RADIUS, Math.min(height * 0.34, (width - captionWidth(width) - 2.5 * MARGIN) / 2));
-        double below = width < MIN_CAPTION_WIDTH
+        double radiusIfBeside =
+                Math.min(MAX_RADIUS, Math.min(height * 0.34, (width - captionWidth(width) - 2.5 * MARGIN) / 2));
+        double radiusIfBelow = width < MIN_CAPTION_WIDTH
                 ? 0
                 : Math.min(MAX_RADIUS, Math.min((height - 2 * LINE - 2 * MARGIN) / 2, width * 0.26));
-        // in a single row, the arrows would cross captions beside the nodes
+        // in a single row, prefer captions below the nodes: the arrows would cross captions beside them
         boolean isBelow = grid.rows() == 1 && grid.perTier() == columns.size()
-                ? below >= Math.min(beside, MIN_CAPTIONED_RADIUS)
-                : below > beside + MARGIN / 2 || beside < MIN_CAPTIONED_RADIUS;
-        double radius = isBelow ? below : beside;
+                ? radiusIfBelow >= Math.min(radiusIfBeside, MIN_CAPTIONED_RADIUS)
+                : radiusIfBelow > radiusIfBeside + MARGIN / 2 || radiusIfBeside < MIN_CAPTIONED_RADIUS;
+        double radius = isBelow ? radiusIfBelow : radiusIfBeside;
         if (radius >= MIN_CAPTIONED_RADIUS) {
             return new Choice(
                     grid, isBelow ? Caption.BELOW : Caption.BESIDE, radius, 2 * MAX_RADIUS + radius + preference);
         }
-        double sparse = Math.min(width * 0.44, Math.max((height - LINE - MARGIN) / 2, height * 0.3));
-        return new Choice(grid, Caption.SPARSE, Math.clamp(sparse, 1, MAX_RADIUS), sparse + preference / 4);
+        double sparseRadius = Math.min(width * 0.44, Math.max((height - LINE - MARGIN) / 2, height * 0.3));
+        return new Choice(grid, Caption.SPARSE, Math.clamp(sparseRadius, 1, MAX_RADIUS), sparseRadius + preference / 4);
     }
 
     private static double captionWidth(double cellWidth) {
@@ -213,10 +217,13 @@ final class Columns {
                     isFirstRow ? cell.middleY() : area.top() + MARGIN);
         }
         double margin = choice.caption() == Caption.BELOW ? MARGIN : NARROW_GAP;
-        double text = LINE * Math.clamp((int) ((cell.height() - 2 * radius - margin) / LINE), 0, 2);
-        double y = cell.middleY() + (text == 0 ? 0 : (isAbove ? 1 : -1) * (text + margin) / 2);
+        double captionHeight = LINE * Math.clamp((int) ((cell.height() - 2 * radius - margin) / LINE), 0, 2);
+        double y = cell.middleY() + (captionHeight == 0 ? 0 : (isAbove ? 1 : -1) * (captionHeight + margin) / 2);
         Box caption = Box.around(
-                cell.middleX(), y + (isAbove ? -1 : 1) * (radius + margin + text / 2), cell.width() - NARROW_GAP, text);
+                cell.middleX(),
+                y + (isAbove ? -1 : 1) * (radius + margin + captionHeight / 2),
+                cell.width() - NARROW_GAP,
+                captionHeight);
         return new Spot(id, cell.middleX(), y, radius, caption, 0.5, isFirstRow ? y : area.top() + MARGIN);
     }
 }

@@ -102,12 +102,12 @@ final class HostFigures {
         double right = buttons(host, footer);
         Phrase name = SceneWords.host(Token.TEXT, host.host().name());
         Box room = new Box(left, footer.top(), right - left, footer.height());
-        Optional<Figure.Text> written = Optional.of(room)
+        Optional<Figure.Text> nameText = Optional.of(room)
                 .filter(any -> footer.height() > BUTTON + 6)
                 .flatMap(any -> words.fit(Phrase.of(Token.TEXT, name.text()), Face.TITLE, room, 0))
                 .or(() -> words.fit(name, Face.BOLD, room, 0));
-        written.ifPresent(figures::add);
-        double from = written.map(text -> text.box().right() + padding * 0.7).orElse(left);
+        nameText.ifPresent(figures::add);
+        double from = nameText.map(text -> text.box().right() + padding * 0.7).orElse(left);
         words.fit(state(host), Face.TEXT, new Box(from, footer.top(), right - from, footer.height()), 0)
                 .ifPresent(labels::add);
     }
@@ -143,9 +143,10 @@ final class HostFigures {
         for (Switch.Kind kind : kinds) {
             boolean isPower = kind == Switch.Kind.KILL || kind == Switch.Kind.BOOT;
             double width = isPower && footer.width() >= WIDE_FOOTER_WIDTH ? POWER_WIDTH : BUTTON;
-            // a host that is off needs the room for its stopwatch
-            if (right - width - footer.left() >= MIN_NAME_WIDTH
-                    && (kind != Switch.Kind.ADD_NODE || addsNodes && !isOff)) {
+            boolean leavesRoomForName = right - width - footer.left() >= MIN_NAME_WIDTH;
+            // omit the add button on a host that is off, which needs the room for its stopwatch
+            boolean isOffered = kind != Switch.Kind.ADD_NODE || (addsNodes && !isOff);
+            if (leavesRoomForName && isOffered) {
                 Fault power = isOff ? new Fault.BootHost(name) : new Fault.KillHost(name);
                 add(
                         kind,
@@ -155,8 +156,9 @@ final class HostFigures {
                 right -= width + 2;
             }
         }
-        if (right == footer.right() - 4 && kinds.size() > 1 && host.nodes().size() == 1) {
-            // on a phone no button fits beside the name, but a host with one node has room above it
+        boolean noButtonFits = right == footer.right() - 4;
+        if (noButtonFits && kinds.size() > 1 && host.nodes().size() == 1) {
+            // in a narrow picture, as on a phone, put the power button above the name; a single node leaves room there
             Box above = Box.around(
                     footer.middleX(), footer.top() - BUTTON / 2.0 + 6, Math.min(BUTTON, footer.width()), BUTTON - 4);
             add(kinds.get(1), name, above, Optional.of(isOff ? new Fault.BootHost(name) : new Fault.KillHost(name)));

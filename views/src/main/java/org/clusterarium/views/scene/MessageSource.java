@@ -77,24 +77,24 @@ public final class MessageSource {
     }
 
     private static List<Particle> particles(List<BusTraffic> sent, Moment shown, long now, long messageMicros) {
-        Set<NodeId> slowed = shown.faults().all().stream()
+        Set<NodeId> nodesOnSlowHosts = shown.faults().all().stream()
                 .flatMap(fault -> fault instanceof Fault.SlowLine slow ? Stream.of(slow.host()) : Stream.empty())
                 .flatMap(name -> shown.snapshot().hosts().stream()
                         .filter(host -> host.host().name().equals(name)))
                 .flatMap(host -> host.nodes().stream())
                 .collect(Collectors.toSet());
-        List<TraceEvent.Failed> counted = shown.events().stream()
+        List<TraceEvent.Failed> failVerdicts = shown.events().stream()
                 .flatMap(event -> event instanceof TraceEvent.Failed it && it.failed() && it.reports() > 0
                         ? Stream.of(it)
                         : Stream.empty())
                 .toList();
         List<Particle> particles = new ArrayList<>();
         for (BusTraffic message : sent) {
-            boolean isSlow = slowed.contains(message.from()) || slowed.contains(message.to());
+            boolean isSlow = nodesOnSlowHosts.contains(message.from()) || nodesOnSlowHosts.contains(message.to());
             MessageKind kind = MessageKind.of(message.type());
             long minFlightMicros = isSlow ? ParticlePositions.SLOW_FLIGHT_MICROS : flightMicros(kind);
             ParticlePositions.at(message, kind.isGossip() ? now : messageMicros, minFlightMicros)
-                    .map(one -> one.about(failed(message, counted)))
+                    .map(one -> one.about(failSubject(message, failVerdicts)))
                     .ifPresent(particles::add);
         }
         return particles;
@@ -109,11 +109,11 @@ public final class MessageSource {
     }
 
     /** The subject of a FAIL message: the node that its sender marked as failed within a second of sending it. */
-    private static Optional<NodeId> failed(BusTraffic message, List<TraceEvent.Failed> counted) {
+    private static Optional<NodeId> failSubject(BusTraffic message, List<TraceEvent.Failed> failVerdicts) {
         if (message.type() != BusMessageType.FAIL) {
             return Optional.empty();
         }
-        return counted.stream()
+        return failVerdicts.stream()
                 .filter(it ->
                         it.by().equals(message.from()) && Math.abs(it.timeMicros() - message.timeMicros()) < SECOND)
                 .min(Comparator.comparingLong(it -> Math.abs(it.timeMicros() - message.timeMicros())))
@@ -130,6 +130,7 @@ public final class MessageSource {
             boolean isAnswered = one.kind() == MessageKind.AUTH_REQUEST && !votes.isEmpty() && one.fadeOut() == 0;
             boolean isAnswer =
                     one.kind() == MessageKind.AUTH_ACK && particles.stream().anyMatch(one::answers);
+            // the request flies in the first half of the time, and the vote in the second half
             double progress = isAnswered ? 2 * one.progress() : isAnswer ? 2 * one.progress() - 1 : one.progress();
             if (progress >= 0 && progress <= 1) {
                 shown.add(one.at(progress));

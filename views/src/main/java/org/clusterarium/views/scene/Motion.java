@@ -24,7 +24,8 @@ import org.clusterarium.views.scene.Figure.Style;
 import org.clusterarium.views.scene.Layout.Spot;
 import org.clusterarium.views.theme.Token;
 
-/** * The per-frame animation of a {@link LiveScene}: messages, timers, moving keys and dragged slots. Like the scene, it depends only on its inputs. A
+/**
+ * The per-frame animation of a {@link LiveScene}: messages, timers, moving keys and dragged slots. Like the scene, it depends only on its inputs. A
  * <i>pill</i> is a label on a rounded background. A {@link Spot} is the place of a node in the picture.
  */
 public final class Motion {
@@ -58,8 +59,8 @@ public final class Motion {
             if (actor.timer().isPresent() && scene.layout().isFullSize(actor.id())) {
                 scene.layout()
                         .spot(actor.id())
-                        .ifPresent(
-                                spot -> timer(spot, actor.timer().orElseThrow().fraction(nowMicros)));
+                        .ifPresent(spot ->
+                                addTimerRing(spot, actor.timer().orElseThrow().fraction(nowMicros)));
             }
         }
     }
@@ -102,7 +103,7 @@ public final class Motion {
                 .anyMatch(sprite -> sprite.hasText() && sprite.box().contains(x, y));
     }
 
-    private void timer(Spot spot, double fraction) {
+    private void addTimerRing(Spot spot, double fraction) {
         double width = Math.min(4, spot.radius() / 4);
         double radius = spot.radius() + 1.5 * width;
         List<Figure> ring = List.of(
@@ -173,7 +174,7 @@ public final class Motion {
 
     /** Shows a message: with a label if it changes something and there is room, otherwise as a dot. */
     public void addMessage(Particle message) {
-        addMessage(message, overlay.size() < MAX_LABELLED ? words(message) : "");
+        addMessage(message, overlay.size() < MAX_LABELLED ? labelOf(message) : "");
     }
 
     /** Shows a message with this label, or as a dot if the text is empty. */
@@ -201,7 +202,7 @@ public final class Motion {
     }
 
     /** A message's label, or "" for none. Vote requests and FAIL messages go to all nodes, but are labelled only when sent to a node that can vote. */
-    private String words(Particle message) {
+    private String labelOf(Particle message) {
         boolean isBroadcast = message.kind() == MessageKind.AUTH_REQUEST || message.kind() == MessageKind.FAIL;
         boolean receiverCanVote = scene.actor(message.to())
                 .filter(actor -> !actor.isDown()
@@ -226,10 +227,11 @@ public final class Motion {
                 .flatMap(id -> scene.layout().spot(id).stream())
                 .map(spot -> Box.around(spot.x(), spot.y(), 2 * spot.radius(), 2 * spot.radius()))
                 .toList();
-        List<Box> written = Stream.concat(ends.stream(), scene.labels().stream().map(Figure.Text::box))
+        List<Box> endsAndLabels = Stream.concat(
+                        ends.stream(), scene.labels().stream().map(Figure.Text::box))
                 .toList();
         double width = Math.ceil(TextWidths.of(text, Face.BOLD)) + 2 * PILL_PADDING;
-        double[] free = freeSteps(lane, width, written);
+        double[] free = freeSteps(lane, width, endsAndLabels);
         free = free.length > 0 ? free : freeSteps(lane, width, ends);
         double t = free.length == 0 ? 0.5 : free[(int) Math.round((free.length - 1) * message.progress())];
         return pills.free(List.of(pillAt(lane, t, width)));

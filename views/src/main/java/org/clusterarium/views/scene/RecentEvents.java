@@ -37,12 +37,15 @@ final class RecentEvents {
     private final long electionMicros;
     private final Map<NodeId, Long> silentSince = new HashMap<>();
     private final Map<NodeId, Set<NodeId>> suspecters = new HashMap<>();
-    private final Map<NodeId, Integer> reports = new HashMap<>();
-    private final Map<NodeId, ElectionScheduled> scheduled = new HashMap<>();
+    private final Map<NodeId, Integer> failureReports = new HashMap<>();
+    private final Map<NodeId, ElectionScheduled> scheduledElections = new HashMap<>();
     private final Map<NodeId, Integer> votes = new HashMap<>();
     private final Map<NodeId, NodeId> votedFor = new HashMap<>();
     private final Map<NodeId, Promoted> promotions = new HashMap<>();
+
+    /** The latest of the {@link #DOWN_STATES} events, keyed by the pair of Sentinel and server. */
     private final Map<List<NodeId>, TraceEvent.SentinelPublished> downStateEvents = new HashMap<>();
+
     private OptionalLong cutSince = OptionalLong.empty();
 
     RecentEvents(Moment moment) {
@@ -67,13 +70,13 @@ final class RecentEvents {
                         .add(it.by());
             case TraceEvent.Suspected it ->
                 suspecters.getOrDefault(it.subject(), new HashSet<>()).remove(it.by());
-            case TraceEvent.Failed it when it.failed() -> reports.merge(it.subject(), it.reports(), Math::max);
+            case TraceEvent.Failed it when it.failed() -> failureReports.merge(it.subject(), it.reports(), Math::max);
             case TraceEvent.Failed it -> {
-                reports.remove(it.subject());
-                // FAIL has replaced the suspicions, and no event ends them
+                failureReports.remove(it.subject());
+                // also drop the suspicions: FAIL has replaced them, so no event of their own ends them
                 suspecters.remove(it.subject());
             }
-            case ElectionScheduled it when age < it.delayMillis() * 1_000 -> scheduled.put(it.candidate(), it);
+            case ElectionScheduled it when age < it.delayMillis() * 1_000 -> scheduledElections.put(it.candidate(), it);
             case TraceEvent.ElectionStarted it when age < electionMicros -> votes.put(it.candidate(), 0);
             case TraceEvent.VoteGranted it -> {
                 votes.computeIfPresent(it.candidate(), (candidate, before) -> before + 1);
@@ -106,7 +109,7 @@ final class RecentEvents {
     }
 
     private void endElection(NodeId node) {
-        scheduled.remove(node);
+        scheduledElections.remove(node);
         votes.remove(node);
         promotions.remove(node);
     }
@@ -137,12 +140,12 @@ final class RecentEvents {
 
     /** How many masters agreed that the node has failed; 0 if no node reported its count. */
     int reports(NodeId node) {
-        return reports.getOrDefault(node, 0);
+        return failureReports.getOrDefault(node, 0);
     }
 
     /** The delay before the replica asks for votes, while it lasts. */
     Optional<Actor.Timer> electionDelay(NodeId replica) {
-        return Optional.ofNullable(scheduled.get(replica))
+        return Optional.ofNullable(scheduledElections.get(replica))
                 .map(it -> new Actor.Timer(it.timeMicros(), it.delayMillis() * 1_000));
     }
 

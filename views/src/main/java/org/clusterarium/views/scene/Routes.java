@@ -74,9 +74,9 @@ final class Routes {
             for (Spot other : layout.byId().values()) {
                 double reach = other.radius() + Math.min(CLEARANCE, other.radius() / 4);
                 boolean isEnd = other.id().equals(from.id()) || other.id().equals(to.id());
-                cost += !isEnd && Math.abs(other.x() - x) < reach && Math.hypot(other.x() - x, other.y() - y) < reach
-                        ? NODE_WEIGHT
-                        : 0;
+                boolean crossesNode =
+                        !isEnd && Math.abs(other.x() - x) < reach && Math.hypot(other.x() - x, other.y() - y) < reach;
+                cost += crossesNode ? NODE_WEIGHT : 0;
             }
             cost += 4 * avoided.stream().filter(box -> box.contains(x, y)).count();
         }

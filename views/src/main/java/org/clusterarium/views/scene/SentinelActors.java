@@ -79,8 +79,9 @@ final class SentinelActors {
     }
 
     private Actor actor(SentinelReport sentinel) {
-        FailoverRole failoverRole =
-                sentinel.answers() ? failoverRoles.getOrDefault(sentinel.key(), reported(sentinel)) : FailoverRole.NONE;
+        FailoverRole failoverRole = sentinel.answers()
+                ? failoverRoles.getOrDefault(sentinel.key(), reportedRole(sentinel))
+                : FailoverRole.NONE;
         Phrase role = switch (failoverRole) {
             case NONE -> words.phrase(Token.TEXT, "role.sentinel");
             case CANDIDATE -> words.phrase(Token.WARN, "role.sentinel.candidate");
@@ -99,7 +100,7 @@ final class SentinelActors {
                 Optional.empty());
     }
 
-    private static FailoverRole reported(SentinelReport sentinel) {
+    private static FailoverRole reportedRole(SentinelReport sentinel) {
         return failingOver(sentinel)
                 .map(master -> master.failoverState().equals(WAIT_START) ? FailoverRole.CANDIDATE : FailoverRole.LEADER)
                 .orElse(FailoverRole.NONE);
@@ -119,12 +120,12 @@ final class SentinelActors {
         } else if (failoverRole == FailoverRole.LEADER) {
             return words.phrase(Token.TEXT, "note.leads");
         }
-        return (failoverRole == FailoverRole.CANDIDATE ? tally(sentinel) : voteForOther(sentinel))
-                .orElseGet(() -> opinion(sentinel));
+        return (failoverRole == FailoverRole.CANDIDATE ? voteCountNote(sentinel) : voteForOther(sentinel))
+                .orElseGet(() -> mastersNote(sentinel));
     }
 
     /** The votes for a candidate in the epoch of its own vote. */
-    private Optional<Phrase> tally(SentinelReport candidate) {
+    private Optional<Phrase> voteCountNote(SentinelReport candidate) {
         Optional<MasterReport> master =
                 failingOver(candidate).or(() -> candidate.masters().stream().findFirst());
         return Optional.ofNullable(votes.get(candidate.key())).flatMap(own -> {
@@ -144,7 +145,7 @@ final class SentinelActors {
                 .map(candidate -> words.phrase(Token.TEXT, "note.voted", words.name(candidate)));
     }
 
-    private Phrase opinion(SentinelReport sentinel) {
+    private Phrase mastersNote(SentinelReport sentinel) {
         for (MasterReport master : sentinel.masters()) {
             DownState state = events.downState(sentinel, master.instance());
             if (state != DownState.UP) {

@@ -38,10 +38,12 @@ public final class SentinelMessages {
     private final long messageMicros;
     private final List<Particle> particles = new ArrayList<>();
     private final List<SlowMotion.Flight> flights = new ArrayList<>();
-    private final Map<NodeId, NodeId> promoted = new HashMap<>();
+    private final Map<NodeId, NodeId> promotedReplicaByLeader = new HashMap<>();
     private final Set<NodeId> sdownSentinels = new LinkedHashSet<>();
-    private MessageKind turn = MessageKind.PING;
-    private long turnMicros = Long.MIN_VALUE / 2;
+    private MessageKind currentKind = MessageKind.PING;
+
+    /** When the messages of {@link #currentKind} start to fly. It begins far in the past, so that the first message does not wait. */
+    private long currentKindStartMicros = Long.MIN_VALUE / 2;
 
     private SentinelMessages(SentinelReports reports, long messageMicros) {
         this.reports = reports;
@@ -99,7 +101,7 @@ public final class SentinelMessages {
                         .filter(sdownSentinels::contains)
                         .forEach(other -> send(sentinelEvent, MessageKind.DOWN, other, sender, subject));
             case "+try-failover" -> {
-                // SENTINEL FAILOVER asks no other Sentinel
+                // show vote requests only after +sdown: a manual SENTINEL FAILOVER asks no other Sentinel
                 if (sdownSentinels.contains(sender)) {
                     others(sender)
                             .forEach(other -> send(sentinelEvent, MessageKind.AUTH_REQUEST, sender, other, subject));
@@ -112,17 +114,17 @@ public final class SentinelMessages {
                         .ifPresent(candidate -> send(sentinelEvent, MessageKind.AUTH_ACK, sender, candidate, subject));
             case "+failover-state-send-slaveof-noone" ->
                 subject.ifPresent(replica -> {
-                    promoted.put(sender, replica);
+                    promotedReplicaByLeader.put(sender, replica);
                     send(sentinelEvent, MessageKind.PROMOTE, sender, replica, subject);
                 });
             case "+slave-reconf-sent" ->
-                subject.filter(any -> promoted.containsKey(sender))
+                subject.filter(any -> promotedReplicaByLeader.containsKey(sender))
                         .ifPresent(replica -> send(
                                 sentinelEvent,
                                 MessageKind.FOLLOW,
                                 sender,
                                 replica,
-                                Optional.ofNullable(promoted.get(sender))));
+                                Optional.ofNullable(promotedReplicaByLeader.get(sender))));
             default -> {}
         }
     }
@@ -137,12 +139,15 @@ public final class SentinelMessages {
     /** Schedules a message after those of the previous kind. A kind that was already shown does not delay the later kinds again. */
     private void send(
             SentinelPublished sentinelEvent, MessageKind kind, NodeId from, NodeId to, Optional<NodeId> about) {
-        boolean isNext = kind.compareTo(turn) > 0 || sentinelEvent.timeMicros() >= turnMicros + FLIGHT_MICROS;
-        if (isNext) {
-            turnMicros = Math.max(sentinelEvent.timeMicros(), turnMicros + FLIGHT_MICROS);
-            turn = kind;
+        boolean startsNextKind =
+                kind.compareTo(currentKind) > 0 || sentinelEvent.timeMicros() >= currentKindStartMicros + FLIGHT_MICROS;
+        if (startsNextKind) {
+            currentKindStartMicros = Math.max(sentinelEvent.timeMicros(), currentKindStartMicros + FLIGHT_MICROS);
+            currentKind = kind;
         }
-        long start = kind == turn ? Math.max(turnMicros, sentinelEvent.timeMicros()) : sentinelEvent.timeMicros();
+        long start = kind == currentKind
+                ? Math.max(currentKindStartMicros, sentinelEvent.timeMicros())
+                : sentinelEvent.timeMicros();
         flights.add(new SlowMotion.Flight(sentinelEvent.timeMicros(), start, start + FLIGHT_MICROS));
         double progress = (messageMicros - start) / (double) FLIGHT_MICROS;
         if (progress >= 0 && progress < 1) {

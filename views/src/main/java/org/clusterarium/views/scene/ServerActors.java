@@ -39,8 +39,8 @@ final class ServerActors {
     private final SceneWords words;
     private final RivalOwners rivals;
     private final Map<NodeId, Refusal> refusals;
-    private final Map<NodeId, Integer> plannedGain = new HashMap<>();
-    private final Map<NodeId, Integer> movingGain = new HashMap<>();
+    private final Map<NodeId, Integer> plannedSlotGain = new HashMap<>();
+    private final Map<NodeId, Integer> movingSlotGain = new HashMap<>();
     private boolean showsStopwatch;
 
     ServerActors(Moment moment, Focus focus, RecentEvents events, SceneWords words) {
@@ -50,11 +50,11 @@ final class ServerActors {
         snapshot = moment.snapshot();
         rivals = RivalOwners.of(snapshot);
         refusals = Refusal.at(moment);
-        focus.planned().forEach(move -> count(move, plannedGain));
-        moment.moving().forEach(move -> count(move, movingGain));
+        focus.planned().forEach(move -> addSlotGain(move, plannedSlotGain));
+        moment.moving().forEach(move -> addSlotGain(move, movingSlotGain));
     }
 
-    private static void count(SlotMove move, Map<NodeId, Integer> gain) {
+    private static void addSlotGain(SlotMove move, Map<NodeId, Integer> gain) {
         gain.merge(move.source(), -move.slots().size(), Integer::sum);
         gain.merge(move.target(), move.slots().size(), Integer::sum);
     }
@@ -81,7 +81,7 @@ final class ServerActors {
         boolean follows = plan.steps().stream()
                 .anyMatch(step ->
                         step instanceof PlanStep.Replicate it && it.node().equals(node.id()));
-        int slots = plannedGain.getOrDefault(node.id(), 0);
+        int slots = plannedSlotGain.getOrDefault(node.id(), 0);
         return new Actor(
                 node.id(),
                 words.names()
@@ -108,8 +108,8 @@ final class ServerActors {
                 isDown(node),
                 node.slots(),
                 role(node),
-                trouble(node)
-                        .or(() -> election(node))
+                troubleNote(node)
+                        .or(() -> electionNote(node))
                         .orElseGet(() -> node.isReplica() ? replicaNote(node) : masterNote(node)),
                 timer(node));
     }
@@ -134,8 +134,9 @@ final class ServerActors {
         if (node.has(NodeFlag.HANDSHAKE)) {
             return words.phrase(Token.TEXT, "role.handshake");
         }
-        // Sentinels call a replaced master a replica, but it has not become one yet
-        if (isDown(node) && (node.has(NodeFlag.FAIL) || !hasBus() && node.isReplica())) {
+        // show "down" instead of "replica": Sentinels call a replaced master a replica before it has become one
+        boolean isReplicaOutsideCluster = !hasBus() && node.isReplica();
+        if (isDown(node) && (node.has(NodeFlag.FAIL) || isReplicaOutsideCluster)) {
             return words.phrase(Token.DANGER, hasBus() ? "role.failed" : "role.down");
         }
         if (node.isReplica() && events.votes(node.id()).isPresent()) {
@@ -144,7 +145,7 @@ final class ServerActors {
         return words.phrase(Token.TEXT, node.isReplica() ? "role.replica" : "role.master");
     }
 
-    private Optional<Phrase> trouble(ClusterNode node) {
+    private Optional<Phrase> troubleNote(ClusterNode node) {
         if (rivals.isOutdated(node.id()) || isSplit(node) && node.isMaster() && !isDown(node)) {
             return Optional.of(words.phrase(Token.DANGER, "note.split"));
         }
@@ -152,7 +153,7 @@ final class ServerActors {
             return Optional.of(words.phrase(Token.DANGER, "note.cutOff"));
         }
         return (hasBus() ? clusterFailureNote(node) : sentinelFailureNote(node))
-                .or(() -> Optional.of(node).filter(this::isDown).map(this::silence));
+                .or(() -> Optional.of(node).filter(this::isDown).map(this::downNote));
     }
 
     /** Whether the node is part of a split brain. Without Sentinels, only a check's finding shows that two masters belong together. */
@@ -175,7 +176,7 @@ final class ServerActors {
         if (!node.has(NodeFlag.PFAIL) && (suspecters.isEmpty() || !isDown(node))) {
             return Optional.empty();
         }
-        // only the suspicion of a master counts
+        // name the first voting master that suspects the node, because only their reports count towards FAIL
         return Optional.of(suspecters.stream()
                 .filter(other -> snapshot.topology()
                         .node(other)
@@ -233,7 +234,7 @@ final class ServerActors {
                         .equals(node.address().hostAndPort()));
     }
 
-    private Phrase silence(ClusterNode node) {
+    private Phrase downNote(ClusterNode node) {
         return switch (status(node).map(NodeStatus::process).orElse(ProcessState.UNKNOWN)) {
             case KILLED -> words.phrase(Token.DANGER, "note.off");
             case PAUSED -> words.phrase(Token.WARN, "note.paused");
@@ -252,7 +253,7 @@ final class ServerActors {
         return showsStopwatch;
     }
 
-    private Optional<Phrase> election(ClusterNode node) {
+    private Optional<Phrase> electionNote(ClusterNode node) {
         if (events.promotion(node.id()).isPresent()) {
             return Optional.of(words.phrase(Token.OK, "note.promoted"));
         }
@@ -272,8 +273,8 @@ final class ServerActors {
     private Phrase masterNote(ClusterNode node) {
         Refusal refusal = refusals.get(node.id());
         int slots = node.slots().size();
-        int moving = movingGain.getOrDefault(node.id(), 0);
-        int planned = plannedGain.getOrDefault(node.id(), 0);
+        int moving = movingSlotGain.getOrDefault(node.id(), 0);
+        int planned = plannedSlotGain.getOrDefault(node.id(), 0);
         if (refusal != null) {
             return words.phrase(Token.DANGER, refusal.key() + ".note");
         } else if (moving != 0) {

@@ -19,7 +19,7 @@ public final class StepPace {
 
     private long shownMicros;
     private Step lastStep;
-    private long pauseMicros;
+    private long remainingPauseMicros;
 
     /** Starts at a time of the deployment's clock. Earlier steps count as already shown. */
     public StepPace(long fromMicros) {
@@ -29,7 +29,7 @@ public final class StepPace {
 
     /** The step at which playback is paused now, if any. */
     public Optional<Step> pausedStep() {
-        return pauseMicros > 0 ? Optional.of(lastStep) : Optional.empty();
+        return remainingPauseMicros > 0 ? Optional.of(lastStep) : Optional.empty();
     }
 
     /** The time of the last step shown. Earlier steps are no longer needed. */
@@ -44,8 +44,8 @@ public final class StepPace {
      * @param targetMicros the moment that would be shown without pauses
      */
     public long advance(Supplier<List<Long>> steps, long targetMicros, long elapsedWallMicros) {
-        pauseMicros = Math.max(0, pauseMicros - elapsedWallMicros);
-        if (pauseMicros > 0) {
+        remainingPauseMicros = Math.max(0, remainingPauseMicros - elapsedWallMicros);
+        if (remainingPauseMicros > 0) {
             return shownMicros;
         }
         Optional<Step> next = next(steps.get());
@@ -54,13 +54,15 @@ public final class StepPace {
         if (next.isPresent() && next.get().timeMicros() <= shownMicros) {
             lastStep = next.get();
             shownMicros = lastStep.timeMicros();
-            pauseMicros = PAUSE_MICROS;
+            remainingPauseMicros = PAUSE_MICROS;
         }
         return shownMicros;
     }
 
     private Optional<Step> next(List<Long> times) {
-        if (times.stream().filter(time -> time == lastStep.timeMicros()).count() - 1 > lastStep.index()) {
+        long stepsAtSameTime =
+                times.stream().filter(time -> time == lastStep.timeMicros()).count();
+        if (stepsAtSameTime - 1 > lastStep.index()) {
             return Optional.of(new Step(lastStep.timeMicros(), lastStep.index() + 1));
         }
         return times.stream()

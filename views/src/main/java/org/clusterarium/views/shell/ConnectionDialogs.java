@@ -28,7 +28,7 @@ final class ConnectionDialogs extends StackPane {
     private Optional<ModeSwitchView> modeView = Optional.empty();
     private final Subscription subscription;
     private Consumer<String> onCreate = name -> {};
-    private Optional<ConnectView> view = Optional.empty();
+    private Optional<ConnectView> connectView = Optional.empty();
     private Optional<ConnectViewModel> connect = Optional.empty();
     private final NewLabViewModel newLab;
     private Optional<NewLabView> labView = Optional.empty();
@@ -51,13 +51,13 @@ final class ConnectionDialogs extends StackPane {
     void dispose() {
         subscription.unsubscribe();
         modeView.ifPresent(ModeSwitchView::dispose);
-        view.ifPresent(ConnectView::dispose);
+        connectView.ifPresent(ConnectView::dispose);
         labView.ifPresent(NewLabView::dispose);
     }
 
     private void offer(Optional<Connections> connections) {
-        view.ifPresent(ConnectView::dispose);
-        view = Optional.empty();
+        connectView.ifPresent(ConnectView::dispose);
+        connectView = Optional.empty();
         connect = connections.map(known -> new ConnectViewModel(known, window.windowThread(), texts.locale()));
         connect.ifPresent(model -> model.setOnCreate(name -> onCreate.accept(name)));
         getChildren().clear();
@@ -77,9 +77,9 @@ final class ConnectionDialogs extends StackPane {
 
     /** Returns the connect dialog's model, and creates its view on first use so that the window starts faster. */
     private Optional<ConnectViewModel> withView() {
-        if (view.isEmpty()) {
-            view = connect.map(model -> new ConnectView(model, texts));
-            view.ifPresent(made -> getChildren().add(0, made));
+        if (connectView.isEmpty()) {
+            connectView = connect.map(model -> new ConnectView(model, texts));
+            connectView.ifPresent(made -> getChildren().add(0, made));
         }
         return connect;
     }

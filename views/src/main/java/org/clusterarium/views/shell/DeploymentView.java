@@ -87,7 +87,7 @@ final class DeploymentView extends StackPane {
                 .map(now -> now.map(known -> known.health().state()))
                 .subscribe(this::makeRoomForStory));
         subscriptions.add(window.keySpace().state().subscribe(state -> {
-            // files may be dropped onto any page
+            // switch to the key space page, because the user can drop files onto any page
             if (state.isReading()) {
                 navigation.show("keyspace");
             }
@@ -162,10 +162,10 @@ final class DeploymentView extends StackPane {
     }
 
     private void arrange() {
-        boolean hasFrame = isLive() && !window.presenting().get();
-        Parts.show(headline, hasFrame);
-        Parts.show(timeline, hasFrame);
-        room.setMinSizeEnabled(hasFrame);
+        boolean hasHeadlineAndTimeline = isLive() && !window.presenting().get();
+        Parts.show(headline, hasHeadlineAndTimeline);
+        Parts.show(timeline, hasHeadlineAndTimeline);
+        room.setMinSizeEnabled(hasHeadlineAndTimeline);
         Node shown = isLive() ? picture : tab();
         if (!body.getChildren().contains(shown)) {
             body.getChildren().setAll(shown);

@@ -16,8 +16,8 @@ final class FrameDriver {
     private final Supplier<FramePace.Audience> audience;
     private final Clock clock;
     private final LongConsumer paintFrame;
-    private long lastNanos;
-    private int painted;
+    private long lastFrameNanos;
+    private int paintedFrames;
     private boolean isAsleep;
     private boolean isStopped;
     /** The number of the latest timer; earlier timers are ignored when they fire. */
@@ -66,16 +66,16 @@ final class FrameDriver {
     /** Paints if it is time. */
     void pulse() {
         long now = clock.getAsLong();
-        boolean isDue = pace.isDue(lastNanos, now, audience.get());
-        if (isDue || painted < INITIAL_FRAMES) {
-            painted++;
-            long elapsed = lastNanos == 0 ? 0 : now - lastNanos;
-            lastNanos = now;
+        boolean isDue = pace.isDue(lastFrameNanos, now, audience.get());
+        if (isDue || paintedFrames < INITIAL_FRAMES) {
+            paintedFrames++;
+            long elapsed = lastFrameNanos == 0 ? 0 : now - lastFrameNanos;
+            lastFrameNanos = now;
             paintFrame.accept(elapsed);
         }
-        long rest = pace.sleepNanos(lastNanos, clock.getAsLong(), audience.get());
-        if (rest > 0 && !isStopped) {
-            sleep(rest);
+        long sleepNanos = pace.sleepNanos(lastFrameNanos, clock.getAsLong(), audience.get());
+        if (sleepNanos > 0 && !isStopped) {
+            sleep(sleepNanos);
         }
     }
 
@@ -84,9 +84,9 @@ final class FrameDriver {
             isAsleep = true;
             clock.pulse(false);
         }
-        int own = ++timerGeneration;
+        int generation = ++timerGeneration;
         clock.after(nanos, () -> {
-            if (own == timerGeneration && isAsleep && !isStopped) {
+            if (generation == timerGeneration && isAsleep && !isStopped) {
                 pulse();
             }
         });

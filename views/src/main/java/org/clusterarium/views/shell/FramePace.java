@@ -51,7 +51,7 @@ final class FramePace {
             hasNewActivity = false;
             lastActivityNanos = nowNanos;
         }
-        return nowNanos - lastNanos >= pause(nowNanos, audience);
+        return nowNanos - lastNanos >= frameIntervalNanos(nowNanos, audience);
     }
 
     /** Whether the window has had no input or change for a minute, and is not presenting to a class. */
@@ -61,25 +61,25 @@ final class FramePace {
 
     /** How long the render loop can sleep until a frame is due; 0 if the next display pulse may paint one. */
     long sleepNanos(long lastNanos, long nowNanos, Audience audience) {
-        long pause = hasNewActivity ? 0 : pause(nowNanos, audience);
+        long pause = hasNewActivity ? 0 : frameIntervalNanos(nowNanos, audience);
         return pause < IDLE_INTERVAL ? 0 : Math.max(1, lastNanos + pause - nowNanos);
     }
 
-    private long pause(long nowNanos, Audience audience) {
-        long untouched = nowNanos - lastActivityNanos;
+    private long frameIntervalNanos(long nowNanos, Audience audience) {
+        long idleNanos = nowNanos - lastActivityNanos;
         if (audience == Audience.NOBODY) {
-            return untouched > IDLE_AFTER ? MINIMISED_IDLE_INTERVAL : MINIMISED_INTERVAL;
+            return idleNanos > IDLE_AFTER ? MINIMISED_IDLE_INTERVAL : MINIMISED_INTERVAL;
         }
-        if (audience == Audience.WITHOUT_MOTION && untouched > SECOND
-                || audience == Audience.OPERATOR && untouched > STILL_AFTER) {
+        if (audience == Audience.WITHOUT_MOTION && idleNanos > SECOND
+                || audience == Audience.OPERATOR && idleNanos > STILL_AFTER) {
             return SECOND;
         }
         if (hasGpu) {
             return 0;
         }
-        if (audience == Audience.CLASS || untouched <= IDLE_AFTER) {
+        if (audience == Audience.CLASS || idleNanos <= IDLE_AFTER) {
             return ACTIVE_INTERVAL;
         }
-        return untouched > LONG_IDLE_AFTER ? LONG_IDLE_INTERVAL : IDLE_INTERVAL;
+        return idleNanos > LONG_IDLE_AFTER ? LONG_IDLE_INTERVAL : IDLE_INTERVAL;
     }
 }

@@ -76,7 +76,7 @@ final class HealthBannerView extends HBox {
         state.getStyleClass().add("health-state");
         state.setMinWidth(USE_PREF_SIZE);
         state.setOnShowing(event -> fillMaintenanceMenu());
-        // a menu without items does not open
+        // add a placeholder, because a menu without items does not open
         state.getItems().setAll(new MenuItem());
         answer.setId("health-reason");
         answer.setWrapText(true);
@@ -98,7 +98,7 @@ final class HealthBannerView extends HBox {
 
     private void show(Optional<HealthVerdict> verdict) {
         setVisible(verdict.isPresent());
-        // if no node replies, we cannot know what is happening now
+        // hide the line about current events if no node replies, because it would be a guess
         next.setVisible(!lead.getValue().isEmpty()
                 || !health.isSilent()
                         && verdict.filter(HealthBannerView::isRefusing).isEmpty());
@@ -108,7 +108,7 @@ final class HealthBannerView extends HBox {
             String since = moment.deployment()
                     .get()
                     .filter(shown -> moment.live().get() && shown.remote().isPresent())
-                    // the sentence about silent servers has a time of its own
+                    // omit "since" while servers are silent, because that sentence has its own time
                     .filter(any -> known.silentSince().orElse(0) == 0)
                     .map(shown -> fleet.since(shown, now, messages.locale()))
                     .orElse("");
@@ -142,7 +142,7 @@ final class HealthBannerView extends HBox {
     private void fit() {
         answer.pseudoClassStateChanged(LONG, !fits(ANSWER_EM));
         answer.pseudoClassStateChanged(VERY_LONG, !fits(LONG_ANSWER_EM));
-        // styles come before the layout, so one frame would show the sentence cut off
+        // apply the font now: JavaFX styles before it lays out, so one frame would show the sentence cut off
         answer.applyCss();
     }
 

@@ -35,10 +35,10 @@ final class KeyboardFocus {
     private final Parent page;
     private final BooleanSupplier hasDialog;
     private final Subscription subscription;
-    private Optional<Supplier<Node>> opened = Optional.empty();
-    private Optional<Node> beforeDialog = Optional.empty();
+    private Optional<Supplier<Node>> partToFocus = Optional.empty();
+    private Optional<Node> ownerBeforeDialog = Optional.empty();
     /** The control that had the focus when it was removed from the scene. */
-    private Optional<Node> lost = Optional.empty();
+    private Optional<Node> removedFocusOwner = Optional.empty();
 
     private boolean hadDialog;
 
@@ -52,7 +52,7 @@ final class KeyboardFocus {
         ObservableValue<Node> owner = root.sceneProperty().flatMap(Scene::focusOwnerProperty);
         subscription = owner.subscribe(this::onFocusChanged)
                 .and(owner.flatMap(Node::disabledProperty).orElse(false).subscribe(isDisabled -> {
-                    // JavaFX would go to the next control, and scroll it under the pointer
+                    // park the focus on the root: JavaFX would focus the next control and scroll to it
                     if (isDisabled && !isKeyboardUsed() && !hasDialog.getAsBoolean()) {
                         root.requestFocus();
                     }
@@ -70,22 +70,22 @@ final class KeyboardFocus {
 
     /** Moves the focus into this part on the next frame, if the user is working with the keyboard. */
     void focusOnNextFrame(Supplier<Node> part) {
-        opened = Optional.of(part).filter(any -> isKeyboardUsed());
+        partToFocus = Optional.of(part).filter(any -> isKeyboardUsed());
     }
 
     /** Called once per frame. */
     void pulse() {
-        boolean has = hasDialog.getAsBoolean();
-        if (!has && opened.isPresent()) {
-            // controls get their parts with the first layout
+        boolean hasDialogNow = hasDialog.getAsBoolean();
+        if (!hasDialogNow && partToFocus.isPresent()) {
+            // lay out first, because controls create their children only then
             page.applyCss();
             page.layout();
-            enter(opened.get().get());
-        } else if (!has && hadDialog) {
-            beforeDialog.filter(node -> node.getScene() != null).ifPresent(Node::requestFocus);
+            enter(partToFocus.get().get());
+        } else if (!hasDialogNow && hadDialog) {
+            ownerBeforeDialog.filter(node -> node.getScene() != null).ifPresent(Node::requestFocus);
         }
-        opened = opened.filter(any -> has);
-        hadDialog = has;
+        partToFocus = partToFocus.filter(any -> hasDialogNow);
+        hadDialog = hasDialogNow;
     }
 
     /** Focuses the part's first list or table, else a text field, else its first control. A part with accessible text takes the focus itself. */
@@ -131,7 +131,7 @@ final class KeyboardFocus {
 
     private void onKey(KeyEvent event) {
         root.pseudoClassStateChanged(KEYBOARD, true);
-        // JavaFX would go to what comes after a part that has the focus, not into it
+        // move Tab into a container that has the focus; JavaFX would skip its children
         if (event.getCode() == KeyCode.TAB
                 && !event.isShiftDown()
                 && event.getTarget() instanceof Node part
@@ -153,23 +153,26 @@ final class KeyboardFocus {
     /** Corrects the focus after it has moved. For example, arrow keys must not move it out of a dialog, because Escape and Enter would stop working. */
     private void onFocusChanged(@Nullable Node before, @Nullable Node after) {
         boolean isOnPage = TabStops.isWithin(page, after);
-        Optional<Node> vanished = lost.filter(any -> before == null && after != null);
-        lost = Optional.ofNullable(before).filter(node -> after == null && node.getScene() == null);
-        if (vanished.isPresent() && !hasDialog.getAsBoolean() && !hadDialog) {
-            // JavaFX would go to the first control of the window, whose tooltip then covers the tabs
-            vanished.map(Node::getId)
+        Optional<Node> justRemoved = removedFocusOwner.filter(any -> before == null && after != null);
+        removedFocusOwner = Optional.ofNullable(before).filter(node -> after == null && node.getScene() == null);
+        if (justRemoved.isPresent() && !hasDialog.getAsBoolean() && !hadDialog) {
+            // focus the control that has replaced the removed one, or else the root.
+            // JavaFX would focus the first control of the window, whose tooltip then covers the tabs
+            justRemoved
+                    .map(Node::getId)
                     .map(id -> page.lookup("#" + id))
                     .filter(Node::isFocusTraversable)
                     .orElse(root)
                     .requestFocus();
         } else if (after instanceof FleetButton && !canKeepFocus(before) && !hasDialog.getAsBoolean()) {
-            // JavaFX also jumps to the first control after a dialog has closed
+            // focus the root instead: JavaFX also jumps to the first control (FleetButton) after a dialog has closed
             root.requestFocus();
         } else if (!hasDialog.getAsBoolean()) {
             if (!hadDialog && (isOnPage || after == root)) {
-                beforeDialog = Optional.ofNullable(after);
+                ownerBeforeDialog = Optional.ofNullable(after);
             }
         } else if (before != null && isOnPage && !TabStops.isWithin(page, before)) {
+            // the focus has left an open dialog, so move it back
             before.requestFocus();
         }
     }

@@ -19,8 +19,8 @@ import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /**
- * The column at the right: a page or the details of the selection, and below it the staged plan or the operation. A plan takes the whole column until it is
- * folded. Beside a lesson, which has the place of the column, the plan stands below the lesson.
+ * The column at the right: a page or the details of the selection. Below it, the strip shows the staged plan or the operation. A plan takes the whole column
+ * until it is folded. While a lesson replaces the column, the strip moves below the lesson.
  */
 final class SideColumn extends VBox {
     /** The operation's share of the height: the story stays in sight while it runs. */
@@ -35,7 +35,7 @@ final class SideColumn extends VBox {
     private final InspectorViewModel selected;
     private final InspectorView inspector;
     private final VBox details;
-    private final StackPane upper;
+    private final StackPane pagePanel;
     private final OperationStrip strip;
     private final VBox lessonColumn;
     private final Subscription updates;
@@ -59,12 +59,12 @@ final class SideColumn extends VBox {
                 "state-back", texts.get("back"), new FontIcon("mdi2a-arrow-left"), this::unselect, "flat", "compact");
         Hint.explain(back, texts.get("back.help"));
         details = new VBox(back, inspector);
-        upper = new StackPane(pages, details);
-        upper.getStyleClass().add("panel");
-        upper.setMinHeight(0);
-        upper.setPrefHeight(0);
-        VBox.setVgrow(upper, Priority.ALWAYS);
-        getChildren().setAll(upper);
+        pagePanel = new StackPane(pages, details);
+        pagePanel.getStyleClass().add("panel");
+        pagePanel.setMinHeight(0);
+        pagePanel.setPrefHeight(0);
+        VBox.setVgrow(pagePanel, Priority.ALWAYS);
+        getChildren().setAll(pagePanel);
         updates = navigation
                 .follow(this::arrange)
                 .and(Changes.follow(
@@ -111,10 +111,10 @@ final class SideColumn extends VBox {
                 && (isPresenting
                         ? navigation.isShown("whatif") && !hasLesson
                         : navigation.tab().get() == Place.LIVE);
-        boolean isWhole = hasPage ? strip.filling().get() : !hasLesson;
+        boolean stripFillsColumn = hasPage ? strip.filling().get() : !hasLesson;
         VBox holder = hasLesson && !hasPage ? lessonColumn : this;
-        placeStrip(holder, isWhole);
-        Parts.show(upper, hasPage && !isWhole);
+        placeStrip(holder, stripFillsColumn);
+        Parts.show(pagePanel, hasPage && !stripFillsColumn);
         Parts.show(this, hasPage || getChildren().contains(strip));
         boolean hasDetails =
                 (selected.node().get().isPresent() || selected.slot().get().isPresent())
@@ -125,7 +125,7 @@ final class SideColumn extends VBox {
         pages.update();
     }
 
-    private void placeStrip(VBox holder, boolean isWhole) {
+    private void placeStrip(VBox holder, boolean stripFillsColumn) {
         Place tab = navigation.tab().get();
         boolean isNeeded = strip.needed().get() && (!strip.finished().get() || tab == Place.LIVE || tab == finishedOn);
         if (strip.getParent() instanceof VBox before && (before != holder || !isNeeded)) {
@@ -134,8 +134,8 @@ final class SideColumn extends VBox {
         if (isNeeded && strip.getParent() == null) {
             holder.getChildren().add(strip);
         }
-        VBox.setVgrow(strip, isWhole ? Priority.ALWAYS : Priority.NEVER);
-        strip.setMaxHeight(isWhole ? Double.MAX_VALUE : STRIP_SHARE * holder.getHeight());
+        VBox.setVgrow(strip, stripFillsColumn ? Priority.ALWAYS : Priority.NEVER);
+        strip.setMaxHeight(stripFillsColumn ? Double.MAX_VALUE : STRIP_SHARE * holder.getHeight());
     }
 
     /** Clears the selection, so that its details no longer cover the story. */
@@ -147,7 +147,7 @@ final class SideColumn extends VBox {
 
     /** Whether the user sees the chaos panel. */
     boolean showsChaos() {
-        return upper.isVisible()
+        return pagePanel.isVisible()
                 && pages.isVisible()
                 && navigation.isShown("chaos")
                 && navigation.chaos().get();
@@ -171,7 +171,7 @@ final class SideColumn extends VBox {
 
     void pulse(long elapsedWallMicros) {
         strip.pulse(elapsedWallMicros);
-        if (upper.isVisible()) {
+        if (pagePanel.isVisible()) {
             pages.pulse(elapsedWallMicros);
         }
     }

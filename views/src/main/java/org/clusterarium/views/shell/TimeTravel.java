@@ -24,7 +24,7 @@ import org.clusterarium.views.moment.MomentViewModel;
  * recording.
  */
 final class TimeTravel implements HistoryView.Navigation {
-    private static final long AROUND_MICROS = 5 * Period.MINUTE;
+    private static final long READ_MARGIN_MICROS = 5 * Period.MINUTE;
     /** The time span that the timeline shows after a jump. */
     private static final long SHOWN_MICROS = Period.MINUTE;
     /** The first sign of an incident is stored no later than this after its start. */
@@ -47,7 +47,7 @@ final class TimeTravel implements HistoryView.Navigation {
     /** The field of the timeline in which the user types a moment. */
     MomentField field() {
         MomentField field = new MomentField(
-                words(), () -> present().map(Deployment::nowMicros).orElse(0L), this::open, this::showWarning);
+                words(), () -> liveDeployment().map(Deployment::nowMicros).orElse(0L), this::open, this::showWarning);
         field.visibleProperty()
                 .bind(moment.deployment()
                         .map(shown -> shown.flatMap(Deployment::history).isPresent()));
@@ -75,7 +75,7 @@ final class TimeTravel implements HistoryView.Navigation {
 
     /** Jumps to the nearest topology change before (-1) or after (1) the range that the timeline holds. */
     void jumpBeyondTimeline(int direction) {
-        present().ifPresent(present -> {
+        liveDeployment().ifPresent(present -> {
             Timeline shown = moment.timeline().orElseThrow();
             long now = present.nowMicros();
             if (direction > 0 && !moment.isPast()) {
@@ -84,7 +84,7 @@ final class TimeTravel implements HistoryView.Navigation {
             Period rest = direction < 0
                     ? Period.before(shown.startMicros(), Period.YEAR)
                     : new Period(shown.endMicros() + 1, now + Period.MINUTE);
-            read(present, history -> {
+            readInBackground(present, history -> {
                 List<Long> changes = history.changes(present.name(), rest.fromMicros(), rest.toMicros());
                 return changes.isEmpty()
                         ? () -> showWarning(words().text("travel.none"))
@@ -95,24 +95,27 @@ final class TimeTravel implements HistoryView.Navigation {
 
     /** @param slackMicros if an event occurs within this time after the moment, the timeline shows that event instead */
     private void jumpTo(long micros, long untilMicros, long slackMicros) {
-        present().ifPresent(present -> {
+        liveDeployment().ifPresent(present -> {
             long now = present.nowMicros();
-            if (micros >= present.timeline().startMicros() && present.timeline().startMicros() > 0 || micros >= now) {
+            boolean isInMemory = micros >= present.timeline().startMicros()
+                    && present.timeline().startMicros() > 0;
+            if (isInMemory || micros >= now) {
+                // discard the result of a read that is still running
                 latestRequest++;
-                arrive(present, micros, slackMicros);
+                showMoment(present, micros, slackMicros);
                 return;
             }
-            Period around = new Period(micros - AROUND_MICROS, Math.min(now, untilMicros + AROUND_MICROS));
-            read(
+            Period around = new Period(micros - READ_MARGIN_MICROS, Math.min(now, untilMicros + READ_MARGIN_MICROS));
+            readInBackground(
                     present,
                     history -> PastReader.read(history, present.name(), around, micros)
                             .map(recording -> new RecordedDeployment(recording, present))
-                            .<Runnable>map(past -> () -> arrive(past, micros, slackMicros))
+                            .<Runnable>map(past -> () -> showMoment(past, micros, slackMicros))
                             .orElse(() -> showWarning(words().text("travel.unknown", words().minute(micros)))));
         });
     }
 
-    private void arrive(Deployment shown, long micros, long slackMicros) {
+    private void showMoment(Deployment shown, long micros, long slackMicros) {
         moment.deployment().set(Optional.of(shown));
         window.timeline()
                 .showAround(
@@ -124,13 +127,13 @@ final class TimeTravel implements HistoryView.Navigation {
         window.navigation().show("state");
     }
 
-    private void read(Deployment present, Reading reading) {
+    private void readInBackground(Deployment present, Reading reading) {
         int request = ++latestRequest;
         present.history()
                 .ifPresent(history -> HistoryViewModel.BACKGROUND.execute(() -> {
                     Runnable next = outcome(reading, history);
                     window.onWindowThread(() -> {
-                        if (request == latestRequest && present().equals(Optional.of(present))) {
+                        if (request == latestRequest && liveDeployment().equals(Optional.of(present))) {
                             next.run();
                         }
                     });
@@ -145,7 +148,7 @@ final class TimeTravel implements HistoryView.Navigation {
         }
     }
 
-    private Optional<Deployment> present() {
+    private Optional<Deployment> liveDeployment() {
         return moment.deployment().get().map(Deployment::present);
     }
 

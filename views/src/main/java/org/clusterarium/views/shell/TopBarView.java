@@ -253,7 +253,7 @@ final class TopBarView extends HBox {
     /** The name of a lab counts its nodes, so it can change with every snapshot. */
     private void updateTitle() {
         picker.setText(current()
-                // a pill says that it is simulated
+                // omit the kind of a simulation, because a pill already shows it
                 .map(shown -> shown.kind() == DeploymentKind.SIMULATED_LAB ? shown.name() : title(shown, messages))
                 .orElse(messages.get("picker.none")));
     }
@@ -270,7 +270,7 @@ final class TopBarView extends HBox {
         picker.setDisable(picker.getItems().isEmpty());
     }
 
-    private List<ConnectionSettings> closed(Connections connections) {
+    private List<ConnectionSettings> savedButNotOpen(Connections connections) {
         List<String> open = window.deployments().stream()
                 .filter(deployment -> deployment.remote().isPresent())
                 .map(Deployment::name)
@@ -282,7 +282,7 @@ final class TopBarView extends HBox {
 
     private List<MenuItem> serverItems(Connections connections) {
         List<MenuItem> items = new ArrayList<>();
-        closed(connections)
+        savedButNotOpen(connections)
                 .forEach(saved -> items.add(item(
                         messages.get("picker.connect", saved.name(), labelOf(saved)), () -> dialogs.openSaved(saved))));
         items.add(item(messages.get("picker.new"), dialogs::openNew));
@@ -331,7 +331,7 @@ final class TopBarView extends HBox {
                 .ifPresent(items::add);
         submenu(
                         "forget",
-                        closed(connections),
+                        savedButNotOpen(connections),
                         saved -> item(saved.name(), () -> {
                             connections.forget(saved.name());
                             updatePicker();
@@ -364,7 +364,7 @@ final class TopBarView extends HBox {
     }
 
     private MenuItem item(Deployment deployment) {
-        // the word is for screen readers, and for users who do not know the signs yet
+        // name the state beside its icon, for screen readers and for users who do not know the icons yet
         Optional<HealthState> state = window.fleet().state(deployment);
         String label =
                 deployment.remote().map(remote -> labelOf(remote.settings())).orElse("");

@@ -23,7 +23,7 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Shortcuts;
 
-/** Fills the registry with everything the window can do. */
+/** Fills the registry with everything the window can do. Each {@code needs…} check returns why an action is disabled, or empty if it can run. */
 final class WindowActions {
     /** The parts of the view that actions need in addition to the window's view model. */
     interface ViewAccess {
@@ -48,7 +48,7 @@ final class WindowActions {
     }
 
     /** With more hosts than this, the detailed faults of each host are left out, because the list would be too long. */
-    private static final int MAX_LISTED = 10;
+    private static final int MAX_HOSTS_WITH_ALL_FAULTS = 10;
 
     private static final long MINUTE = 60_000_000;
 
@@ -148,24 +148,24 @@ final class WindowActions {
     }
 
     private void addConnections(ConnectionDialogs dialogs) {
-        Supplier<Optional<String>> hasLabs =
+        Supplier<Optional<String>> needsLabs =
                 () -> window.labs().get().isPresent() ? Optional.empty() : Optional.of(messages.get("obstacle.noLabs"));
-        Supplier<Optional<String>> endable = () ->
+        Supplier<Optional<String>> needsEndableLab = () ->
                 window.endable().isPresent() ? Optional.empty() : Optional.of(messages.get("obstacle.notEndable"));
-        registry.add("newLab", "Shortcut+Shift+N", hasLabs, dialogs::openNewLab);
+        registry.add("newLab", "Shortcut+Shift+N", needsLabs, dialogs::openNewLab);
         registry.add(
                 "simulate",
                 "",
-                hasLabs,
+                needsLabs,
                 () -> window.start(NewLab.Kind.CLUSTER.defaults().simulated()));
-        registry.add("endLab", "", endable, window::endLab);
-        Supplier<Optional<String>> offered =
+        registry.add("endLab", "", needsEndableLab, window::endLab);
+        Supplier<Optional<String>> needsConnections =
                 () -> dialogs.isOffered() ? Optional.empty() : Optional.of(messages.get("obstacle.noConnections"));
-        Supplier<Optional<String>> connected = () ->
+        Supplier<Optional<String>> needsOpenConnection = () ->
                 dialogs.current().isPresent() ? Optional.empty() : Optional.of(messages.get("obstacle.notConnected"));
-        registry.add("connect", "Shortcut+N", offered, dialogs::openNew);
-        registry.add("notifications", "", offered, dialogs::openNotifications);
-        registry.add("createCluster", "", offered, dialogs::openToCreate);
+        registry.add("connect", "Shortcut+N", needsConnections, dialogs::openNew);
+        registry.add("notifications", "", needsConnections, dialogs::openNotifications);
+        registry.add("createCluster", "", needsConnections, dialogs::openToCreate);
         registry.add(
                 "migrate",
                 "",
@@ -173,29 +173,35 @@ final class WindowActions {
                         ? Optional.empty()
                         : Optional.of(messages.get("obstacle.noConnections")),
                 () -> window.show(new Page.Migration()));
-        registry.add("switchMode", "", connected, dialogs::toggleMode);
-        registry.add("disconnect", "", connected, dialogs::disconnect);
+        registry.add("switchMode", "", needsOpenConnection, dialogs::toggleMode);
+        registry.add("disconnect", "", needsOpenConnection, dialogs::disconnect);
     }
 
     private void addSimulations() {
-        Supplier<Optional<String>> copied = () -> window.simulations().get().isPresent()
-                ? needsDeployment()
-                : Optional.of(messages.get("obstacle.noLabs"));
-        Supplier<Optional<String>> simulated = () -> window.simulating().shown().isPresent()
-                ? Optional.empty()
-                : Optional.of(messages.get("obstacle.notSimulated"));
-        registry.add("copyIntoSimulation", "Shortcut+Shift+S", copied, window.simulating()::copy);
-        registry.add("fork", "Shortcut+Shift+F", simulated, window.simulating()::fork);
+        Supplier<Optional<String>> needsCopySource =
+                () -> window.simulations().get().isPresent()
+                        ? needsDeployment()
+                        : Optional.of(messages.get("obstacle.noLabs"));
+        Supplier<Optional<String>> needsSimulation =
+                () -> window.simulating().shown().isPresent()
+                        ? Optional.empty()
+                        : Optional.of(messages.get("obstacle.notSimulated"));
+        registry.add("copyIntoSimulation", "Shortcut+Shift+S", needsCopySource, window.simulating()::copy);
+        registry.add("fork", "Shortcut+Shift+F", needsSimulation, window.simulating()::fork);
         registry.add(
                 "skip",
                 "",
-                simulated,
+                needsSimulation,
                 () -> window.moment()
                         .advance(clock ->
                                 clock.runTo(window.moment().timeMicros().get() + MINUTE)));
-        registry.add("speed.fastest", "", simulated, () -> window.moment().play(SimulationClock.AS_FAST_AS_POSSIBLE));
         registry.add(
-                "copySimulationText", "", simulated, () -> window.simulating().describe(Clip::copy));
+                "speed.fastest", "", needsSimulation, () -> window.moment().play(SimulationClock.AS_FAST_AS_POSSIBLE));
+        registry.add(
+                "copySimulationText",
+                "",
+                needsSimulation,
+                () -> window.simulating().describe(Clip::copy));
         registry.add(
                 "pasteSimulation",
                 "",
@@ -216,7 +222,7 @@ final class WindowActions {
                                         "saveSimulation",
                                         messages.get("action.saveSimulation"),
                                         List.of(),
-                                        simulated.get(),
+                                        needsSimulation.get(),
                                         run)))
                 .toList());
     }
@@ -326,7 +332,7 @@ final class WindowActions {
             } else if (host.state() != ProcessState.UNKNOWN) {
                 actions.add(fault("killHost", name, same, new Fault.KillHost(name)));
             }
-            if (hosts.size() <= MAX_LISTED && obstacle.isEmpty()) {
+            if (hosts.size() <= MAX_HOSTS_WITH_ALL_FAULTS && obstacle.isEmpty()) {
                 furtherFaults(host).forEach(actions::add);
             }
         }

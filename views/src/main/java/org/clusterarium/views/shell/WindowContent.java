@@ -88,7 +88,7 @@ final class WindowContent extends StackPane {
         emptyNodes = new EmptyNodesBar(window, messages, wizards::create);
         password = new PasswordBar(dialogs, messages);
         page.setTop(top());
-        // the Tab key visits the parts in the order in which they were added
+        // add the centre after the top, because Tab visits the parts in the order in which they were added
         page.setCenter(middle);
         middle.setMinSize(0, 0);
         // large text must not make the content wider than the window
@@ -113,7 +113,7 @@ final class WindowContent extends StackPane {
                     && window.staged().undoable().get()) {
                 window.showNotice(new Notice(Notice.Severity.INFO, messages.get("plan.discarded")));
             } else if (before.isEmpty() && after.isPresent()) {
-                // not to its button: a key that is held down must not apply a plan
+                // focus the strip, not its Apply button: a key that is held down must not apply the plan
                 focus.focusOnNextFrame(() -> deployment().strip());
             }
         }));
@@ -134,13 +134,13 @@ final class WindowContent extends StackPane {
         page.setBottom(foot.orElse(null));
         page.pseudoClassStateChanged(PRESENTED, isPresenting);
         lesson.ifPresent(view -> view.setPresented(isPresenting));
-        // otherwise the focus would move from the hidden bar to the next control, and show a focus ring there
+        // take the focus, or it would move from the hidden bar to the next control and show a focus ring there
         requestFocus();
     }
 
     private VBox top() {
         VBox top = new VBox(topBar, emptyNodes, password);
-        // a page that is too tall must not take the top bar's clicks
+        // keep the top bar in front, so that a page that is too tall does not take its clicks
         top.setViewOrder(-1);
         if (Shortcuts.isMac()) {
             top.getChildren().addFirst(new MacMenuBar(registry, messages, topBar::showSettings, this::runFromMenuBar));
@@ -231,18 +231,18 @@ final class WindowContent extends StackPane {
     /** Whether the page is static: it changes only when the servers report something new. */
     boolean isStatic() {
         return window.page().get().isAboutSeveral()
-                || start().isPresent() && window.moment().unattended().get()
+                || startPicture().isPresent() && window.moment().unattended().get()
                 || deployment != null && deployment.isStatic();
     }
 
-    private Optional<StartPicture> start() {
+    private Optional<StartPicture> startPicture() {
         return body.getChildren().stream()
                 .flatMap(shown -> shown instanceof StartView view ? Stream.of(view.picture()) : Stream.empty())
                 .findFirst();
     }
 
     void draw() {
-        start().ifPresent(StartPicture::draw);
+        startPicture().ifPresent(StartPicture::draw);
         if (window.page().get() instanceof Page.Watching) {
             deployment().draw();
             foot.ifPresent(PresentationFoot::renderFrame);
@@ -251,7 +251,7 @@ final class WindowContent extends StackPane {
 
     void pulse(long elapsedWallMicros) {
         focus.pulse();
-        start().ifPresent(picture -> picture.pulse(elapsedWallMicros));
+        startPicture().ifPresent(picture -> picture.pulse(elapsedWallMicros));
         password.pulse(window.page().get() instanceof Page.Watching);
         window.lesson().pulse(elapsedWallMicros);
         window.experiment().pulse(elapsedWallMicros);

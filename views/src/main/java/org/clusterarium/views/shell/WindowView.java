@@ -53,7 +53,8 @@ public final class WindowView extends StackPane {
     /** The most that replayed time advances in one frame, even after a longer pause such as the machine sleeping. */
     private static final long LONGEST_FRAME_MICROS = FramePace.MINIMISED_IDLE_INTERVAL / NANOS_PER_MICRO;
 
-    private static final int FRAMES_FOR_FLEET = 100;
+    private static final int PRELOAD_FRAME = 3;
+    private static final int PRELOAD_FRAME_ON_OVERVIEW = 100;
 
     private final WindowViewModel window;
     private final FrameDriver driver;
@@ -139,9 +140,13 @@ public final class WindowView extends StackPane {
         if (audience() != FramePace.Audience.NOBODY) {
             draw();
         }
-        // build the deployment view once the first frame is on screen (frame 3); later if the overview must load first
-        if (content != null && ++frames == (window.page().get() instanceof Page.All ? FRAMES_FOR_FLEET : 3)) {
-            content.deployment();
+        // build the deployment view once the first frame is on screen; later if the overview must load first
+        if (content != null) {
+            frames++;
+            int preloadFrame = window.page().get() instanceof Page.All ? PRELOAD_FRAME_ON_OVERVIEW : PRELOAD_FRAME;
+            if (frames == preloadFrame) {
+                content.deployment();
+            }
         }
     }
 
@@ -255,15 +260,15 @@ public final class WindowView extends StackPane {
     private void filterKey(KeyEvent event) {
         boolean isPresenting = window.presenting().get();
         boolean isTyping = event.getTarget() instanceof TextInputControl;
-        boolean isPressed = event.getTarget() instanceof ButtonBase
+        boolean isOnButton = event.getTarget() instanceof ButtonBase
                 || event.getTarget() instanceof ComboBoxBase
                 || event.getTarget() instanceof ChoiceBox;
-        boolean taken = isTyping || isPressed && !isPresenting;
-        // lists, trees and canvases would take Ctrl+Enter for a plain Enter
-        boolean applies = event.getCode() == KeyCode.ENTER && event.isShortcutDown() && !isTyping;
+        boolean controlUsesSpaceKey = isTyping || isOnButton && !isPresenting;
+        // intercept Ctrl+Enter, because lists, trees and canvases would treat it as a plain Enter
+        boolean appliesPlan = event.getCode() == KeyCode.ENTER && event.isShortcutDown() && !isTyping;
         boolean turnsPage = (event.getCode() == KeyCode.PAGE_DOWN || event.getCode() == KeyCode.PAGE_UP)
                 && window.lesson().isBeside().get();
-        if (event.getCode() == KeyCode.SPACE && !taken || turnsPage || applies) {
+        if (event.getCode() == KeyCode.SPACE && !controlUsesSpaceKey || turnsPage || appliesPlan) {
             onKey(event);
         } else if (isPresenting && !isTyping && event.getCode().isDigitKey() && !event.isShortcutDown()) {
             window.lesson().vote(event.getText().isEmpty() ? 0 : event.getText().charAt(0) - '0');

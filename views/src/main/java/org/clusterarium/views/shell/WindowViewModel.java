@@ -236,6 +236,7 @@ public final class WindowViewModel {
             // another clock
             boolean isComparable = deployment.clock().isPresent()
                     && (!isNew || deployment.origin().isPresent());
+            // if the user switches to the compared simulation, the two swap places
             compared.set(compared.get()
                     .filter(other -> isComparable)
                     .flatMap(other -> other.equals(deployment) ? before : Optional.of(other)));
@@ -294,7 +295,7 @@ public final class WindowViewModel {
     }
 
     public void switchLanguage() {
-        // its words would stay in the other language
+        // dismiss the notice, because its text is in the old language
         dismissNotice();
         language.set(Locale.ENGLISH.equals(language.get()) ? Locale.SIMPLIFIED_CHINESE : Locale.ENGLISH);
     }

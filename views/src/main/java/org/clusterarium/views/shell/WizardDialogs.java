@@ -33,7 +33,7 @@ final class WizardDialogs extends StackPane {
     private final WizardGate gate;
     private final WizardViewModel frame;
     private final Subscription deployments;
-    private Optional<String> awaited = Optional.empty();
+    private Optional<String> connectionAwaitingCreation = Optional.empty();
     private Optional<WizardView> view = Optional.empty();
 
     WizardDialogs(WindowViewModel window, Locale language) {
@@ -58,12 +58,12 @@ final class WizardDialogs extends StackPane {
 
     /** Opens the wizard that makes a cluster as soon as the connection to its empty servers is shown. */
     void createWhenConnected(String connection) {
-        awaited = Optional.of(connection);
+        connectionAwaitingCreation = Optional.of(connection);
     }
 
     private void createIfAwaited(Deployment shown) {
-        if (awaited.equals(Optional.of(shown.name()))) {
-            awaited = Optional.empty();
+        if (connectionAwaitingCreation.equals(Optional.of(shown.name()))) {
+            connectionAwaitingCreation = Optional.empty();
             create();
         }
     }

@@ -45,7 +45,7 @@ final class OwnerLegend extends Pane {
     private Function<NodeId, Optional<ContextMenu>> menu = node -> Optional.empty();
     private Supplier<List<SlotMove>> moves = List::of;
     private List<SlotMove> moving = List.of();
-    private DeploymentSnapshot seen = DeploymentSnapshot.EMPTY;
+    private DeploymentSnapshot shownSnapshot = DeploymentSnapshot.EMPTY;
     private List<Owner> owners = List.of();
     private int maxChips;
 
@@ -75,12 +75,12 @@ final class OwnerLegend extends Pane {
     void update() {
         DeploymentSnapshot snapshot = viewModel.moment().snapshot().get();
         List<SlotMove> currentMoves = moves.get();
-        int fitting = Math.max(
+        int chipsThatMayFit = Math.max(
                 FEWEST_CHIPS, (int) (getWidth() / (NARROWEST_EM * more.getFont().getSize())));
-        if (snapshot == seen && currentMoves == moving && fitting <= maxChips) {
+        if (snapshot == shownSnapshot && currentMoves == moving && chipsThatMayFit <= maxChips) {
             return;
         }
-        seen = snapshot;
+        shownSnapshot = snapshot;
         moving = currentMoves;
         NodeNames names = NodeNames.of(snapshot);
         List<Owner> now = RivalOwners.of(snapshot).shown(snapshot.topology()).masters().stream()
@@ -98,9 +98,9 @@ final class OwnerLegend extends Pane {
                         slots(SlotMove::source, node.id()),
                         slots(SlotMove::target, node.id())))
                 .toList();
-        if (!now.equals(owners) || fitting > maxChips) {
+        if (!now.equals(owners) || chipsThatMayFit > maxChips) {
             owners = now;
-            maxChips = fitting;
+            maxChips = chipsThatMayFit;
             List<Node> chips =
                     new ArrayList<>(now.stream().limit(maxChips).map(this::chip).toList());
             chips.add(more);

@@ -39,6 +39,7 @@ final class SlotMapCanvas {
     private SlotGrid grid = SlotGrid.of(1, 1);
     private NodeNames names = NodeNames.of(DeploymentSnapshot.EMPTY);
 
+    /** The inputs of the last drawing. {@code colours} is the palette's revision; {@code marked} and {@code hovered} are slots. */
     private record Drawn(
             OwnershipMap ownership,
             Optional<SlotHeat> heat,

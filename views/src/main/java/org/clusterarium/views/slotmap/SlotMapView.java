@@ -74,7 +74,7 @@ public final class SlotMapView extends StackPane implements FrameView {
     private final ChangeListener<Object> onSelect = (observable, before, now) -> updateReadout();
     private Supplier<List<MenuItem>> slotMenu = List::of;
     private Optional<ContextMenu> openMenu = Optional.empty();
-    private Optional<OwnershipMap> covered = Optional.empty();
+    private Optional<OwnershipMap> shownOwnership = Optional.empty();
 
     public SlotMapView(SlotMapViewModel viewModel, Locale locale) {
         this.viewModel = viewModel;
@@ -173,9 +173,10 @@ public final class SlotMapView extends StackPane implements FrameView {
         legend.update();
         heatBar.update();
         largest.update();
-        boolean high = getHeight() >= MIN_HEIGHT_FOR_LEGEND * canvas.palette().zoom();
-        Parts.show(colours, high);
-        Parts.show(skew, skew.update(viewModel.heat().heat().get(), this::names) && high);
+        boolean hasRoomForLegend =
+                getHeight() >= MIN_HEIGHT_FOR_LEGEND * canvas.palette().zoom();
+        Parts.show(colours, hasRoomForLegend);
+        Parts.show(skew, skew.update(viewModel.heat().heat().get(), this::names) && hasRoomForLegend);
         if (isNeedsLayout()) {
             // lay out a legend that has grown before painting the map, or this frame's map would be cut off
             applyCss();
@@ -191,8 +192,8 @@ public final class SlotMapView extends StackPane implements FrameView {
                         && ownership.served() < HashSlot.COUNT
                         && getWidth()
                                 >= MIN_WIDTH_FOR_COVERAGE * canvas.palette().zoom());
-        if (covered.filter(before -> before == ownership).isEmpty()) {
-            covered = Optional.of(ownership);
+        if (shownOwnership.filter(before -> before == ownership).isEmpty()) {
+            shownOwnership = Optional.of(ownership);
             showCoverage(ownership.served());
             updateReadout();
         }
@@ -217,7 +218,7 @@ public final class SlotMapView extends StackPane implements FrameView {
                 viewModel.clearSelection();
             }
         });
-        // the selection outlives this view
+        // listen weakly, because the selection outlives this view
         viewModel.selection().slot().addListener(new WeakChangeListener<>(onSelect));
         viewModel.hovered().addListener((observable, before, now) -> updateReadout());
         viewModel.heat().heat().addListener((observable, before, now) -> updateReadout());

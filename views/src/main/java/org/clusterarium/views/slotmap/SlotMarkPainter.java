@@ -93,22 +93,22 @@ final class SlotMarkPainter {
             graphics.rect(from, top, to - from, bottom - top);
             return;
         }
-        double second = top + grid.cellHeight();
-        double last = bottom - grid.cellHeight();
-        boolean split = second > last - 0.5 && from > to;
-        if (split) {
+        double secondRowTop = top + grid.cellHeight();
+        double lastRowTop = bottom - grid.cellHeight();
+        boolean isTwoSeparatePieces = secondRowTop > lastRowTop - 0.5 && from > to;
+        if (isTwoSeparatePieces) {
             graphics.rect(from, top, grid.width() - from, grid.cellHeight());
-            graphics.rect(0, last, to, grid.cellHeight());
+            graphics.rect(0, lastRowTop, to, grid.cellHeight());
             return;
         }
         graphics.moveTo(from, top);
         graphics.lineTo(grid.width(), top);
-        graphics.lineTo(grid.width(), last);
-        graphics.lineTo(to, last);
+        graphics.lineTo(grid.width(), lastRowTop);
+        graphics.lineTo(to, lastRowTop);
         graphics.lineTo(to, bottom);
         graphics.lineTo(0, bottom);
-        graphics.lineTo(0, second);
-        graphics.lineTo(from, second);
+        graphics.lineTo(0, secondRowTop);
+        graphics.lineTo(from, secondRowTop);
         graphics.closePath();
     }
 

@@ -25,8 +25,8 @@ final class SlotSelectionGesture {
     private final ToIntBiFunction<Double, Double> slotAt;
     private Optional<DragViewModel> drag = Optional.empty();
     private Optional<DragContent> carried = Optional.empty();
-    private int pressed = SelectionViewModel.NO_SLOT;
-    private boolean selects;
+    private int pressedSlot = SelectionViewModel.NO_SLOT;
+    private boolean isSelecting;
 
     /** @param slotAt the slot at a point of the node that is listened to, or -1 */
     SlotSelectionGesture(SlotMapViewModel viewModel, ToIntBiFunction<Double, Double> slotAt) {
@@ -40,7 +40,7 @@ final class SlotSelectionGesture {
 
     void listenTo(Node canvas) {
         canvas.addEventHandler(MouseEvent.MOUSE_PRESSED, this::press);
-        // not a handler: the controls around the map keep what they have seen
+        // use a filter, not a handler, because the controls around the map consume the event
         EventHandler<MouseEvent> carry = event -> carry(canvas);
         canvas.sceneProperty().subscribe((before, scene) -> {
             if (before != null) {
@@ -52,7 +52,7 @@ final class SlotSelectionGesture {
         });
         canvas.setOnMouseDragged(this::select);
         canvas.setOnMouseReleased(event -> {
-            selects = false;
+            isSelecting = false;
             carried = Optional.empty();
         });
         canvas.addEventHandler(
@@ -79,28 +79,28 @@ final class SlotSelectionGesture {
         SlotSet selected = viewModel.selection().slots().get();
         boolean carries = hit && !event.isShiftDown() && selected.contains(slot);
         carried = carries ? Optional.of(new DragContent.Slots(selected)) : Optional.empty();
-        pressed = slot;
-        selects = hit && !carries;
-        if (selects) {
+        pressedSlot = slot;
+        isSelecting = hit && !carries;
+        if (isSelecting) {
             viewModel.beginRange(slot, event.isShiftDown());
         }
     }
 
     private void select(MouseEvent event) {
         int slot = slot(event);
-        if (!selects) {
+        if (!isSelecting) {
             return;
         }
         if (event.getY() < -ABOVE_MAP && !event.isShiftDown()) {
-            selects = false;
+            isSelecting = false;
             viewModel.selection().slots().set(SlotSet.EMPTY);
             viewModel.selection().slot().set(SelectionViewModel.NO_SLOT);
-            carried = viewModel.ownerOf(pressed).map(DragContent.Share::new);
+            carried = viewModel.ownerOf(pressedSlot).map(DragContent.Share::new);
         } else if (slot != SelectionViewModel.NO_SLOT && !event.isStillSincePress()) {
             viewModel.extendRange(slot);
         }
         // JavaFX detects only one drag in a gesture
-        event.setDragDetect(!selects);
+        event.setDragDetect(!isSelecting);
     }
 
     /** The drop target under the pointer: the slot's owner, unless that slot is part of the selection. */

@@ -15,7 +15,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 
 /** What happened to the nodes of the deployment shown, newest first, each with its moment. Needs no toolkit. */
 public final class EventsViewModel {
-    private static final int MAX = 5_000;
+    private static final int MAX_MARKS = 5_000;
     private static final long REFRESH_INTERVAL_MICROS = 500_000;
     /** Events from servers can arrive this late, so each refresh reads this period again. */
     private static final long LATE_MICROS = 3_000_000;
@@ -32,9 +32,9 @@ public final class EventsViewModel {
     private final StringProperty filter = new SimpleStringProperty("");
     private final ReadOnlyObjectWrapper<List<Entry>> entries = new ReadOnlyObjectWrapper<>(List.of());
     private final List<Mark> marks = new ArrayList<>();
-    private List<Mark> earlier = List.of();
+    private List<Mark> marksOfEarlierConnections = List.of();
     private Optional<Deployment> shown = Optional.empty();
-    private long seenMicros;
+    private long readUntilMicros;
     private long untilRefreshMicros;
 
     public EventsViewModel(MomentViewModel moment, MarkWords words) {
@@ -72,9 +72,9 @@ public final class EventsViewModel {
         Optional<Deployment> now = moment.deployment().get();
         if (!now.equals(shown)) {
             shown = now;
-            seenMicros = 0;
+            readUntilMicros = 0;
             marks.clear();
-            earlier = Mark.of(
+            marksOfEarlierConnections = Mark.of(
                             shown.map(Deployment::past).orElse(PastEvents.NONE).events())
                     .reversed();
         }
@@ -82,15 +82,17 @@ public final class EventsViewModel {
             publishEntries();
             return;
         }
-        Deployment own = shown.get();
-        long from = seenMicros - LATE_MICROS;
+        Deployment deployment = shown.get();
+        long from = readUntilMicros - LATE_MICROS;
         marks.removeIf(mark -> mark.timeMicros() >= from);
-        seenMicros = own.nowMicros();
-        marks.addAll(Mark.of(own.timeline().events(Math.max(0, from), seenMicros + 1)));
-        if (marks.size() > MAX) {
-            marks.subList(0, marks.size() - MAX).clear();
+        readUntilMicros = deployment.nowMicros();
+        marks.addAll(Mark.of(deployment.timeline().events(Math.max(0, from), readUntilMicros + 1)));
+        if (marks.size() > MAX_MARKS) {
+            marks.subList(0, marks.size() - MAX_MARKS).clear();
         }
-        words.nameNodesAsIn(own.timeline().snapshotAt(seenMicros), own.past().addresses());
+        words.nameNodesAsIn(
+                deployment.timeline().snapshotAt(readUntilMicros),
+                deployment.past().addresses());
         publishEntries();
     }
 
@@ -102,7 +104,7 @@ public final class EventsViewModel {
         String wanted = filter.get().strip().toLowerCase(Locale.ROOT);
         List<Entry> matching = Stream.concat(
                         marks.reversed().stream().map(mark -> entry(mark, true)),
-                        earlier.stream().map(mark -> entry(mark, false)))
+                        marksOfEarlierConnections.stream().map(mark -> entry(mark, false)))
                 .filter(entry -> entry.text().toLowerCase(Locale.ROOT).contains(wanted))
                 .toList();
         if (!matching.equals(entries.get())) {

@@ -17,8 +17,8 @@ final class LaneHistory {
     private final LongFunction<ShardNumbering> shards;
     private final Map<NodeId, TreeMap<Long, LaneState>> changes = new LinkedHashMap<>();
     private final Map<NodeId, NodeAddress> removed = new TreeMap<>();
-    private DeploymentSnapshot before = DeploymentSnapshot.EMPTY;
-    private long readTo = Long.MIN_VALUE;
+    private DeploymentSnapshot previousSnapshot = DeploymentSnapshot.EMPTY;
+    private long nextUnreadMicros = Long.MIN_VALUE;
     private long revision = -1;
 
     /** @param shards the numbering in force at a moment */
@@ -35,7 +35,7 @@ final class LaneHistory {
     Map<NodeId, TreeMap<Long, LaneState>> changes() {
         if (timeline.revision() != revision) {
             revision = timeline.revision();
-            timeline.snapshots(readTo, Long.MAX_VALUE).forEach(this::read);
+            timeline.snapshots(nextUnreadMicros, Long.MAX_VALUE).forEach(this::read);
         }
         return changes;
     }
@@ -48,7 +48,7 @@ final class LaneHistory {
     private void read(DeploymentSnapshot snapshot) {
         ShardNumbering numbers = shards.apply(snapshot.timeMicros());
         Map<NodeId, ClusterNode> members = snapshot.topology().byId();
-        before.topology().nodes().stream()
+        previousSnapshot.topology().nodes().stream()
                 .filter(node -> !members.containsKey(node.id()))
                 .forEach(node -> {
                     removed.put(node.id(), node.address());
@@ -56,7 +56,7 @@ final class LaneHistory {
                             .put(snapshot.timeMicros(), new LaneState(LaneState.Phase.REMOVED, -1));
                 });
         removed.keySet().removeAll(members.keySet());
-        before = snapshot;
+        previousSnapshot = snapshot;
         for (ClusterNode node : snapshot.topology().nodes()) {
             LaneState state = LaneState.of(node, snapshot.nodes().get(node.id()), numbers.of(node.id()));
             TreeMap<Long, LaneState> lane = changes.computeIfAbsent(node.id(), id -> new TreeMap<>());
@@ -65,6 +65,6 @@ final class LaneHistory {
                 lane.put(snapshot.timeMicros(), state);
             }
         }
-        readTo = snapshot.timeMicros() + 1;
+        nextUnreadMicros = snapshot.timeMicros() + 1;
     }
 }

@@ -41,9 +41,9 @@ final class LanePainter {
         graphics.setFill(colour(state));
         double corner = Math.min(5, place.barHeight());
         graphics.fillRoundRect(place.left() + from, top, to - from, place.barHeight(), corner, corner);
-        boolean pale = state.phase() == LaneState.Phase.KILLED || state.phase() == LaneState.Phase.FAILED;
-        if (pale || state.phase() == LaneState.Phase.PAUSED) {
-            hatch(graphics, place, from, to, pale ? Token.DANGER : Token.WARN);
+        boolean isDead = state.phase() == LaneState.Phase.KILLED || state.phase() == LaneState.Phase.FAILED;
+        if (isDead || state.phase() == LaneState.Phase.PAUSED) {
+            hatch(graphics, place, from, to, isDead ? Token.DANGER : Token.WARN);
         }
     }
 
@@ -74,12 +74,13 @@ final class LanePainter {
     void drawMarks(GraphicsContext graphics, Lane lane, TimeWindow window, Place place) {
         List<Mark> marks = lane.marks();
         boolean labelled = place.barHeight() >= LABELLED_FROM_HEIGHT * brush.zoom() * 0.7;
-        double free = end(lane, window, place);
+        double labelsEndX = dataEndX(lane, window, place);
+        // place the newest label first; each label limits the room of the earlier ones
         for (int i = marks.size() - 1; i >= 0 && labelled; i--) {
             if (isFirstOfItsKind(marks, i)) {
                 double x = window.x(marks.get(i).timeMicros(), place.width());
                 double before = i == 0 ? 0 : window.x(marks.get(i - 1).timeMicros(), place.width()) + reach();
-                free = label(graphics, words(marks, i), place, new Gap(before, x, free));
+                labelsEndX = drawLabel(graphics, labelText(marks, i), place, new Gap(before, x, labelsEndX));
             }
         }
         for (Mark mark : marks) {
@@ -92,7 +93,7 @@ final class LanePainter {
     private record Gap(double before, double x, double after) {}
 
     /** The x at which labels must end: the end of the lane's data, where the line of the present is. */
-    private static double end(Lane lane, TimeWindow window, Place place) {
+    private static double dataEndX(Lane lane, TimeWindow window, Place place) {
         return lane.segments().isEmpty()
                 ? place.width()
                 : Math.min(place.width(), window.x(lane.segments().getLast().toMicros(), place.width()));
@@ -109,7 +110,7 @@ final class LanePainter {
     }
 
     /** The label of a mark. Several marks of the same kind and time share one label with a count. */
-    private String words(List<Mark> marks, int index) {
+    private String labelText(List<Mark> marks, int index) {
         Mark mark = marks.get(index);
         long all = marks.stream()
                 .filter(other -> other.kind() == mark.kind() && other.timeMicros() == mark.timeMicros())
@@ -118,7 +119,7 @@ final class LanePainter {
     }
 
     /** Draws a mark's label after or before it, if it fits. Returns the x at which the labels of earlier marks must end. */
-    private double label(GraphicsContext graphics, String text, Place place, Gap gap) {
+    private double drawLabel(GraphicsContext graphics, String text, Place place, Gap gap) {
         double zoom = brush.zoom();
         double width = brush.width(text, Lettering.TINY_BOLD) + 8 * zoom;
         double after = gap.x() + reach() - zoom;

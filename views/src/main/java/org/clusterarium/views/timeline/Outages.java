@@ -32,14 +32,14 @@ final class Outages {
 
     private static List<Phase> find(Kind kind, List<StoryStep> steps, long endMicros) {
         List<Phase> found = new ArrayList<>();
-        StoryStep begun = null;
+        StoryStep firstStep = null;
         for (StoryStep step : steps) {
-            if (begun == null && begins(kind, step)) {
+            if (firstStep == null && begins(kind, step)) {
                 found.add(new Phase(kind, step.timeMicros(), endMicros));
-                begun = step;
-            } else if (begun != null && ends(kind, begun, step)) {
+                firstStep = step;
+            } else if (firstStep != null && ends(kind, firstStep, step)) {
                 found.add(new Phase(kind, found.removeLast().fromMicros(), step.timeMicros()));
-                begun = null;
+                firstStep = null;
             }
         }
         return found;
@@ -54,65 +54,71 @@ final class Outages {
                 };
     }
 
-    private static boolean ends(Kind outage, StoryStep begun, StoryStep step) {
+    private static boolean ends(Kind outage, StoryStep firstStep, StoryStep step) {
         return switch (outage) {
-            case SPLIT ->
-                List.of(begun.subject(), begun.actor())
-                        .contains(
-                                switch (step.kind()) {
-                                    case REPLICA_FOLLOWS, RETURNED_AS_REPLICA -> step.actor();
-                                    case SILENT -> step.subject();
-                                    default -> Optional.empty();
-                                });
+            case SPLIT -> endsSplitBrain(firstStep, step);
             case UNSERVED -> step.kind() == StoryKind.SLOTS_COVERED;
+            // the count is the number of masters that still refuse writes
             default -> step.kind() == StoryKind.ACCEPTS && step.count() == 0;
         };
     }
 
-    /** @param hides whether the outage is drawn over a phase, given the microseconds that they share */
+    /** A split brain ends when one of its two masters becomes a replica or stops answering. */
+    private static boolean endsSplitBrain(StoryStep split, StoryStep step) {
+        return List.of(split.subject(), split.actor())
+                .contains(
+                        switch (step.kind()) {
+                            case REPLICA_FOLLOWS, RETURNED_AS_REPLICA -> step.actor();
+                            case SILENT -> step.subject();
+                            default -> Optional.empty();
+                        });
+    }
+
+    /**
+     * Inserts an outage into the phases. A phase that it hides is cut into up to three parts: before, during and after the outage.
+     *
+     * @param hides whether the outage is drawn over a phase, given the microseconds that they share
+     */
     static List<Phase> cover(List<Phase> phases, Phase outage, BiPredicate<Phase, Long> hides) {
         List<Phase> all = new ArrayList<>();
         for (Phase phase : phases) {
-            boolean isOnTime =
-                    outage.kind() == Kind.UNSERVED && isUnderWay(phase.kind()) && phase.micros() <= MAX_PHASE_MICROS;
+            boolean isNormalFailover =
+                    outage.kind() == Kind.UNSERVED && isFailingOver(phase.kind()) && phase.micros() <= MAX_PHASE_MICROS;
             long from = Math.max(phase.fromMicros(), outage.fromMicros());
             long to = Math.min(phase.toMicros(), outage.toMicros());
-            boolean isFirst = all.isEmpty();
-            if (from >= to || isOnTime || !hides.test(phase, isFirst ? Long.MAX_VALUE : to - from)) {
+            boolean isBeforeIncident = all.isEmpty();
+            if (from >= to || isNormalFailover || !hides.test(phase, isBeforeIncident ? Long.MAX_VALUE : to - from)) {
                 all.add(phase);
                 continue;
             }
             // keep the start of a phase visible, even if the outage covers all of it
-            if (isFirst
-                    || phase.fromMicros() < from
+            boolean alwaysKeepsStart = isBeforeIncident
                     || phase.kind() == Kind.PROMOTED
-                    || isUnderWay(phase.kind()) && outage.kind() == Kind.UNSERVED) {
+                    || isFailingOver(phase.kind()) && outage.kind() == Kind.UNSERVED;
+            if (alwaysKeepsStart || phase.fromMicros() < from) {
                 all.add(new Phase(phase.kind(), phase.fromMicros(), from));
             }
-            boolean goesOn = all.getLast().kind() == outage.kind();
-            all.add(new Phase(outage.kind(), goesOn ? all.removeLast().fromMicros() : from, to));
+            boolean continuesOutage = all.getLast().kind() == outage.kind();
+            all.add(new Phase(outage.kind(), continuesOutage ? all.removeLast().fromMicros() : from, to));
             if (to < phase.toMicros()) {
-                boolean isOver = isFirst
+                boolean isServedAfterwards = isBeforeIncident
                         || phase.kind() == Kind.REPAIRED
                         || phase.kind() == Kind.PROMOTED && outage.kind() == Kind.SPLIT;
-                all.add(new Phase(isOver ? Kind.SERVED : phase.kind(), to, phase.toMicros()));
+                all.add(new Phase(isServedAfterwards ? Kind.SERVED : phase.kind(), to, phase.toMicros()));
             }
         }
         return all;
     }
 
-    private static boolean isUnderWay(Kind phase) {
+    private static boolean isFailingOver(Kind phase) {
         return phase.compareTo(Kind.SUSPECTED) >= 0 && phase.compareTo(Kind.PROMOTED) < 0;
     }
 
     /** Whether an outage is drawn over a phase. A normal election stays visible, as do the phases that already explain why slots are not served. */
     private static boolean hides(Kind outage, Kind phase, long micros) {
         if (outage == Kind.UNSERVED) {
-            return phase == Kind.SERVED
-                    || isUnderWay(phase)
-                    || micros >= POLL_LAG_MICROS
-                            && phase != Kind.STUCK
-                            && (phase == Kind.PROMOTED || !phase.isFailoverPhase());
+            boolean explainsOutage = phase == Kind.STUCK || phase != Kind.PROMOTED && phase.isFailoverPhase();
+            return phase == Kind.SERVED || isFailingOver(phase) || micros >= POLL_LAG_MICROS && !explainsOutage;
         }
         return phase != Kind.WAITING && phase != Kind.ELECTION && phase != Kind.PROMOTION;
     }

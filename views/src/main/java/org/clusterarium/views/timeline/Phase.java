@@ -85,11 +85,12 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         }
         long start = story.get().startMicros();
         List<StoryStep> steps = withoutReplicaFailures(story.get().steps(), timeline);
-        boolean wasHealthy = steps.stream()
-                        .limit(1)
-                        .allMatch(first -> first == story.get().steps().getFirst())
-                && wasHealthy(timeline, start)
-                && !ClientOutages.isAnyBefore(interruptions, start);
+        // if the first step was left out, a replica had failed before the master did
+        boolean keepsFirstStep = steps.stream()
+                .limit(1)
+                .allMatch(first -> first == story.get().steps().getFirst());
+        boolean wasHealthy =
+                keepsFirstStep && wasHealthy(timeline, start) && !ClientOutages.isAnyBefore(interruptions, start);
         Phase whole = new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros);
         return ClientOutages.overlay(of(whole, steps), interruptions);
     }
@@ -129,12 +130,11 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         boolean losesMaster = steps.stream().anyMatch(Phase::isLoss);
         for (StoryStep step : steps) {
             boolean isPromoted = phases.stream().anyMatch(phase -> phase.kind == Kind.PROMOTED);
-            if (losesMaster && isAboutOthers(step) && !(isPromoted && isAboutReplica(step))) {
+            boolean mayBeFormerMaster = isPromoted && isAboutReplica(step);
+            if (losesMaster && isReplicaOrSentinelSdown(step) && !mayBeFormerMaster) {
                 continue;
             }
-            if (isLoss(step)
-                    && phases.stream()
-                            .anyMatch(phase -> phase.kind.compareTo(Kind.PROMOTED) >= 0 && phase.kind != Kind.STUCK)) {
+            if (isLoss(step) && phases.stream().anyMatch(phase -> isRecovery(phase.kind))) {
                 // without injected faults, failures in quick succession form one story; show only the latest
                 phases.clear();
                 phases.add(new Phase(Kind.BEFORE, whole.fromMicros, whole.toMicros));
@@ -142,9 +142,10 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             kind(step).filter(kind -> beginsNewPhase(kind, phases)).ifPresent(kind -> {
                 Phase last = phases.removeLast();
                 // a replica waits from the moment at which its master is declared failed
-                boolean renames = kind == Kind.WAITING && last.kind == Kind.FAILED;
-                long from = renames ? last.fromMicros : Math.clamp(step.timeMicros(), last.fromMicros, last.toMicros);
-                if (!renames) {
+                boolean replacesLast = kind == Kind.WAITING && last.kind == Kind.FAILED;
+                long from =
+                        replacesLast ? last.fromMicros : Math.clamp(step.timeMicros(), last.fromMicros, last.toMicros);
+                if (!replacesLast) {
                     phases.add(new Phase(last.kind, last.fromMicros, from));
                 }
                 phases.add(new Phase(kind, from, last.toMicros));
@@ -153,6 +154,12 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         return Outages.overlay(phases, steps);
     }
 
+    /** Whether a phase ends a failure: a replica was promoted, the fault was repaired, or the node is back. */
+    private static boolean isRecovery(Kind kind) {
+        return kind.compareTo(Kind.PROMOTED) >= 0 && kind != Kind.STUCK;
+    }
+
+    /** Whether a node stops answering, or a Sentinel marks a master as SDOWN. */
     private static boolean isLoss(StoryStep step) {
         return step.kind() == StoryKind.SILENT
                 || step.news()
@@ -162,7 +169,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
     }
 
     /** Whether Sentinels lose or find a replica or another Sentinel. That says nothing about the master. */
-    private static boolean isAboutOthers(StoryStep step) {
+    private static boolean isReplicaOrSentinelSdown(StoryStep step) {
         return step.news()
                 .filter(news -> news.event().endsWith("sdown")
                         && List.of("slave", "sentinel").contains(news.type()))
@@ -177,7 +184,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
     /** Whether a step begins a new phase. Many nodes take the same steps at different times, and only the first one counts. */
     private static boolean beginsNewPhase(Kind kind, List<Phase> phases) {
         if (phases.getLast().kind == Kind.STUCK) {
-            return kind.compareTo(Kind.PROMOTED) >= 0 && kind != Kind.STUCK;
+            return isRecovery(kind);
         }
         return phases.stream().map(Phase::kind).noneMatch(earlier -> switch (kind) {
             case FAULT, SILENT -> earlier.isFailoverPhase();

@@ -32,9 +32,9 @@ final class PhaseBar {
     private final CanvasStack canvas = new CanvasStack(1);
     private List<Phase> phases = List.of(new Phase(Phase.Kind.CALM, 0, 0));
     private PhaseScale scale = PhaseScale.of(phases, phase -> 1, 1);
-    private Optional<Timeline> read = Optional.empty();
-    private OptionalLong start = OptionalLong.empty();
-    private List<Object> drawn = List.of();
+    private Optional<Timeline> phasesTimeline = Optional.empty();
+    private OptionalLong incidentStartMicros = OptionalLong.empty();
+    private List<Object> drawnState = List.of();
 
     PhaseBar(TimelineViewModel viewModel, Messages messages) {
         this.viewModel = viewModel;
@@ -53,7 +53,7 @@ final class PhaseBar {
 
     /** The start time of the incident's whole story; empty without an incident. */
     OptionalLong startMicros() {
-        return start;
+        return incidentStartMicros;
     }
 
     /** Draws only what has changed; called once per frame. */
@@ -72,8 +72,8 @@ final class PhaseBar {
                 scale.edges().stream().map(Math::round).toList(),
                 mark,
                 canvas.palette().revision().get());
-        if (!next.equals(drawn)) {
-            drawn = next;
+        if (!next.equals(drawnState)) {
+            drawnState = next;
             draw(canvas.clearLayer(0), labels, mark);
             canvas.setAccessibleText(messages.get("phases", String.join(", ", labels)));
         }
@@ -89,11 +89,11 @@ final class PhaseBar {
                         .map(Deployment::nowMicros)
                         .orElse(0L));
         boolean isStale = Math.abs(end - phases.getLast().toMicros()) >= readEveryMicros(moment);
-        if (isStale || hasNewEvents(moment, end) || !read.equals(moment.timeline())) {
-            read = moment.timeline();
-            read.ifPresent(timeline -> {
+        if (isStale || hasNewEvents(moment, end) || !phasesTimeline.equals(moment.timeline())) {
+            phasesTimeline = moment.timeline();
+            phasesTimeline.ifPresent(timeline -> {
                 phases = Phase.of(timeline, end);
-                start = phases.size() > 1
+                incidentStartMicros = phases.size() > 1
                         ? OptionalLong.of(FailoverStory.wholeStartMicros(
                                 timeline, phases.get(1).fromMicros()))
                         : OptionalLong.empty();
@@ -106,7 +106,8 @@ final class PhaseBar {
         long known = phases.getLast().toMicros();
         return known < endMicros
                 && moment.snapshot().get().nodes().size() <= MANY_NODES
-                && read.filter(past -> !past.events(known + 1, endMicros + 1).isEmpty())
+                && phasesTimeline
+                        .filter(past -> !past.events(known + 1, endMicros + 1).isEmpty())
                         .isPresent();
     }
 

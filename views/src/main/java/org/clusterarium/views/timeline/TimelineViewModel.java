@@ -43,9 +43,10 @@ public final class TimelineViewModel {
     private IntConsumer onBeyondRange = direction -> {};
     private Supplier<Map<Long, String>> notes = Map::of;
     private Optional<LaneHistory> history = Optional.empty();
-    private LanesKey key = new LanesKey(window, -1, -1);
+    private LanesKey lanesKey = new LanesKey(window, -1, -1);
     private List<Lane> lanes = List.of();
 
+    /** The inputs of the cached lanes. {@code step} is the time in units of {@link #STEP_MICROS}; -1 forces a rebuild. */
     private record LanesKey(TimeWindow window, long revision, long step) {}
 
     public TimelineViewModel(MomentViewModel moment, SelectionViewModel selection) {
@@ -53,7 +54,7 @@ public final class TimelineViewModel {
         this.selection = selection;
         moment.deployment().subscribe(chosen -> {
             history = chosen.map(deployment -> new LaneHistory(deployment.timeline(), moment::shardsAt));
-            key = new LanesKey(window, -1, -1);
+            lanesKey = new LanesKey(window, -1, -1);
             lanes = List.of();
             isPanned = false;
             if (moment.isRecording()) {
@@ -100,13 +101,13 @@ public final class TimelineViewModel {
                     .get()
                     .map(deployment -> Math.floorDiv(deployment.nowMicros(), STEP_MICROS))
                     .orElse(0L);
-            boolean grown = revision != key.revision() && step != key.step();
-            if (grown || !shown.equals(key.window())) {
+            boolean grown = revision != lanesKey.revision() && step != lanesKey.step();
+            if (grown || !shown.equals(lanesKey.window())) {
                 lanes = TimelineLanes.of(
                         past,
                         shown,
                         moment.live().get() ? scrubberMicros() : past.timeline().endMicros());
-                key = new LanesKey(shown, revision, step);
+                lanesKey = new LanesKey(shown, revision, step);
             }
         });
         return lanes;
@@ -280,7 +281,7 @@ public final class TimelineViewModel {
                 Map.Entry<Long, LaneState> before = changes.lowerEntry(change.getKey());
                 long from = before == null
                         ? change.getKey()
-                        : explained(change.getKey(), before.getKey(), change.getValue(), marks);
+                        : exactChangeMicros(change.getKey(), before.getKey(), change.getValue(), marks);
                 exact.put(from, change.getValue());
             }
             List<Lane.Segment> segments = new ArrayList<>();
@@ -294,8 +295,9 @@ public final class TimelineViewModel {
             return segments;
         }
 
-        private static long explained(long shownAt, long previousChange, LaneState state, List<Mark> marks) {
-            // a silence may show only after the timeout of the connection
+        /** The time of the latest event that caused a change, or else the time of the snapshot that first showed it. */
+        private static long exactChangeMicros(long shownAt, long previousChange, LaneState state, List<Mark> marks) {
+            // search further back for a failure, because a snapshot may show it only after the connection has timed out
             long earliest = state.phase() == LaneState.Phase.FAILED
                     ? previousChange
                     : Math.max(previousChange, shownAt - EXPLAINED_WITHIN_MICROS);

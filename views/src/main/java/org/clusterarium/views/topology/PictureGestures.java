@@ -37,10 +37,13 @@ final class PictureGestures {
     private Phase phase = Phase.NONE;
     private double fromX;
     private double fromY;
-    private double lastX;
-    private double lastY;
-    private int anchor;
-    private SlotSet settled = SlotSet.EMPTY;
+    private double lastAlongX;
+    private double lastAlongY;
+
+    /** The fixed end of the range being selected; negative if the press was not on a slot. */
+    private int anchorSlot;
+
+    private SlotSet rangeBeforeTurn = SlotSet.EMPTY;
     private SlotSet previousSelection = SlotSet.EMPTY;
 
     PictureGestures(SelectionViewModel selection, DragViewModel drag) {
@@ -52,13 +55,13 @@ final class PictureGestures {
     void press(LiveScene scene, double x, double y, boolean adds) {
         fromX = x;
         fromY = y;
-        lastX = x;
-        lastY = y;
+        lastAlongX = x;
+        lastAlongY = y;
         phase = Phase.PRESSED;
-        settled = selection.slots().get();
-        anchor = scene.slotAt(x, y);
+        rangeBeforeTurn = selection.slots().get();
+        anchorSlot = scene.slotAt(x, y);
         previousSelection = adds ? selection.slots().get() : SlotSet.EMPTY;
-        if (anchor >= 0) {
+        if (anchorSlot >= 0) {
             scene.bar().ifPresent(bar -> takeHandle(bar, x));
         }
     }
@@ -70,7 +73,7 @@ final class PictureGestures {
             double right = bar.x(range.last() + 1);
             boolean isLeft = Math.abs(left - x) <= HANDLE_REACH;
             if (right - left > 3 * HANDLE_REACH && (isLeft || Math.abs(right - x) <= HANDLE_REACH)) {
-                anchor = isLeft ? range.last() : range.first();
+                anchorSlot = isLeft ? range.last() : range.first();
                 previousSelection = selection.slots().get().minus(SlotSet.of(range));
                 phase = Phase.SELECTS;
             }
@@ -82,14 +85,14 @@ final class PictureGestures {
         boolean isBelowBar =
                 scene.bar().filter(bar -> y <= bar.box().bottom() + BELOW_BAR).isEmpty();
         if (phase == Phase.PRESSED && Math.hypot(x - fromX, y - fromY) >= MIN_DRAG) {
-            if (anchor < 0 || isBelowBar) {
+            if (anchorSlot < 0 || isBelowBar) {
                 carry(pickedUp(scene));
             } else if (Math.abs(x - fromX) >= MIN_ALONG && isAlong(x, y)) {
                 phase = Phase.SELECTS;
             }
         }
         if (phase == Phase.SELECTS) {
-            select(scene.bar().map(bar -> bar.slotAt(x)).orElse(anchor), x, y, isBelowBar);
+            select(scene.bar().map(bar -> bar.slotAt(x)).orElse(anchorSlot), x, y, isBelowBar);
         }
         if (phase == Phase.CARRIES) {
             drag.over(scene.targetAt(x, y));
@@ -97,22 +100,22 @@ final class PictureGestures {
     }
 
     /** Extends the selection. A pointer on its way to a master crosses more of the bar, so the drag carries the range as it was when the pointer turned away. */
-    private void select(int slot, double x, double y, boolean hasLeft) {
-        SlotSet slots =
-                previousSelection.plus(SlotSet.of(new SlotRange(Math.min(anchor, slot), Math.max(anchor, slot))));
-        if (!hasLeft && isAlong(x, y)) {
-            lastX = x;
-            lastY = y;
-            settled = slots;
+    private void select(int slot, double x, double y, boolean hasLeftBar) {
+        SlotSet slots = previousSelection.plus(
+                SlotSet.of(new SlotRange(Math.min(anchorSlot, slot), Math.max(anchorSlot, slot))));
+        if (!hasLeftBar && isAlong(x, y)) {
+            lastAlongX = x;
+            lastAlongY = y;
+            rangeBeforeTurn = slots;
         }
-        selection.slots().set(hasLeft ? settled : slots);
-        if (hasLeft) {
-            carry(Optional.of(new DragContent.Slots(settled)));
+        selection.slots().set(hasLeftBar ? rangeBeforeTurn : slots);
+        if (hasLeftBar) {
+            carry(Optional.of(new DragContent.Slots(rangeBeforeTurn)));
         }
     }
 
     private boolean isAlong(double x, double y) {
-        return Math.abs(y - lastY) <= MAX_SLOPE_ALONG * Math.abs(x - lastX);
+        return Math.abs(y - lastAlongY) <= MAX_SLOPE_ALONG * Math.abs(x - lastAlongX);
     }
 
     /** The button is up again. The window drops the carried slots or node, also outside the picture. */
@@ -134,8 +137,8 @@ final class PictureGestures {
                     if (actor.slots().isEmpty()) {
                         return new DragContent.Node(actor.id());
                     }
-                    boolean takesSelection = anchor >= 0
-                            ? selected.contains(anchor)
+                    boolean takesSelection = anchorSlot >= 0
+                            ? selected.contains(anchorSlot)
                             : !actor.slots().and(selected).isEmpty();
                     return takesSelection ? new DragContent.Slots(selected) : new DragContent.Share(actor.id());
                 });

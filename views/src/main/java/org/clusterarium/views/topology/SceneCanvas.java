@@ -12,7 +12,8 @@ import org.clusterarium.views.scene.Motion;
 import org.clusterarium.views.scene.Sprite;
 import org.jspecify.annotations.Nullable;
 
-/** * Paints scenes on two canvases: one for the figures that stand still, and one for the overlay. JavaFX paints a canvas as a whole, so each is repainted only
+/**
+ * Paints scenes on two canvases: one for the figures that stand still, and one for the overlay. JavaFX paints a canvas as a whole, so each is repainted only
  * when its figures change. Labels and moving things are sprites: small images that are placed one by one.
  */
 final class SceneCanvas {
@@ -52,7 +53,7 @@ final class SceneCanvas {
         if (hasNewPalette || !overlay.equals(motion.overlay())) {
             overlay = motion.overlay();
             GraphicsContext above = canvas.clearLayer(1);
-            // even an empty canvas is blended into every place where a sprite has moved
+            // hide an empty overlay, because JavaFX would still blend it in wherever a sprite has moved
             above.getCanvas().setVisible(!overlay.isEmpty());
             painter.paint(above, overlay);
         }

@@ -54,7 +54,7 @@ public final class TopologyView extends VBox implements FrameView {
     private Optional<DragViewModel> drag = Optional.empty();
     private Optional<LabControl> lab = Optional.empty();
     private Consumer<Optional<String>> onAddNode = host -> {};
-    private Point2D dragged = Point2D.ZERO;
+    private Point2D dragPoint = Point2D.ZERO;
     private LiveScene scene;
     private Motion motion;
 
@@ -147,19 +147,19 @@ public final class TopologyView extends VBox implements FrameView {
         drag = Optional.of(model);
         PictureGestures gestures = new PictureGestures(viewModel.selection(), model);
         canvas.addEventHandler(MouseEvent.MOUSE_PRESSED, event -> {
-            Point2D at = follow(event);
+            Point2D at = trackPointer(event);
             if (event.getButton() == MouseButton.PRIMARY) {
                 gestures.press(scene, at.getX(), at.getY(), event.isShiftDown());
             }
         });
         canvas.setOnMouseReleased(event -> gestures.release());
         canvas.setOnMouseDragged(event -> {
-            Point2D at = follow(event);
+            Point2D at = trackPointer(event);
             gestures.move(scene, at.getX(), at.getY());
             markTarget(model);
         });
         stage.addEventHandler(MouseDragEvent.MOUSE_DRAG_OVER, event -> {
-            Point2D at = follow(event);
+            Point2D at = trackPointer(event);
             model.over(scene.targetAt(at.getX(), at.getY()));
             markTarget(model);
         });
@@ -169,9 +169,9 @@ public final class TopologyView extends VBox implements FrameView {
         });
     }
 
-    private Point2D follow(MouseEvent event) {
-        dragged = new Point2D(pointer.inScene(event.getX()), pointer.inScene(event.getY()));
-        return dragged;
+    private Point2D trackPointer(MouseEvent event) {
+        dragPoint = new Point2D(pointer.inScene(event.getX()), pointer.inScene(event.getY()));
+        return dragPoint;
     }
 
     private void markTarget(DragViewModel model) {
@@ -241,7 +241,7 @@ public final class TopologyView extends VBox implements FrameView {
                 .get()
                 .ifPresent(now -> model.slotsOf(now)
                         .ifPresent(slots -> motion.addDrag(
-                                slots, now.target().filter(any -> now.fits()), dragged.getX(), dragged.getY()))));
+                                slots, now.target().filter(any -> now.fits()), dragPoint.getX(), dragPoint.getY()))));
         painter.show(scene, motion);
         switches.show(
                 scene.switches(),
@@ -249,7 +249,7 @@ public final class TopologyView extends VBox implements FrameView {
                 lab.filter(control -> control.obstacle().isEmpty()).isPresent());
         if (scene != before) {
             header.show(scene);
-            describe();
+            updateDescription();
         }
         if (legend.isVisible()) {
             legend.refresh();
@@ -257,7 +257,7 @@ public final class TopologyView extends VBox implements FrameView {
         frameTimer.record(System.nanoTime() - start);
     }
 
-    private void describe() {
+    private void updateDescription() {
         empty.setVisible(scene.actors().isEmpty());
         String selected = viewModel
                 .selection()

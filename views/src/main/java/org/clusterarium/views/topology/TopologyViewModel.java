@@ -65,10 +65,13 @@ public final class TopologyViewModel {
     private Supplier<Optional<SlotReadings>> heat = Optional::empty;
 
     private Optional<Deployment> watched = Optional.empty();
+
+    /** The masters when the deployment was first seen. They stay in the upper row, even after a failover. */
     private Set<NodeId> firstMasters = Set.of();
+
     private @Nullable CachedScene cachedScene;
     private DeploymentSnapshot shownSnapshot = DeploymentSnapshot.EMPTY;
-    private final NavigableMap<Long, Long> lostCounts = new TreeMap<>();
+    private final NavigableMap<Long, Long> lostWritesByTime = new TreeMap<>();
 
     /** A scene and all that it was made from. */
     private record CachedScene(LiveScene scene, Moment moment, Focus focus, Viewport viewport) {}
@@ -144,7 +147,7 @@ public final class TopologyViewModel {
         if (!watched.equals(moment.deployment().get())) {
             watched = moment.deployment().get();
             firstMasters = Set.of();
-            lostCounts.clear();
+            lostWritesByTime.clear();
             zoomed.set(Focus.ALL_SLOTS);
         }
         Focus focus = new Focus(
@@ -204,17 +207,17 @@ public final class TopologyViewModel {
         long now = moment.timeMicros().get();
         snapshot.probe().lost().stream()
                 .filter(lost -> lost != lostBefore())
-                .forEach(lost -> lostCounts.put(snapshot.timeMicros(), lost));
+                .forEach(lost -> lostWritesByTime.put(snapshot.timeMicros(), lost));
         Moment base =
                 watched.map(shown -> Moment.of(shown, now, moment.shards())).orElse(Moment.NONE);
-        // masters that get their slots one after the other all count as first masters
+        // let the set grow, because masters may get their slots one after the other. A failover must not change it
         if (firstMasters.isEmpty() || base.firstMasters().containsAll(firstMasters) && !hasPromoted(base, before)) {
             firstMasters = base.firstMasters();
         }
         return base.with(firstMasters, findings.get(), nodeTimeout.get(), moves.get());
     }
 
-    /** Outside a cluster, a promoted replica and its former master are both masters for a while. The replica must stay in its place. */
+    /** Whether a known replica outside a cluster has become a master. It must keep its place, although its former master is also a master for a while. */
     private boolean hasPromoted(Moment now, ClusterTopology before) {
         return !before.has(Capability.SLOTS)
                 && now.firstMasters().stream()
@@ -224,7 +227,8 @@ public final class TopologyViewModel {
 
     /** The lost writes by the last count that the picture has shown up to this moment; 0 without one. */
     long lostBefore() {
-        return Optional.ofNullable(lostCounts.floorEntry(moment.timeMicros().get()))
+        return Optional.ofNullable(
+                        lostWritesByTime.floorEntry(moment.timeMicros().get()))
                 .map(Map.Entry::getValue)
                 .orElse(0L);
     }

@@ -63,7 +63,7 @@ public final class ForecastViewModel {
     private final ReadOnlyObjectWrapper<Optional<Progress>> progress = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyStringWrapper problem = new ReadOnlyStringWrapper("");
     private Optional<String> failureReason = Optional.empty();
-    private final Deque<QueuedQuestion> waiting = new ArrayDeque<>();
+    private final Deque<QueuedQuestion> queue = new ArrayDeque<>();
     private int latestRequest;
 
     /** Which timeout decides when a master is replaced. */
@@ -123,7 +123,7 @@ public final class ForecastViewModel {
         this.texts = texts;
         this.windowThread = windowThread;
         writer = new ForecastWriter(texts);
-        moment.deployment().subscribe(another -> forget());
+        moment.deployment().subscribe(another -> reset());
         deploymentTimeout.subscribe((before, now) -> {
             if (timeoutMillis.get() == before.intValue()) {
                 timeoutMillis.set(now.intValue());
@@ -209,7 +209,7 @@ public final class ForecastViewModel {
     }
 
     /** Clears all questions and answers, because another deployment is shown. */
-    private void forget() {
+    private void reset() {
         cancel();
         answers.set(List.of());
         shown.set(Optional.empty());
@@ -236,8 +236,8 @@ public final class ForecastViewModel {
     /** Starts the forecast for the selected failure. */
     public void ask() {
         cancel();
-        question().ifPresent(asked -> waiting.add(new QueuedQuestion(asked, RUNS)));
-        next();
+        question().ifPresent(asked -> queue.add(new QueuedQuestion(asked, RUNS)));
+        runNextQuestion();
     }
 
     /**
@@ -248,24 +248,24 @@ public final class ForecastViewModel {
         cancel();
         question().ifPresent(asked -> {
             if (!asked.lost().isEmpty()) {
-                add(asked);
+                queueForComparison(asked);
                 if (TimeoutKind.of(asked.moment()) != TimeoutKind.NONE) {
-                    add(asked.with(asked.variant().withTimeout(halfTimeout(asked))));
+                    queueForComparison(asked.with(asked.variant().withTimeout(halfTimeout(asked))));
                 }
-                add(asked.with(asked.variant().withMoreReplicas(1)));
+                queueForComparison(asked.with(asked.variant().withMoreReplicas(1)));
                 if (asked.canSpread()) {
-                    add(asked.with(asked.variant().spread()));
+                    queueForComparison(asked.with(asked.variant().spread()));
                 }
             }
             for (HostStatus host : asked.moment().hosts()) {
                 List<String> alone = List.of(host.host().name());
                 if (!host.nodes().isEmpty() && !alone.equals(asked.lost())) {
-                    add(asked.losing(alone));
+                    queueForComparison(asked.losing(alone));
                 }
             }
-            waiting.add(new QueuedQuestion(asked.restarting(maintenance(asked)), RUNS_OF_RESTARTS));
+            queue.add(new QueuedQuestion(asked.restarting(maintenance(asked)), RUNS_OF_RESTARTS));
         });
-        next();
+        runNextQuestion();
     }
 
     /** The staged plan, if it is one for maintenance: it names nodes by their ids, which only copies of clusters keep. */
@@ -275,8 +275,8 @@ public final class ForecastViewModel {
                         && asked.moment().topology().has(Capability.SLOTS));
     }
 
-    private void add(WhatIfQuestion question) {
-        waiting.add(new QueuedQuestion(question, RUNS_TO_COMPARE));
+    private void queueForComparison(WhatIfQuestion question) {
+        queue.add(new QueuedQuestion(question, RUNS_TO_COMPARE));
     }
 
     private long halfTimeout(WhatIfQuestion question) {
@@ -286,8 +286,8 @@ public final class ForecastViewModel {
         return Math.max(MIN_TIMEOUT_MILLIS, now / 2);
     }
 
-    private void next() {
-        QueuedQuestion asked = waiting.poll();
+    private void runNextQuestion() {
+        QueuedQuestion asked = queue.poll();
         Optional<Simulations> simulations = port.getValue();
         if (asked == null || simulations.isEmpty()) {
             progress.set(Optional.empty());
@@ -295,7 +295,7 @@ public final class ForecastViewModel {
         }
         setFailure(Optional.empty());
         int request = ++latestRequest;
-        progress.set(Optional.of(new Progress(0, asked.runs(), waiting.size())));
+        progress.set(Optional.of(new Progress(0, asked.runs(), queue.size())));
         simulations
                 .get()
                 .forecast(
@@ -313,14 +313,13 @@ public final class ForecastViewModel {
                         } else {
                             setFailure(Optional.of(Failures.message(failure)));
                         }
-                        next();
+                        runNextQuestion();
                     }
                 }));
     }
 
     private void showPartial(QueuedQuestion asked, Forecast partialForecast) {
-        progress.set(
-                Optional.of(new Progress(partialForecast.runs().size(), partialForecast.wanted(), waiting.size())));
+        progress.set(Optional.of(new Progress(partialForecast.runs().size(), partialForecast.wanted(), queue.size())));
         shown.set(Optional.of(answer(asked.question(), partialForecast)));
     }
 
@@ -359,7 +358,7 @@ public final class ForecastViewModel {
 
     /** Cancels the simulation; the results so far are kept. */
     public void cancel() {
-        waiting.clear();
+        queue.clear();
         latestRequest++;
         progress.set(Optional.empty());
         port.getValue().ifPresent(Simulations::cancel);
@@ -387,7 +386,7 @@ public final class ForecastViewModel {
     List<String> details(Answer answer) {
         DeploymentSnapshot shown = answer.question().moment();
         NodeNames names = NodeNames.of(shown);
-        // hosts of a lab that share an IP address get other ones in the simulation. Their ports stay, and are unique
+        // match lab nodes by port, which is unique: the simulation gives new IP addresses to hosts that share one
         boolean isByPort =
                 shown.hosts().stream().anyMatch(host -> host.listeners().isPresent());
         return writer.details(

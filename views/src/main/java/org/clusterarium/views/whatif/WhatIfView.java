@@ -32,13 +32,13 @@ public final class WhatIfView extends VBox {
     private final VBox hosts = Parts.column("whatif-hosts");
     private final VBox forecast = Parts.column("whatif-forecast");
     private final CheckBox coverage = new CheckBox("cluster-require-full-coverage");
-    private final Label knowledge = Parts.paragraph("", "muted", "small");
+    private final Label coverageSourceNote = Parts.paragraph("", "muted", "small");
     private final Map<String, ToggleButton> hostToggles = new TreeMap<>();
     private final Map<NodeId, ToggleButton> nodeToggles = new TreeMap<>();
     private final Map<String, DamageLabel> hostMarks = new TreeMap<>();
     private final Subscription updates;
     private final ForecastView duration;
-    private List<String> shape = List.of();
+    private List<String> builtRows = List.of();
 
     /** @param durations the model that forecasts how long the outage would last */
     public WhatIfView(WhatIfViewModel viewModel, ForecastViewModel durations, Messages texts) {
@@ -60,14 +60,14 @@ public final class WhatIfView extends VBox {
         coverage.setOnAction(event -> viewModel.chooseFullCoverage(coverage.isSelected()));
         duration = new ForecastView(durations, Messages.of(ForecastView.class, "Forecast", texts.locale()));
         TabStops.join(hosts);
-        getChildren().setAll(head, hosts, answers, duration, forecast, coverage, knowledge);
+        getChildren().setAll(head, hosts, answers, duration, forecast, coverage, coverageSourceNote);
         updates = Subscription.combine(
                 viewModel.choices().subscribe(this::showHosts),
                 viewModel.outlook().subscribe(this::showForecast),
-                viewModel.coverageSource().subscribe(this::showKnowledge),
+                viewModel.coverageSource().subscribe(this::showCoverageSource),
                 viewModel.hasSlots().subscribe(offered -> {
                     Parts.show(coverage, offered);
-                    Parts.show(knowledge, offered);
+                    Parts.show(coverageSourceNote, offered);
                 }));
     }
 
@@ -91,8 +91,8 @@ public final class WhatIfView extends VBox {
                 .map(host ->
                         host.name() + host.nodes().stream().map(NodeChoice::id).toList())
                 .toList();
-        if (!wanted.equals(shape)) {
-            shape = wanted;
+        if (!wanted.equals(builtRows)) {
+            builtRows = wanted;
             rebuild(choices);
         }
         for (HostChoice host : choices) {
@@ -181,8 +181,8 @@ public final class WhatIfView extends VBox {
         return row;
     }
 
-    private void showKnowledge(WhatIfViewModel.CoverageSource how) {
+    private void showCoverageSource(WhatIfViewModel.CoverageSource how) {
         coverage.setSelected(viewModel.requiresFullCoverage());
-        knowledge.setText(texts.get("coverage." + how.name()));
+        coverageSourceNote.setText(texts.get("coverage." + how.name()));
     }
 }

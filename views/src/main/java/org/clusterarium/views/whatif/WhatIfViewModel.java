@@ -53,9 +53,9 @@ public final class WhatIfViewModel {
 
     private final MomentViewModel moment;
     private Messages texts;
-    private final LatestRequest question;
-    private final Set<String> hosts = new TreeSet<>();
-    private final Set<NodeId> nodes = new TreeSet<>();
+    private final LatestRequest configurationRequest;
+    private final Set<String> chosenHosts = new TreeSet<>();
+    private final Set<NodeId> chosenNodes = new TreeSet<>();
     private final BooleanProperty showsHostDamage = new SimpleBooleanProperty(true);
     private boolean fullCoverage = true;
     private final ReadOnlyObjectWrapper<CoverageSource> coverageSource =
@@ -65,16 +65,16 @@ public final class WhatIfViewModel {
     private final ReadOnlyIntegerWrapper timeoutMillis = new ReadOnlyIntegerWrapper(DEFAULT_TIMEOUT_MILLIS);
     private final ReadOnlyBooleanWrapper hasSlots = new ReadOnlyBooleanWrapper(true);
     private DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
-    private long restMicros;
-    private boolean asked;
+    private long untilNextForecastMicros;
+    private boolean hasRequestedConfiguration;
 
     /** @param windowThread runs a task later on the thread of the window */
     public WhatIfViewModel(MomentViewModel moment, Messages texts, Executor windowThread) {
         this.moment = moment;
-        question = new LatestRequest(windowThread);
+        configurationRequest = new LatestRequest(windowThread);
         this.texts = texts;
         moment.deployment().subscribe(deployment -> {
-            forget();
+            reset();
             showsHostDamage.set(deployment.flatMap(Deployment::lab).isEmpty());
         });
     }
@@ -121,9 +121,9 @@ public final class WhatIfViewModel {
 
     /** What dies in the forecast: hosts by name, nodes by {@code host:port}. */
     public List<String> lost() {
-        List<String> lost = new ArrayList<>(hosts);
+        List<String> lost = new ArrayList<>(chosenHosts);
         snapshot.topology().nodes().stream()
-                .filter(node -> nodes.contains(node.id()))
+                .filter(node -> chosenNodes.contains(node.id()))
                 .forEach(node -> lost.add(node.address().hostAndPort()));
         return lost;
     }
@@ -137,44 +137,45 @@ public final class WhatIfViewModel {
 
     /** Lets a host die in the forecast, or live again. */
     public void toggleHost(String name) {
-        if (!hosts.remove(name)) {
-            hosts.add(name);
+        if (!chosenHosts.remove(name)) {
+            chosenHosts.add(name);
         }
         compute();
     }
 
     /** Lets a node die in the forecast, or live again. */
     public void toggleNode(NodeId id) {
-        if (!nodes.remove(id)) {
-            nodes.add(id);
+        if (!chosenNodes.remove(id)) {
+            chosenNodes.add(id);
         }
         compute();
     }
 
     /** Deselects all hosts and nodes. */
     public void clear() {
-        hosts.clear();
-        nodes.clear();
+        chosenHosts.clear();
+        chosenNodes.clear();
         compute();
     }
 
     /** Called once per frame while the page is shown, with the wall time since the last call. */
     public void pulse(long elapsedWallMicros) {
-        restMicros = Math.max(0, restMicros - elapsedWallMicros);
-        if (!asked) {
-            asked = true;
-            moment.inspection().ifPresent(port -> question.await(port.survey(Set.of()), this::readConfiguration));
+        untilNextForecastMicros = Math.max(0, untilNextForecastMicros - elapsedWallMicros);
+        if (!hasRequestedConfiguration) {
+            hasRequestedConfiguration = true;
+            moment.inspection()
+                    .ifPresent(port -> configurationRequest.await(port.survey(Set.of()), this::readConfiguration));
         }
-        if (restMicros == 0 && moment.snapshot().get() != snapshot) {
+        if (untilNextForecastMicros == 0 && moment.snapshot().get() != snapshot) {
             compute();
         }
     }
 
-    private void forget() {
-        question.cancel();
-        asked = false;
-        hosts.clear();
-        nodes.clear();
+    private void reset() {
+        configurationRequest.cancel();
+        hasRequestedConfiguration = false;
+        chosenHosts.clear();
+        chosenNodes.clear();
         fullCoverage = true;
         timeoutMillis.set((int) moment.deployment()
                 .get()
@@ -183,7 +184,7 @@ public final class WhatIfViewModel {
                 .orElse(OptionalLong.empty())
                 .orElse(DEFAULT_TIMEOUT_MILLIS));
         coverageSource.set(CoverageSource.ASSUMED);
-        restMicros = 0;
+        untilNextForecastMicros = 0;
         compute();
     }
 
@@ -207,7 +208,7 @@ public final class WhatIfViewModel {
     }
 
     private void compute() {
-        restMicros = MIN_INTERVAL_MICROS;
+        untilNextForecastMicros = MIN_INTERVAL_MICROS;
         snapshot = moment.snapshot().get();
         hasSlots.set(snapshot.topology().has(Capability.SLOTS));
         snapshot.sentinels().masterNames().stream()
@@ -218,14 +219,14 @@ public final class WhatIfViewModel {
         Map<NodeId, ClusterNode> members = snapshot.topology().byId();
         Set<NodeId> dead = dead();
         Set<NodeId> dying = new TreeSet<>(dead);
-        dying.addAll(nodes);
+        dying.addAll(chosenNodes);
         OutageForecaster forecaster = hasSlots.get()
                 ? new ClusterOutlook(snapshot, fullCoverage, texts)
                 : new ReplicationOutlook(snapshot, texts);
         List<HostChoice> made = new ArrayList<>();
         for (HostStatus host : snapshot.hosts()) {
             String name = host.host().name();
-            if (hosts.contains(name)) {
+            if (chosenHosts.contains(name)) {
                 dying.addAll(host.nodes());
             }
             Set<NodeId> alone = new TreeSet<>(dead);
@@ -234,18 +235,24 @@ public final class WhatIfViewModel {
                     .filter(members::containsKey)
                     .map(id -> choice(id, members, dead))
                     .toList();
-            made.add(new HostChoice(name, forecaster.damage(alone, Set.of(name)), hosts.contains(name), on));
+            made.add(new HostChoice(name, forecaster.damage(alone, Set.of(name)), chosenHosts.contains(name), on));
         }
         choices.set(made);
-        boolean isAnyChosen = !hosts.isEmpty() || !nodes.isEmpty();
+        boolean isAnyChosen = !chosenHosts.isEmpty() || !chosenNodes.isEmpty();
         outlook.set(
-                isAnyChosen && !members.isEmpty() ? Optional.of(forecaster.predict(dying, hosts)) : Optional.empty());
+                isAnyChosen && !members.isEmpty()
+                        ? Optional.of(forecaster.predict(dying, chosenHosts))
+                        : Optional.empty());
     }
 
     private NodeChoice choice(NodeId id, Map<NodeId, ClusterNode> members, Set<NodeId> dead) {
         ClusterNode node = java.util.Objects.requireNonNull(members.get(id));
         return new NodeChoice(
-                id, Integer.toString(node.address().port()), node.isMaster(), nodes.contains(id), dead.contains(id));
+                id,
+                Integer.toString(node.address().port()),
+                node.isMaster(),
+                chosenNodes.contains(id),
+                dead.contains(id));
     }
 
     /** The nodes that are already dead, including killed processes that the other nodes have not noticed yet. */

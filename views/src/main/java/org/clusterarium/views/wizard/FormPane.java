@@ -177,7 +177,7 @@ public final class FormPane extends VBox {
         conditions.getLast().subscribe(holds -> Parts.show(part, holds));
     }
 
-    /** Adds a column of check boxes. {@code ids} supplies the suffix of each box's id, and {@code looks} its graphic. */
+    /** Adds a column of check boxes. {@code ids} supplies the suffix of each box's id, and {@code graphics} its graphic. */
     public <T> VBox ticks(String name, MultiChoice<T> ticks, Function<T, String> ids, Function<T, Node> graphics) {
         VBox rows = Parts.column("wizard-choice");
         ticks.options()

@@ -35,7 +35,7 @@ import org.clusterarium.views.words.Messages;
  * Enter goes to the next page or stages the plan. The focus stays inside while it is open.
  */
 public final class WizardView extends StackPane {
-    private static final Duration TIMEOUT = Duration.millis(300);
+    private static final Duration SPINNER_DELAY = Duration.millis(300);
     private static final double NARROW_EM = 66;
     /** Size of the title, as the style sheet has it. */
     private static final double TITLE_EM = 1.3;
@@ -57,10 +57,10 @@ public final class WizardView extends StackPane {
     private final Label failure = new Label();
     private final Button back;
     private final Button next;
-    private final PauseTransition timeout = new PauseTransition(TIMEOUT);
+    private final PauseTransition spinnerDelay = new PauseTransition(SPINNER_DELAY);
     private final List<Subscription> subscriptions = new ArrayList<>();
     private Optional<FormPane> form = Optional.empty();
-    private Optional<Node> interrupted = Optional.empty();
+    private Optional<Node> focusToRestore = Optional.empty();
     private boolean narrow;
 
     /** @param forms makes the form of a page of a request */
@@ -83,7 +83,7 @@ public final class WizardView extends StackPane {
         fill();
         Dialogs.onEscape(this, viewModel::cancel);
         addEventFilter(KeyEvent.KEY_PRESSED, this::onEnter);
-        timeout.setOnFinished(event -> Parts.show(loading, true));
+        spinnerDelay.setOnFinished(event -> Parts.show(loading, true));
         subscribe();
     }
 
@@ -109,14 +109,14 @@ public final class WizardView extends StackPane {
         subscriptions.add(viewModel.currentPreview().subscribe(this::show));
         subscriptions.add(viewModel.page().subscribe(page -> showPage()));
         subscriptions.add(viewModel.failure().subscribe(failure::setText));
-        subscriptions.add(viewModel.busy().subscribe(busy -> enable()));
+        subscriptions.add(viewModel.busy().subscribe(busy -> updateButtons()));
         subscriptions.add(widthProperty().subscribe(width -> arrange()));
         subscriptions.add(title.fontProperty().subscribe(font -> arrange()));
         subscriptions.add(sceneProperty().subscribe(this::watchFocus));
     }
 
     public void dispose() {
-        timeout.stop();
+        spinnerDelay.stop();
         subscriptions.forEach(Subscription::unsubscribe);
     }
 
@@ -164,7 +164,7 @@ public final class WizardView extends StackPane {
 
     private void showSurveyState() {
         WizardViewModel.SurveyState surveyState = viewModel.surveyState().get();
-        timeout.stop();
+        spinnerDelay.stop();
         Parts.show(loading, false);
         Parts.show(failed, surveyState == WizardViewModel.SurveyState.FAILED);
         boolean first = form.isEmpty();
@@ -172,22 +172,22 @@ public final class WizardView extends StackPane {
                 && !(first && surveyState == WizardViewModel.SurveyState.LOADING));
         disableContent(surveyState == WizardViewModel.SurveyState.LOADING);
         if (surveyState == WizardViewModel.SurveyState.LOADING) {
-            timeout.playFromStart();
+            spinnerDelay.playFromStart();
         } else if (surveyState == WizardViewModel.SurveyState.READY && first) {
             showPage();
         }
-        enable();
+        updateButtons();
     }
 
-    /** A field that is disabled loses the focus. It gets it back afterwards: otherwise Enter would press Cancel. */
+    /** Disables or enables the form. A disabled field loses the focus, so this restores it afterwards; otherwise Enter would press Cancel. */
     private void disableContent(boolean isDisabled) {
         Node owner = getScene() == null ? null : getScene().getFocusOwner();
         content.setDisable(isDisabled);
         if (!isDisabled) {
-            interrupted.ifPresent(Node::requestFocus);
-            interrupted = Optional.empty();
+            focusToRestore.ifPresent(Node::requestFocus);
+            focusToRestore = Optional.empty();
         } else if (TabStops.isWithin(content, owner)) {
-            interrupted = Optional.ofNullable(owner);
+            focusToRestore = Optional.ofNullable(owner);
         }
     }
 
@@ -207,7 +207,7 @@ public final class WizardView extends StackPane {
                 focus(made);
                 show(viewModel.currentPreview().get());
             }
-            enable();
+            updateButtons();
         });
     }
 
@@ -223,10 +223,10 @@ public final class WizardView extends StackPane {
                     case WizardDraft.Problem ignored -> texts.get("noPlan");
                     case WizardDraft.Planned ignored -> "";
                 });
-        enable();
+        updateButtons();
     }
 
-    private void enable() {
+    private void updateButtons() {
         boolean last = viewModel
                 .request()
                 .get()

@@ -59,10 +59,10 @@ public final class WizardViewModel {
     private final BiConsumer<Plan, ClusterSurvey> staging;
     private final Locale language;
     private final Messages texts;
-    private final Map<String, String> memory = new TreeMap<>();
+    private final Map<String, String> rememberedChoices = new TreeMap<>();
     private final ReadOnlyObjectWrapper<Optional<WizardRequest>> request =
             new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final ReadOnlyObjectWrapper<SurveyState> refresh = new ReadOnlyObjectWrapper<>(SurveyState.LOADING);
+    private final ReadOnlyObjectWrapper<SurveyState> surveyState = new ReadOnlyObjectWrapper<>(SurveyState.LOADING);
     private final ReadOnlyObjectWrapper<String> failure = new ReadOnlyObjectWrapper<>("");
     private final ReadOnlyObjectWrapper<Preview> currentPreview;
     private final ReadOnlyIntegerWrapper page = new ReadOnlyIntegerWrapper();
@@ -70,11 +70,11 @@ public final class WizardViewModel {
     private final Subscription deployments;
     private Set<Measure> surveyedMeasures = Set.of();
     private Subscription changes = Subscription.EMPTY;
-    private final SurveyTracker awaited;
+    private final SurveyTracker surveyTracker;
     private final LatestRequest clusterRequests;
     private final LatestRequest drafts;
-    private boolean drafted = true;
-    private boolean finishWanted;
+    private boolean isPreviewCurrent = true;
+    private boolean finishAfterPlanning;
 
     /**
      * @param windowThread runs a task later on the window's thread
@@ -90,13 +90,13 @@ public final class WizardViewModel {
         this.moment = moment;
         clusterRequests = new LatestRequest(windowThread);
         drafts = new LatestRequest(windowThread);
-        awaited = new SurveyTracker(windowThread);
+        surveyTracker = new SurveyTracker(windowThread);
         this.windowThread = windowThread;
         this.planning = planning;
         this.staging = staging;
         this.language = language;
         texts = Messages.of(WizardViewModel.class, "Wizard", language);
-        currentPreview = new ReadOnlyObjectWrapper<>(missing());
+        currentPreview = new ReadOnlyObjectWrapper<>(emptyPreview());
         deployments = moment.deployment().subscribe((before, after) -> cancel());
     }
 
@@ -111,10 +111,10 @@ public final class WizardViewModel {
         if (moment.operations().isEmpty()) {
             return;
         }
-        wanted.recallFrom(memory);
+        wanted.recallFrom(rememberedChoices);
         surveyedMeasures = Set.of();
         page.set(0);
-        currentPreview.set(missing());
+        currentPreview.set(emptyPreview());
         request.set(Optional.of(wanted));
         changes = wanted.revision().subscribe((before, after) -> onChoice());
         refresh();
@@ -122,7 +122,7 @@ public final class WizardViewModel {
 
     /** The progress of the cluster survey. */
     public ReadOnlyObjectProperty<SurveyProgress.Counts> counts() {
-        return awaited.counts();
+        return surveyTracker.counts();
     }
 
     /** Surveys the cluster, for the first time or again. */
@@ -134,21 +134,21 @@ public final class WizardViewModel {
         }
         EnumSet<Measure> wanted = EnumSet.of(Measure.SLOTS);
         wanted.addAll(current.measures());
-        refresh.set(SurveyState.LOADING);
+        surveyState.set(SurveyState.LOADING);
         clusterRequests.await(
-                inspection.survey(wanted, awaited.begin()),
+                inspection.survey(wanted, surveyTracker.begin()),
                 survey -> {
                     surveyedMeasures = wanted;
                     show(current, survey, inspection);
                 },
                 error -> {
                     failure.set(reason(error));
-                    refresh.set(SurveyState.FAILED);
+                    surveyState.set(SurveyState.FAILED);
                 });
     }
 
     private void show(WizardRequest current, ClusterSurvey survey, Inspection inspection) {
-        refresh.set(SurveyState.READY);
+        surveyState.set(SurveyState.READY);
         current.surveyed(new WizardSubject(
                 survey,
                 NodeNames.of(moment.snapshot().get()),
@@ -165,14 +165,14 @@ public final class WizardViewModel {
             return;
         }
         if (!surveyedMeasures.containsAll(current.measures())) {
-            if (refresh.get() == SurveyState.READY) {
+            if (surveyState.get() == SurveyState.READY) {
                 refresh();
             }
             return;
         }
         WizardSubject subject = current.subject().get();
-        drafted = false;
-        finishWanted = false;
+        isPreviewCurrent = false;
+        finishAfterPlanning = false;
         Supplier<WizardDraft> drafting = current.drafting(subject);
         String errorField = current.errorField();
         MoveRates rates = moment.moveRates();
@@ -185,9 +185,9 @@ public final class WizardViewModel {
     }
 
     private void show(Preview result) {
-        drafted = true;
+        isPreviewCurrent = true;
         currentPreview.set(result);
-        if (finishWanted) {
+        if (finishAfterPlanning) {
             request.get().ifPresent(this::finish);
         }
     }
@@ -218,7 +218,7 @@ public final class WizardViewModel {
         }
     }
 
-    private Preview missing() {
+    private Preview emptyPreview() {
         return new Preview(new WizardDraft.Missing(texts.get("hint")), Optional.empty());
     }
 
@@ -230,10 +230,10 @@ public final class WizardViewModel {
     private void close(boolean isStaged) {
         request.get().ifPresent(current -> current.closed(isStaged));
         clusterRequests.cancel();
-        awaited.cancel();
+        surveyTracker.cancel();
         drafts.cancel();
-        drafted = true;
-        finishWanted = false;
+        isPreviewCurrent = true;
+        finishAfterPlanning = false;
         changes.unsubscribe();
         changes = Subscription.EMPTY;
         busy.set(false);
@@ -249,7 +249,7 @@ public final class WizardViewModel {
     /** Goes to the next page once the current one has passed its checks. On the last page it stages the plan. */
     public void next() {
         WizardRequest current = request.get().orElse(null);
-        if (current == null || busy.get() || refresh.get() != SurveyState.READY) {
+        if (current == null || busy.get() || surveyState.get() != SurveyState.READY) {
             return;
         }
         if (page.get() == current.pages() - 1) {
@@ -279,10 +279,12 @@ public final class WizardViewModel {
 
     /** Stages the plan. If the latest choice is still being planned, staging happens as soon as that is done. */
     private void finish(WizardRequest current) {
-        finishWanted = !drafted;
+        finishAfterPlanning = !isPreviewCurrent;
         Optional<WizardSubject> subject = current.subject();
-        if (drafted && subject.isPresent() && currentPreview.get().draft() instanceof WizardDraft.Planned(Plan plan)) {
-            current.saveTo(memory);
+        if (isPreviewCurrent
+                && subject.isPresent()
+                && currentPreview.get().draft() instanceof WizardDraft.Planned(Plan plan)) {
+            current.saveTo(rememberedChoices);
             close(true);
             staging.accept(plan, subject.get().survey());
         }
@@ -305,7 +307,7 @@ public final class WizardViewModel {
     }
 
     public ReadOnlyObjectProperty<SurveyState> surveyState() {
-        return refresh.getReadOnlyProperty();
+        return surveyState.getReadOnlyProperty();
     }
 
     /** Why the cluster survey failed. */

@@ -298,7 +298,7 @@ public final class FindingWords {
                         node(f.replica()),
                         node(f.master()),
                         quantities.count(f.copies()),
-                        f.bufferBytes() > 0 ? 2 : f.overflows() > 0 ? 1 : 0,
+                        overflowChoice(f),
                         quantities.bytes(f.bufferBytes()));
             case ReplicationFinding.ReplicaDropsWrites f ->
                 of(node(f.replica()), node(f.master()), quantities.bytes(f.limitBytes()));
@@ -320,6 +320,11 @@ public final class FindingWords {
                 of(node(f.replica()), quantities.bytes(f.bytes()), node(f.master()));
             default -> ofFields(finding);
         };
+    }
+
+    /** Selects the end of the message: 2 names the limit of the output buffer, 1 says that it overflowed, and 0 adds nothing. */
+    private static int overflowChoice(ReplicationFinding.CopyRepeats finding) {
+        return finding.bufferBytes() > 0 ? 2 : finding.overflows() > 0 ? 1 : 0;
     }
 
     private Object[] ofPlacement(PlacementFinding finding) {

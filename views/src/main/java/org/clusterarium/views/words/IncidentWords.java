@@ -71,11 +71,11 @@ public final class IncidentWords {
                 .findFirst();
         Stream<IncidentFact> first = incident.facts().stream()
                 .filter(fact -> !(fact instanceof IncidentFact.KeysLost))
-                // an outage matters more than the risk before it, and of the user's changes only the last one before it
+                // skip the facts from before the outage, and keep only the user's last change before it
                 .filter(fact -> fact instanceof IncidentFact.OwnChange
                         ? change.equals(Optional.of(fact))
                         : fact.timeMicros() >= from)
-                // the slots of the failed master refuse writes for longer
+                // skip "cluster down" if refused writes are reported, because those last longer
                 .filter(fact -> !(refusals > 0 && fact instanceof IncidentFact.ClusterDown))
                 .limit(sentences + change.stream().count());
         return Stream.concat(first, incident.facts().stream().filter(IncidentFact.KeysLost.class::isInstance))

@@ -182,7 +182,7 @@ public final class CheckCommand extends ServerCommand {
             session.answers().forEach(answer -> answer.id().ifPresent(id -> byId.put(id, answer)));
         }
 
-        /** A master of a managed service has replicas that are not in the topology, because only it reaches them. */
+        /** Counts the replicas. Outside a cluster, this includes those that only the master reports, as in a managed service. */
         private int replicaCount(ClusterNode master) {
             NodeObservation answer = topology.has(Capability.BUS) ? null : byId.get(master.id());
             return Math.max(

@@ -82,9 +82,10 @@ public final class FixCommand extends OperationCommand.Throttled {
     protected Session open(ConnectionRequest request) throws IOException {
         Session session = connect(request, true);
         // accept single nodes outside the cluster: they may have lost their nodes.conf, and the repair adds them again
-        if (!session.strangers().stream()
+        boolean areAllStrangersAlone = session.strangers().stream()
                 .allMatch(stranger -> stranger.shape().has(Capability.BUS)
-                        && stranger.view().nodes().size() == 1)) {
+                        && stranger.view().nodes().size() == 1);
+        if (!areAllStrangersAlone) {
             session.requireOneCluster();
         }
         return session;
@@ -113,7 +114,7 @@ public final class FixCommand extends OperationCommand.Throttled {
                     + FixHints.of(left.what()).map(hint -> " (" + hint + ")").orElse(""));
         }
         List<NodeObservation> strangers = cluster.session().strangers();
-        // the keys of a node outside the cluster can be compared only with masters that serve their slots
+        // leave outside nodes for a second run: their keys can be compared only with masters that serve their slots
         if (!plan.plan().isEmpty() && cluster.session().views().stream().anyMatch(NodeView::isLoneOwner)) {
             notes.add(
                     "A master that has lost its nodes.conf knows no other node. Name every such master: others would get its slots, but not its keys");

@@ -68,7 +68,7 @@ public final class SetTimeoutCommand extends ServerCommand {
         List<NodeAddress> nodes = requireAll(session);
         Map<NodeAddress, String> before = new LinkedHashMap<>();
         nodes.forEach(node -> before.put(node, timeoutOf(session, node)));
-        // a command that is stopped in the middle finishes first, which takes a moment
+        // delay Ctrl-C until all nodes are changed, which takes only a moment
         try (SafeStop ignored = new SafeStop(() -> {}, INTERRUPTED)) {
             change(session, before, millis);
             List<NodeAddress> unsaved = nodes.stream()
@@ -104,7 +104,7 @@ public final class SetTimeoutCommand extends ServerCommand {
         Map<NodeAddress, String> changed = new LinkedHashMap<>();
         before.forEach((node, old) -> {
             NodeReply reply = session.ask(node, "CONFIG", "SET", NAME, Long.toString(millis));
-            // a node that did not reply may still have applied the change
+            // include this node in a rollback even if it did not reply: it may still have applied the change
             changed.put(node, old);
             if (!reply.equals(OK)) {
                 throw rollBack(session, node, reply, changed);

@@ -42,9 +42,8 @@ import picocli.CommandLine.Parameters;
             "  clusterarium migrate new:7000 old:6379 --resume --switch --redirect ./use-old.sh",
             "  clusterarium migrate old:6379 new:7000 --finish"
         })
-@SuppressWarnings("UnusedVariable")
-public // the options for risks are looked up by name
-final class MigrateCommand extends ServerCommand {
+@SuppressWarnings("UnusedVariable") // the options for risks are looked up by name
+public final class MigrateCommand extends ServerCommand {
     /** The option that accepts each risk. */
     static final Map<Kind, String> OPTIONS = Map.of(
             Kind.TARGET_NOT_EMPTY,
@@ -181,24 +180,27 @@ final class MigrateCommand extends ServerCommand {
             throw usageError("--redirect and --keep-following need --switch.");
         }
         List<String> names = confirmations.isEmpty() ? List.of("") : confirmations;
-        ConnectionRequest.OtherServer own = login.at(Optional.empty(), this);
+        ConnectionRequest.OtherServer sourceLogin = login.at(Optional.empty(), this);
         MigrateJob job = new MigrateJob(this);
         if (target.isEmpty()) {
             return job.reopen(side(environment, requestFor(source), source, sourceMaster, names.getFirst()));
         }
         ConnectionRequest to = requestFor(target);
-        ConnectionRequest given = requestFor(source);
-        boolean hasOwnLogin =
-                !own.user().isEmpty() || own.passwordFile().isPresent() || own.ask() || environment.hasOtherPassword();
-        boolean sharesLogin = !hasOwnLogin && given.saved().isEmpty() && needsLogin(given);
-        ConnectionRequest from = sharesLogin || !hasOwnLogin && given.saved().isPresent()
-                ? given
-                : given.as(own.user(), own.passwordFile(), own.ask());
-        Side first =
-                side(sharesLogin ? environment : environment.forSource(), from, source, sourceMaster, names.getFirst());
-        Side second;
+        ConnectionRequest namedSource = requestFor(source);
+        boolean hasOwnLogin = !sourceLogin.user().isEmpty()
+                || sourceLogin.passwordFile().isPresent()
+                || sourceLogin.ask()
+                || environment.hasOtherPassword();
+        boolean usesTargetLogin = !hasOwnLogin && namedSource.saved().isEmpty() && needsLogin(namedSource);
+        ConnectionRequest from =
+                usesTargetLogin || !hasOwnLogin && namedSource.saved().isPresent()
+                        ? namedSource
+                        : namedSource.as(sourceLogin.user(), sourceLogin.passwordFile(), sourceLogin.ask());
+        Side sourceSide = side(
+                usesTargetLogin ? environment : environment.forSource(), from, source, sourceMaster, names.getFirst());
+        Side targetSide;
         try {
-            second = side(environment, to, target, targetMaster, names.getLast());
+            targetSide = side(environment, to, target, targetMaster, names.getLast());
         } catch (IOException | RuntimeException e) {
             if (finish || resume) {
                 console.progress("[NOTE] If " + target + " is gone, \"clusterarium migrate " + source
@@ -206,7 +208,7 @@ final class MigrateCommand extends ServerCommand {
             }
             throw e;
         }
-        return job.run(first, second);
+        return job.run(sourceSide, targetSide);
     }
 
     /** The risks that the user has accepted with options. */

@@ -60,6 +60,7 @@ final class MigrateJob {
             throw command.resume ? service.notBegun() : new MigrationException(Kind.ALREADY_BEGUN);
         }
         MigrationPreview preview = service.preview();
+        // a resumed migration may have switched already
         boolean switches = command.switchAsked && !service.from().equals(target);
         Set<Kind> accepted = service.accepted(command.accepted());
         List<Notice> obstacles = new ArrayList<>(preview.obstacles(accepted));
@@ -91,8 +92,8 @@ final class MigrateJob {
         return follow(service.start(preview, accepted, command.rate, () -> {}), preview, switches);
     }
 
-    private boolean isConfirmed(boolean wasAskedBefore) {
-        return wasAskedBefore || command.yes || console.isConfirmed("Type yes to proceed: ");
+    private boolean isConfirmed(boolean wasConfirmedEarlier) {
+        return wasConfirmedEarlier || command.yes || console.isConfirmed("Type yes to proceed: ");
     }
 
     private int finish(Supplier<List<Notice>> work) {
@@ -196,22 +197,23 @@ final class MigrateJob {
                         .map(before -> before.comparison().examples().size())
                         .orElse(0))
                 .forEach(difference -> lines.add("[WARNING] " + words.of(difference)));
-        if (now.pauseMillis().isPresent()
+        boolean hasJustSwitched = now.pauseMillis().isPresent()
                 && lastStatus
                         .filter(before -> before.pauseMillis().equals(now.pauseMillis()))
-                        .isEmpty()) {
+                        .isEmpty();
+        if (hasJustSwitched) {
             lines.add(words.switched(now));
         }
-        boolean isNew = lastStatus
+        boolean hasStateChanged = lastStatus
                 .filter(before -> before.phase() == now.phase()
                         && before.trouble()
                                 .map(Notice::kind)
                                 .equals(now.trouble().map(Notice::kind)))
                 .isEmpty();
-        if (isRunning
-                && !isStopping
-                && now.phase().compareTo(Phase.STOPPED) < 0
-                && (isNew || System.nanoTime() - lastPrintedNanos > TimeUnit.SECONDS.toNanos(REPEAT_SECONDS))) {
+        boolean isActive = isRunning && !isStopping && now.phase().compareTo(Phase.STOPPED) < 0;
+        if (isActive
+                && (hasStateChanged
+                        || System.nanoTime() - lastPrintedNanos > TimeUnit.SECONDS.toNanos(REPEAT_SECONDS))) {
             lastPrintedNanos = System.nanoTime();
             lines.add(now.trouble()
                     .map(trouble -> "[WARNING] " + words.of(trouble))

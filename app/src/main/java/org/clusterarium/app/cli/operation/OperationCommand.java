@@ -262,6 +262,7 @@ public abstract class OperationCommand extends ServerCommand {
         }
     }
 
+    /** Calls the planner. If it refuses and the servers look like a managed service, prints a hint at the provider's console. */
     private PreviewedPlan planOrNameProvider(Surveyed cluster) throws IOException {
         try {
             return plan(cluster);
@@ -284,7 +285,7 @@ public abstract class OperationCommand extends ServerCommand {
             PlanReport.print(console, planned);
             return planned.plan().isEmpty() || mayBegin(session, planned) ? 0 : 1;
         }
-        // after Ctrl-C, the user wants to know whether the plan had begun
+        // until the plan begins, Ctrl-C prints that nothing was changed
         try (SafeStop untilBegun = new SafeStop(() -> {}, "nothing was changed.", Duration.ZERO)) {
             ClusterGateway gateway = context(session).gateway();
             if (yes && !stopWrites) {

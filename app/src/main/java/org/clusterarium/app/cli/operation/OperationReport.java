@@ -41,7 +41,7 @@ final class OperationReport implements OperationListener {
     private static final long REWRITE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long REPEAT_REASON_NANOS = TimeUnit.SECONDS.toNanos(15);
     private static final long NEW_REASON_NANOS = TimeUnit.SECONDS.toNanos(3);
-    private static final int BAR = 30;
+    private static final int BAR_WIDTH = 30;
     private static final int MAX_DOUBTS = 5;
     private static final int MAX_EXAMPLES = 3;
     private static final double NANOS_PER_SECOND = 1e9;
@@ -53,9 +53,9 @@ final class OperationReport implements OperationListener {
 
     private final Console console;
     private final InputStream in;
-    private final boolean terminal;
+    private final boolean isTerminal;
     private final long began = System.nanoTime();
-    private long written = began;
+    private long lastRewriteNanos = began;
 
     private final PlainNames names;
     private long waitPrintedNanos;
@@ -73,7 +73,7 @@ final class OperationReport implements OperationListener {
         this.in = in;
         this.names = names;
         java.io.Console system = System.console();
-        terminal = !console.json() && system != null && system.isTerminal();
+        isTerminal = !console.json() && system != null && system.isTerminal();
     }
 
     /** Starts or continues an operation, and returns when it stops. */
@@ -88,7 +88,7 @@ final class OperationReport implements OperationListener {
         }
         int exit;
         try (SafeStop ignored = new SafeStop(run::pause, INTERRUPTED)) {
-            exit = end(work.run(), run.journal());
+            exit = printResult(work.run(), run.journal());
         }
         return exit == 0 && run.state().operation().plan().mayLeaveStrayKeys() && warnAboutStrayKeys(session)
                 ? 1
@@ -122,9 +122,9 @@ final class OperationReport implements OperationListener {
         if (!progress.waitsForPerson()) {
             progress.awaited().ifPresent(why -> printWaiting(why, now));
         }
-        if (terminal && now - written > REWRITE_NANOS && !progress.waitsForPerson()) {
-            written = now;
-            rewrite(progress, (now - began) / NANOS_PER_SECOND);
+        if (isTerminal && now - lastRewriteNanos > REWRITE_NANOS && !progress.waitsForPerson()) {
+            lastRewriteNanos = now;
+            rewriteProgressLine(progress, (now - began) / NANOS_PER_SECOND);
         }
     }
 
@@ -135,7 +135,7 @@ final class OperationReport implements OperationListener {
         if (lastReasonKey.isEmpty() || now - waitPrintedNanos > pause) {
             lastReasonKey = reasonKey;
             waitPrintedNanos = now;
-            console.note((terminal ? "\r" : "") + "Waiting: " + names.in(why.text()) + ".");
+            console.note((isTerminal ? "\r" : "") + "Waiting: " + names.in(why.text()) + ".");
         }
     }
 
@@ -145,7 +145,7 @@ final class OperationReport implements OperationListener {
         return List.of(why.what(), first instanceof Reason inner ? reasonKey(inner) : first);
     }
 
-    private void rewrite(Progress progress, double seconds) {
+    private void rewriteProgressLine(Progress progress, double seconds) {
         int steps = progress.state().operation().steps().size();
         int done = progress.state().steps(StepStatus.DONE).size();
         console.err().printf(Locale.ROOT, "\r%s step %d of %d", bar(done, steps), Math.min(steps, done + 1), steps);
@@ -159,7 +159,7 @@ final class OperationReport implements OperationListener {
                             progress.estimated() ? "about " : "",
                             progress.keys(),
                             progress.keys() / seconds,
-                            left(progress, seconds));
+                            timeLeft(progress, seconds));
         } else if (progress.count().expected() > 0) {
             long expected = progress.count().expected();
             double rate = progress.keys() / seconds;
@@ -175,20 +175,20 @@ final class OperationReport implements OperationListener {
     }
 
     /** Returns the estimated remaining time as text, or an empty string until slots have begun to move. */
-    private static String left(Progress progress, double seconds) {
+    private static String timeLeft(Progress progress, double seconds) {
         double moved = progress.slots() + progress.travelling();
         double toMove = progress.allSlots() - progress.foundSlots() - moved;
         return moved > 0 ? String.format(Locale.ROOT, ", %.0f s left", seconds * toMove / moved) : "";
     }
 
     private static String bar(int done, int all) {
-        int full = all == 0 ? BAR : BAR * done / all;
-        return "[" + "#".repeat(full) + ".".repeat(BAR - full) + "]";
+        int full = all == 0 ? BAR_WIDTH : BAR_WIDTH * done / all;
+        return "[" + "#".repeat(full) + ".".repeat(BAR_WIDTH - full) + "]";
     }
 
     /** Prints the result of the operation. Returns 0 if it is complete, otherwise 1. */
-    private int end(OperationState state, Path journal) {
-        if (terminal) {
+    private int printResult(OperationState state, Path journal) {
+        if (isTerminal) {
             console.note("");
         }
         OperationPhase phase = state.phase();
@@ -254,7 +254,7 @@ final class OperationReport implements OperationListener {
     private static List<String> remedies(OperationState state) {
         return state.steps(StepStatus.FAILED).stream()
                 .map(step -> reason(state, step))
-                .flatMap(reason -> words(reason).stream())
+                .flatMap(reason -> advice(reason).stream())
                 .distinct()
                 .toList();
     }
@@ -263,15 +263,15 @@ final class OperationReport implements OperationListener {
         return state.reason(failed.number()).orElseThrow();
     }
 
-    private static Optional<String> words(Reason reason) {
+    private static Optional<String> advice(Reason reason) {
         return switch (reason.what()) {
             case KEY_EXISTS -> Optional.of("cluster resume --replace overwrites such keys with those of the source.");
             case KEYS_ONLY_THERE -> Optional.of("If you do not need them: cluster add-node --replica --discard-keys.");
-            default -> words(Remedy.of(reason));
+            default -> advice(Remedy.of(reason));
         };
     }
 
-    private static Optional<String> words(Remedy remedy) {
+    private static Optional<String> advice(Remedy remedy) {
         return switch (remedy) {
             case REPLACE_OR_REMOVE ->
                 Optional.of("Look at these keys. cluster resume --replace lets those of the owner win;"

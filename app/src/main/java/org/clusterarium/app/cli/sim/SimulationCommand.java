@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
 
 /** Base of the commands that simulate a copy of a deployment, a saved simulation, or a new cluster. */
 public abstract class SimulationCommand extends ServerCommand {
-    private static final String FIRST_WORD = "clusterarium-simulation";
+    private static final String SCENARIO_TEXT_PREFIX = "clusterarium-simulation";
 
     private static final int PINGS = 10;
 
@@ -69,9 +69,9 @@ public abstract class SimulationCommand extends ServerCommand {
      * @param repeatsFaults whether the faults of a recording happen again; otherwise the copy begins at its end
      */
     final Scenario scenario(boolean repeatsFaults) throws IOException {
-        // Path.of refuses HOST:PORT on Windows
-        Optional<String> text =
-                Optional.ofNullable(from).filter(name -> name.startsWith(FIRST_WORD) || new File(name).canRead());
+        // --from is a simulation as text, a file, or an address. Use File: Path.of refuses HOST:PORT on Windows
+        Optional<String> text = Optional.ofNullable(from)
+                .filter(name -> name.startsWith(SCENARIO_TEXT_PREFIX) || new File(name).canRead());
         if (from != null && text.isEmpty() && !from.contains("://") && from.contains("/")) {
             throw usageError("There is no file " + from + ".");
         }

@@ -45,7 +45,7 @@ public final class DirectSocket implements KeyWriter {
     private long roundTripNanos;
 
     /** Whether the replies to {@link ClientName#COMMANDS} are still to be read. */
-    private boolean isGreeting;
+    private boolean hasUnreadGreeting;
 
     private DirectSocket(NodeAddress node, Socket socket) throws IOException {
         this.name = node.hostAndPort();
@@ -61,7 +61,7 @@ public final class DirectSocket implements KeyWriter {
     static DirectSocket open(GatewayOptions options, NodeAddress node) throws IOException {
         DirectSocket socket = openPipelined(options, node);
         try {
-            // a server refuses SYNC while it has replies to send
+            // read the pending replies now, because a server refuses SYNC while it has replies to send
             socket.readGreeting();
             return socket;
         } catch (IOException e) {
@@ -87,7 +87,7 @@ public final class DirectSocket implements KeyWriter {
             direct.timeout(timeout);
             direct.logIn(node, options.secrets());
             direct.write(ClientName.COMMANDS);
-            direct.isGreeting = true;
+            direct.hasUnreadGreeting = true;
             return direct;
         } catch (IOException e) {
             socket.close();
@@ -136,8 +136,8 @@ public final class DirectSocket implements KeyWriter {
     }
 
     private void readGreeting() throws IOException {
-        if (isGreeting) {
-            isGreeting = false;
+        if (hasUnreadGreeting) {
+            hasUnreadGreeting = false;
             for (NodeCommand command : ClientName.COMMANDS) {
                 ClientName.requireServed(reply(CommandPolicy.bound(command)));
             }

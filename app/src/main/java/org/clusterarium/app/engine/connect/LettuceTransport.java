@@ -42,7 +42,7 @@ import org.clusterarium.model.topology.NodeAddress;
 final class LettuceTransport implements Transport {
     private static final int SHUTDOWN_SECONDS = 2;
     private static final int GRACE_MILLIS = 250;
-    private static final int MAX_ATTEMPTS = 100;
+    private static final int MAX_PARALLEL_CONNECTS = 100;
     /** One timer serves all deployments, because a timer wakes ten times a second. All other threads are per deployment, so that none waits for another. */
     private static final Timer TIMER = new HashedWheelTimer(new DefaultThreadFactory("lettuce-timer", true));
 
@@ -51,7 +51,7 @@ final class LettuceTransport implements Transport {
     private final RedisClient client;
     private final Map<String, NodeLink> links = new ConcurrentHashMap<>();
     private final Map<String, InetSocketAddress> endpoints = new ConcurrentHashMap<>();
-    private final ConnectLimiter connectLimiter = new ConnectLimiter(MAX_ATTEMPTS);
+    private final ConnectLimiter connectLimiter = new ConnectLimiter(MAX_PARALLEL_CONNECTS);
     /** Nodes that were connected before: they need not wait behind those that never answered. */
     private final Set<String> reached = ConcurrentHashMap.newKeySet();
 
@@ -191,7 +191,7 @@ final class LettuceTransport implements Transport {
                     return connection;
                 })
                 .thenCompose(connection -> logIn(node, connection)
-                        .thenCompose(done -> name(connection))
+                        .thenCompose(done -> setClientName(connection))
                         .whenComplete((done, refused) -> {
                             if (refused != null) {
                                 connection.closeAsync();
@@ -209,22 +209,22 @@ final class LettuceTransport implements Transport {
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
         return secrets.secretFor(node)
                 .filter(usual -> secrets.isUnconfirmed(node))
-                .map(usual -> require(connection, List.of(NodeCommand.of("PING")), usual::requireWanted))
+                .map(usual -> sendAndCheck(connection, List.of(NodeCommand.of("PING")), usual::requireWanted))
                 .orElse(done)
                 .thenCompose(wanted -> secrets.confirmedFor(node))
-                .thenCompose(secret -> secret.map(
-                                known -> require(connection, List.of(known.command()), NodeSecret::requireAccepted))
+                .thenCompose(secret -> secret.map(known ->
+                                sendAndCheck(connection, List.of(known.command()), NodeSecret::requireAccepted))
                         .orElse(done));
     }
 
-    private CompletionStage<Void> name(StatefulRedisConnection<byte[], byte[]> connection) {
+    private CompletionStage<Void> setClientName(StatefulRedisConnection<byte[], byte[]> connection) {
         AtomicBoolean lacksHello = new AtomicBoolean();
-        return require(connection, ClientName.COMMANDS, reply -> {
+        return sendAndCheck(connection, ClientName.COMMANDS, reply -> {
                     ClientName.requireServed(reply);
                     lacksHello.set(reply.isUnknownCommand());
                 })
                 .thenCompose(done -> lacksHello.get()
-                        ? require(connection, List.of(ClientName.WITHOUT_HELLO), ClientName::requireServed)
+                        ? sendAndCheck(connection, List.of(ClientName.WITHOUT_HELLO), ClientName::requireServed)
                         : CompletableFuture.completedStage(null));
     }
 
@@ -233,7 +233,7 @@ final class LettuceTransport implements Transport {
     }
 
     /** Sends commands, and checks the first reply. */
-    private CompletionStage<Void> require(
+    private CompletionStage<Void> sendAndCheck(
             StatefulRedisConnection<byte[], byte[]> connection, List<NodeCommand> commands, ReplyCheck check) {
         return dispatch(connection, commands)
                 .toCompletableFuture()

@@ -40,18 +40,18 @@ final class MemberTrust {
 
     private final Duration timeout;
     private final Set<String> trusted = new HashSet<>();
-    private final Map<String, Listed> lists = new LinkedHashMap<>();
+    private final Map<String, NodeList> recentLists = new LinkedHashMap<>();
     /** The latest list of every node, including lists that no longer count. An address that is only in an old list must not pass as named by the user. */
-    private final Map<String, Listed> allLists = new HashMap<>();
+    private final Map<String, NodeList> allLists = new HashMap<>();
 
     /** Guessed addresses that neither the user named nor a server lists. The value says whether the address may be tried anyway. */
-    private final Map<String, Boolean> unlisted = new HashMap<>();
+    private final Map<String, Boolean> guessedAddresses = new HashMap<>();
 
     private final Map<String, CompletableFuture<Void>> waiting = new LinkedHashMap<>();
     /** The address that received the password because a single server listed it, and has not yet shown that it belongs to the deployment. */
     private volatile Optional<String> onTrial = Optional.empty();
 
-    private boolean isOn;
+    private boolean isEnabled;
 
     /** @param timeout how long to wait for other nodes to list an address */
     MemberTrust(Duration timeout) {
@@ -59,13 +59,13 @@ final class MemberTrust {
     }
 
     /** The node list that one node reported. Its addresses are computed only when a new address must be checked. */
-    private static final class Listed {
+    private static final class NodeList {
         private final ClusterTopology view;
         private final Set<String> replicationIds;
         private final AddressMap routes;
         private Set<String> addresses = Set.of();
 
-        Listed(ClusterTopology view, Set<String> replicationIds, AddressMap routes) {
+        NodeList(ClusterTopology view, Set<String> replicationIds, AddressMap routes) {
             this.view = view;
             this.replicationIds = replicationIds;
             this.routes = routes;
@@ -88,21 +88,21 @@ final class MemberTrust {
     /** Trusts the addresses that the user named, and turns the check on: from now on, members must confirm all other addresses. */
     synchronized void trustSeeds(Collection<NodeAddress> addresses) {
         addresses.forEach(address -> trusted.add(address.hostAndPort()));
-        isOn = true;
+        isEnabled = true;
     }
 
     /** Whether a node is known only because others list it. */
     synchronized boolean isOnlyListed(NodeAddress node) {
         String address = node.hostAndPort();
-        return isOn
+        return isEnabled
                 && !trusted.contains(address)
-                && (unlisted.containsKey(address)
+                && (guessedAddresses.containsKey(address)
                         || allLists.values().stream().anyMatch(listed -> listed.has(address)));
     }
 
     /** Marks addresses that this program has guessed; see {@link org.clusterarium.model.deployment.ClusterGateway#markGuessed}. */
     synchronized void guessed(Collection<NodeAddress> addresses, boolean areLikely) {
-        addresses.forEach(address -> unlisted.merge(address.hostAndPort(), areLikely, Boolean::logicalOr));
+        addresses.forEach(address -> guessedAddresses.merge(address.hostAndPort(), areLikely, Boolean::logicalOr));
     }
 
     /**
@@ -112,25 +112,25 @@ final class MemberTrust {
      * @param routes maps the listed nodes to reachable addresses
      */
     synchronized void recordView(NodeAddress by, ClusterTopology view, Set<String> replicationIds, AddressMap routes) {
-        if (!isOn) {
+        if (!isEnabled) {
             return;
         }
         String address = by.hostAndPort();
-        lists.remove(address);
-        Listed reported = new Listed(view, replicationIds, routes);
+        recentLists.remove(address);
+        NodeList reported = new NodeList(view, replicationIds, routes);
         if (onTrial.filter(address::equals).isPresent()
-                && lists.values().stream().anyMatch(other -> areTogether(address, reported, other))) {
+                && recentLists.values().stream().anyMatch(other -> areSameDeployment(address, reported, other))) {
             onTrial = Optional.empty();
         }
-        lists.put(address, reported);
+        recentLists.put(address, reported);
         allLists.put(address, reported);
-        if (lists.size() > MAX_LISTS) {
-            lists.remove(lists.keySet().iterator().next());
+        if (recentLists.size() > MAX_LISTS) {
+            recentLists.remove(recentLists.keySet().iterator().next());
         }
-        List.copyOf(waiting.keySet()).forEach(this::decide);
+        List.copyOf(waiting.keySet()).forEach(this::trustIfAllowed);
     }
 
-    private static boolean areTogether(String address, Listed one, Listed other) {
+    private static boolean areSameDeployment(String address, NodeList one, NodeList other) {
         return !Collections.disjoint(one.replicationIds, other.replicationIds)
                 || one.addresses().stream().anyMatch(known -> !known.equals(address) && other.has(known));
     }
@@ -145,7 +145,7 @@ final class MemberTrust {
                 return CompletableFuture.completedStage(null);
             }
             answer = waiting.computeIfAbsent(address, any -> new CompletableFuture<>());
-            decide(address);
+            trustIfAllowed(address);
         }
         return answer.copy()
                 .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
@@ -160,29 +160,29 @@ final class MemberTrust {
     }
 
     private String reason(String address) {
-        List<String> by = members().entrySet().stream()
+        List<String> by = countingLists().entrySet().stream()
                 .filter(one -> one.getValue().has(address))
                 .map(Map.Entry::getKey)
                 .toList();
-        return "listed by " + by.size() + " of " + members().size() + (by.size() == 1 ? ": " + by.get(0) : "");
+        return "listed by " + by.size() + " of " + countingLists().size() + (by.size() == 1 ? ": " + by.get(0) : "");
     }
 
-    /** Where there is a cluster, only the lists of its members count. */
-    private Map<String, Listed> members() {
-        Map<String, Listed> members = new LinkedHashMap<>(lists);
+    /** Returns the recent lists of cluster members, or all recent lists if there is no cluster. */
+    private Map<String, NodeList> countingLists() {
+        Map<String, NodeList> members = new LinkedHashMap<>(recentLists);
         members.values().removeIf(listed -> !listed.view.has(Capability.BUS));
-        return members.isEmpty() ? lists : members;
+        return members.isEmpty() ? recentLists : members;
     }
 
-    private void decide(String address) {
-        Map<String, Listed> members = members();
+    private void trustIfAllowed(String address) {
+        Map<String, NodeList> members = countingLists();
         boolean isCluster = members.values().stream().anyMatch(listed -> listed.view.has(Capability.BUS));
-        long listing =
+        long listedBy =
                 members.values().stream().filter(listed -> listed.has(address)).count();
-        boolean isConfirmed = listing > 1 && (!isCluster || 2 * listing > members.size());
-        boolean isLikely = listing == 0
-                ? unlisted.getOrDefault(address, false)
-                : listing == 1 && (!isCluster || members.size() == 1);
+        boolean isConfirmed = listedBy > 1 && (!isCluster || 2 * listedBy > members.size());
+        boolean isLikely = listedBy == 0
+                ? guessedAddresses.getOrDefault(address, false)
+                : listedBy == 1 && (!isCluster || members.size() == 1);
         boolean mayTry = isLikely && onTrial.isEmpty();
         if (isConfirmed || mayTry) {
             trusted.add(address);

@@ -94,6 +94,7 @@ public final class RelayCommands {
         List<byte[]> copied = new ArrayList<>(load.keys().size());
         int next = 0;
         for (byte[] key : items.isEmpty() ? List.<byte[]>of() : load.keys()) {
+            // an integer follows the value only if the key has a TTL; see relay-read.lua
             NodeReply value = items.get(next++);
             NodeReply ttl = next < items.size() ? items.get(next) : value;
             next += ttl instanceof NodeReply.Int ? 1 : 0;

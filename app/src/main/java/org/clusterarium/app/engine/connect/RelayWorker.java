@@ -47,9 +47,9 @@ final class RelayWorker implements AutoCloseable {
     private final DirectConnector target;
     private final ThreadPoolExecutor thread;
     private CommandBuffer buffer = new CommandBuffer();
-    private boolean isInUse;
-    private long nextPollNanos = System.nanoTime();
-    private int batches;
+    private boolean isSourceBusy;
+    private long nextSampleNanos = System.nanoTime();
+    private int lastDisconnectTimer;
 
     /** Source and target are the addresses at which the nodes are reachable. */
     RelayWorker(GatewayOptions options, NodeAddress source, NodeAddress target) {
@@ -93,16 +93,16 @@ final class RelayWorker implements AutoCloseable {
 
     /** Schedules closing the connections unless more work arrives within the idle time. */
     private void scheduleDisconnect() {
-        int known = ++batches;
-        CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, this::later)
+        int timer = ++lastDisconnectTimer;
+        CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS, this::executeUnlessClosed)
                 .execute(() -> {
-                    if (batches == known) {
+                    if (lastDisconnectTimer == timer) {
                         disconnect();
                     }
                 });
     }
 
-    private void later(Runnable task) {
+    private void executeUnlessClosed(Runnable task) {
         if (!thread.isShutdown()) {
             thread.execute(task);
         }
@@ -118,13 +118,13 @@ final class RelayWorker implements AutoCloseable {
         return CompletableFuture.runAsync(
                 () -> {
                     try {
-                        if (System.nanoTime() - nextPollNanos >= 0) {
-                            isInUse = hasOtherClients(ready(source));
-                            nextPollNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+                        if (System.nanoTime() - nextSampleNanos >= 0) {
+                            isSourceBusy = hasOtherClients(connect(source));
+                            nextSampleNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
                         }
-                        batch.begin(isInUse);
+                        batch.begin(isSourceBusy);
                     } catch (IOException | RuntimeException e) {
-                        batch.take().ifPresent(group -> lose(batch, group, e));
+                        batch.take().ifPresent(group -> failGroup(batch, group, e));
                     }
                 },
                 thread);
@@ -132,10 +132,10 @@ final class RelayWorker implements AutoCloseable {
 
     /** Whether other clients sent commands in every sample; a single burst may come from the operation itself. A server that denies INFO counts as busy. */
     private static boolean hasOtherClients(DirectSocket node) throws IOException {
-        long before = commands(node);
+        long before = processedCommands(node);
         for (int sample = 0; sample < LOAD_SAMPLES; sample++) {
             LockSupport.parkNanos(POLL_NANOS);
-            long now = commands(node);
+            long now = processedCommands(node);
             if (now > 0 && now - before <= 1) {
                 return false;
             }
@@ -145,7 +145,7 @@ final class RelayWorker implements AutoCloseable {
     }
 
     /** Returns the server's total_commands_processed, which counts our INFO commands too; 0 if it is not reported. */
-    private static long commands(DirectSocket node) throws IOException {
+    private static long processedCommands(DirectSocket node) throws IOException {
         return InfoReply.of(node.ask(NodeCommand.of("INFO", "stats")))
                 .number("total_commands_processed")
                 .orElse(0);
@@ -162,8 +162,8 @@ final class RelayWorker implements AutoCloseable {
                 () -> {
                     try {
                         if (batch.hasWorkForSecondWorker()) {
-                            ready(source);
-                            ready(target);
+                            connect(source);
+                            connect(target);
                             work(batch);
                         }
                     } catch (IOException | RuntimeException notWelcome) {
@@ -179,13 +179,13 @@ final class RelayWorker implements AutoCloseable {
             try {
                 relay(batch, group.get());
             } catch (IOException | RuntimeException e) {
-                lose(batch, group.get(), e);
+                failGroup(batch, group.get(), e);
             }
         }
         scheduleDisconnect();
     }
 
-    private void lose(RelayBatch batch, RelayBatch.Group group, Exception why) {
+    private void failGroup(RelayBatch batch, RelayBatch.Group group, Exception why) {
         disconnect();
         buffer = new CommandBuffer();
         batch.lose(group, FailureText.reply(why));
@@ -194,20 +194,20 @@ final class RelayWorker implements AutoCloseable {
     private void relay(RelayBatch batch, RelayBatch.Group group) throws IOException {
         long began = System.currentTimeMillis();
         List<Load> sent = copy(batch, group.loads());
-        List<Load> taken = taken(sent);
+        List<Load> accepted = readAcceptedKeys(sent);
         long age = System.currentTimeMillis() - began;
-        release(batch, group, sent, taken, age >= 0 && age < MAX_COPY_AGE_MILLIS);
+        release(batch, group, sent, accepted, age >= 0 && age < MAX_COPY_AGE_MILLIS);
     }
 
     /** Reads the slots from the source and sends copies to the target. Returns the keys that were sent, per slot. */
     private List<Load> copy(RelayBatch batch, List<Load> group) throws IOException {
-        DirectSocket from = ready(source);
-        DirectSocket to = ready(target);
+        DirectSocket from = connect(source);
+        DirectSocket to = connect(target);
         List<Load> sent = new ArrayList<>();
-        int ahead = batch.portion().reads();
+        int readAhead = batch.portion().reads();
         int asked = 0;
         for (Load load : group) {
-            while (asked < Math.min(group.size(), sent.size() + ahead)) {
+            while (asked < Math.min(group.size(), sent.size() + readAhead)) {
                 from.write(RelayCommands.read(group.get(asked++)));
             }
             NodeReply read = from.replies(2).getLast();
@@ -219,9 +219,10 @@ final class RelayWorker implements AutoCloseable {
         return sent;
     }
 
-    private List<Load> taken(List<Load> sent) throws IOException {
-        DirectSocket to = ready(target);
-        List<Load> taken = new ArrayList<>();
+    /** Reads the target's reply to each copy. Returns the keys that it has stored, per slot. */
+    private List<Load> readAcceptedKeys(List<Load> sent) throws IOException {
+        DirectSocket to = connect(target);
+        List<Load> accepted = new ArrayList<>();
         for (Load one : sent) {
             List<byte[]> keys = new ArrayList<>(one.keys().size());
             for (byte[] key : one.keys()) {
@@ -229,12 +230,12 @@ final class RelayWorker implements AutoCloseable {
                     keys.add(key);
                 }
             }
-            taken.add(new Load(one.slot(), keys));
+            accepted.add(new Load(one.slot(), keys));
         }
-        return taken;
+        return accepted;
     }
 
-    private DirectSocket ready(DirectConnector connector) throws IOException {
+    private DirectSocket connect(DirectConnector connector) throws IOException {
         DirectSocket socket = connector.connection();
         socket.timeout(options.limits().commandTimeout().toMillis());
         socket.discardUnsentOnClose();
@@ -242,22 +243,24 @@ final class RelayWorker implements AutoCloseable {
     }
 
     /** Releases the fully copied slots in one transaction, because a server saves its changed slots once per event loop cycle. Drops the copies of declined slots. */
-    private void release(RelayBatch batch, RelayBatch.Group group, List<Load> sent, List<Load> taken, boolean isFresh)
+    private void release(
+            RelayBatch batch, RelayBatch.Group group, List<Load> sent, List<Load> accepted, boolean isFresh)
             throws IOException {
-        List<Load> whole = new ArrayList<>();
-        for (int i = 0; i < taken.size(); i++) {
-            int keys = taken.get(i).keys().size();
+        List<Load> complete = new ArrayList<>();
+        for (int i = 0; i < accepted.size(); i++) {
+            int keys = accepted.get(i).keys().size();
             if (isFresh && keys > 0 && keys == sent.get(i).keys().size()) {
-                whole.add(taken.get(i));
+                complete.add(accepted.get(i));
             }
         }
         batch.requireNoLoss();
-        NodeReply reply = ask(ready(source), whole.isEmpty() ? UNWATCH : RelayCommands.release(batch.owner(), whole))
+        NodeReply reply = ask(
+                        connect(source), complete.isEmpty() ? UNWATCH : RelayCommands.release(batch.owner(), complete))
                 .getLast();
         Iterator<NodeReply> released =
-                RelayCommands.outcomes(reply, whole.size()).iterator();
-        for (Load one : taken) {
-            NodeReply outcome = whole.contains(one) ? released.next() : SlotRelay.DECLINED;
+                RelayCommands.outcomes(reply, complete.size()).iterator();
+        for (Load one : accepted) {
+            NodeReply outcome = complete.contains(one) ? released.next() : SlotRelay.DECLINED;
             if (outcome.equals(SlotRelay.DECLINED)) {
                 drop(one.keys());
             }
@@ -266,7 +269,7 @@ final class RelayWorker implements AutoCloseable {
     }
 
     private void drop(List<byte[]> copies) throws IOException {
-        List<NodeReply> replies = ask(ready(target), SlotRelay.drop(copies));
+        List<NodeReply> replies = ask(connect(target), SlotRelay.drop(copies));
         if (replies.stream().anyMatch(NodeReply.Error.class::isInstance)) {
             throw new IOException("Copies could not be taken away");
         }

@@ -55,9 +55,9 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     private final Transport polling;
     private final AtomicLong exchanges = new AtomicLong();
     private final SecretLabels labels = new SecretLabels();
-    private final CommandCount count = new CommandCount();
-    private final ClusterGateway single;
-    private final Duration typedTimeout;
+    private final CommandCount commandCount = new CommandCount();
+    private final ClusterGateway defaultView;
+    private final Duration typedCommandTimeout;
     private volatile ConnectionMode mode;
     private volatile AddressMap routes;
     private volatile boolean closed;
@@ -77,9 +77,9 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         this.mode = options.mode();
         this.routes = options.routes();
         this.direct = new SocketTransport(options);
-        this.typedTimeout = isCommandLine ? options.limits().commandTimeout() : MAX_TIMEOUT;
+        this.typedCommandTimeout = isCommandLine ? options.limits().commandTimeout() : MAX_TIMEOUT;
         this.polling = isCommandLine ? direct : new LettuceTransport(options);
-        this.single = new View(CommandPolicy::permits, false, polling);
+        this.defaultView = new View(CommandPolicy::permits, false, polling);
     }
 
     /** Makes a gateway without Lettuce, for a command that is over in a second. */
@@ -145,17 +145,17 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     /** Sends a command to the node with this announced address. {@link #routes()} gives the address at which it is reachable. */
     @Override
     public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
-        return single.send(node, command);
+        return defaultView.send(node, command);
     }
 
     @Override
     public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
-        return single.sendAll(node, commands);
+        return defaultView.sendAll(node, commands);
     }
 
     @Override
     public OwnCommands ownCommands(NodeAddress node) {
-        return single.ownCommands(node);
+        return defaultView.ownCommands(node);
     }
 
     @Override
@@ -191,14 +191,13 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
 
     /**
      * The gateway for a command that a person typed; {@link Verdict} decides whether it may be sent. It has a connection of its own at each node, so that it
-     * delays nothing else. Logs keep the size
-     * of its reply, not the reply.
+     * delays nothing else. Logs keep the size of its reply, not the reply.
      *
      * @param traits of a command, as the server's own table gives them
      * @return closing it ends the command, and nothing else
      */
     public ClusterGateway typed(Function<NodeCommand, Set<String>> traits) {
-        return new TypedView(traits, new SingleUseTransport(options, typedTimeout));
+        return new TypedView(traits, new SingleUseTransport(options, typedCommandTimeout));
     }
 
     /** Downloads over a separate connection. Refused in observe mode, because the server may have to fork. */
@@ -211,7 +210,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     @Override
     public long downloadOnRequest(NodeAddress node, OutputStream sink) throws IOException {
         NodeAddress reachableTarget = routes.reachable(node);
-        return recorded(reachableTarget, SYNC, size -> NodeReply.Text.OK, () -> {
+        return runLogged(reachableTarget, SYNC, size -> NodeReply.Text.OK, () -> {
             try (DirectSocket socket = DirectSocket.open(options, reachableTarget)) {
                 return new RdbDownload(socket, reachableTarget).downloadTo(sink, RdbDownload.LARGE_BYTES);
             }
@@ -223,7 +222,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         requireOperating(CommandFeed.MONITOR);
         NodeAddress reachableTarget = routes.reachable(node);
         try {
-            return recorded(
+            return runLogged(
                     reachableTarget,
                     CommandFeed.MONITOR,
                     reply -> reply,
@@ -240,7 +239,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
             throw new CommandRefusedException(SlotRelay.COPY, mode);
         }
         NodeAddress reachableTarget = routes.reachable(node);
-        return recorded(reachableTarget, SlotRelay.COPY, socket -> NodeReply.Text.OK, () -> {
+        return runLogged(reachableTarget, SlotRelay.COPY, socket -> NodeReply.Text.OK, () -> {
             DirectSocket socket = DirectSocket.open(options, reachableTarget);
             socket.timeout(Math.max(options.limits().commandTimeout().toMillis(), WRITE_TIMEOUT_MILLIS));
             return socket;
@@ -282,7 +281,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     }
 
     /** Logs work on a connection of its own as one command. */
-    private <T> T recorded(NodeAddress server, NodeCommand command, Function<T, NodeReply> outcome, SocketWork<T> work)
+    private <T> T runLogged(NodeAddress server, NodeCommand command, Function<T, NodeReply> outcome, SocketWork<T> work)
             throws IOException {
         List<Exchange> exchange = log(server, command);
         try {
@@ -295,7 +294,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
     }
 
-    private CompletionStage<List<NodeReply>> exchange(
+    private CompletionStage<List<NodeReply>> sendAndLog(
             NodeAddress node,
             List<NodeCommand> commands,
             ConnectionMode now,
@@ -307,16 +306,16 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         List<Exchange> all = new ArrayList<>(commands.size());
         for (NodeCommand command : commands) {
             all.add(new Exchange(
-                    exchanges.incrementAndGet(), now, node, command, view.watching, view.changes(now, command)));
+                    exchanges.incrementAndGet(), now, node, command, view.isPolling, view.changes(now, command)));
         }
         try {
             options.listener().sendingAll(all);
         } catch (IllegalStateException notRecorded) {
             return CompletableFuture.failedFuture(notRecorded);
         }
-        count.sending(commands);
+        commandCount.sending(commands);
         return send.get().thenApply(answers -> {
-            count.answered(node, commands, answers.size());
+            commandCount.answered(node, commands, answers.size());
             List<NodeReply> replies = SecretParameters.masked(answers, commands, labels);
             List<NodeReply> logged = new ArrayList<>(replies);
             logged.replaceAll(view::forLog);
@@ -340,12 +339,12 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     /** A gateway to these servers with the allow-list and the transport of one purpose. */
     private class View implements ClusterGateway {
         private final BiPredicate<ConnectionMode, NodeCommand> policy;
-        private final boolean watching;
+        private final boolean isPolling;
         private final Transport transport;
 
-        View(BiPredicate<ConnectionMode, NodeCommand> policy, boolean watching, Transport transport) {
+        View(BiPredicate<ConnectionMode, NodeCommand> policy, boolean isPolling, Transport transport) {
             this.policy = policy;
-            this.watching = watching;
+            this.isPolling = isPolling;
             this.transport = transport;
         }
 
@@ -362,13 +361,13 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         @Override
         public CompletionStage<List<NodeReply>> sendAll(NodeAddress node, List<NodeCommand> commands) {
             NodeAddress reachableTarget = reachable(node);
-            return permitted(reachableTarget, commands, () -> transport.send(reachableTarget, commands));
+            return sendIfPermitted(reachableTarget, commands, () -> transport.send(reachableTarget, commands));
         }
 
         @Override
         public CompletionStage<List<NodeReply>> sendPaced(NodeAddress node, List<List<NodeCommand>> groups) {
             NodeAddress reachableTarget = reachable(node);
-            return permitted(
+            return sendIfPermitted(
                     reachableTarget, ClusterGateway.flat(groups), () -> direct.sendInTurn(reachableTarget, groups));
         }
 
@@ -384,10 +383,10 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         public CompletionStage<List<NodeReply>> relay(SlotRelay relay) {
             SlotRelay reachableTarget =
                     new SlotRelay(reachable(relay.source()), reachable(relay.target()), relay.owner(), relay.loads());
-            return permitted(
+            return sendIfPermitted(
                     reachableTarget.target(),
                     reachableTarget.atTarget(),
-                    () -> permitted(
+                    () -> sendIfPermitted(
                                     reachableTarget.source(),
                                     reachableTarget.atSource(),
                                     () -> direct.relay(reachableTarget).thenApply(KeyRelay::perCommand))
@@ -397,13 +396,13 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         @Override
         public CompletionStage<NodeReply> sendOnSeparateConnection(NodeAddress node, NodeCommand question) {
             NodeAddress reachableTarget = reachable(node);
-            return permitted(reachableTarget, List.of(question), () -> direct.aside(reachableTarget, question))
+            return sendIfPermitted(reachableTarget, List.of(question), () -> direct.aside(reachableTarget, question))
                     .thenApply(List::getFirst);
         }
 
         @Override
         public OwnCommands ownCommands(NodeAddress node) {
-            return count.of(reachable(node));
+            return commandCount.of(reachable(node));
         }
 
         @Override
@@ -417,10 +416,10 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
 
         private NodeAddress reachable(NodeAddress node) {
-            return watching ? node : routes.reachable(node);
+            return isPolling ? node : routes.reachable(node);
         }
 
-        private CompletionStage<List<NodeReply>> permitted(
+        private CompletionStage<List<NodeReply>> sendIfPermitted(
                 NodeAddress reachableTarget,
                 List<NodeCommand> commands,
                 Supplier<CompletionStage<List<NodeReply>>> send) {
@@ -430,11 +429,11 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
                     return CompletableFuture.failedFuture(new CommandRefusedException(command, now));
                 }
             }
-            return exchange(reachableTarget, commands, now, this, send);
+            return sendAndLog(reachableTarget, commands, now, this, send);
         }
 
         boolean changes(ConnectionMode now, NodeCommand command) {
-            boolean isPollSelect = watching && command.name().equals("SELECT");
+            boolean isPollSelect = isPolling && command.name().equals("SELECT");
             return !isPollSelect && !CommandPolicy.changesNothing(command);
         }
 

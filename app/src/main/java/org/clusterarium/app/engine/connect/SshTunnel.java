@@ -61,7 +61,7 @@ public final class SshTunnel implements Tunnel {
     private final SshClient client = SshClient.setUpDefaultClient();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, InetSocketAddress> forwarded = new ConcurrentHashMap<>();
-    private volatile Optional<TroubleException> rejected = Optional.empty();
+    private volatile Optional<TroubleException> hostKeyRejection = Optional.empty();
     private @Nullable ClientSession session;
     private boolean closed;
 
@@ -71,11 +71,12 @@ public final class SshTunnel implements Tunnel {
         this.password = password;
         KnownHostsServerKeyVerifier known = new KnownHostsServerKeyVerifier(this::rejectUnknown, knownHosts(settings));
         known.setModifiedServerKeyAcceptor((session, remote, entry, expected, actual) -> {
-            rejected = Optional.of(new TroubleException(TroubleKind.SSH_HOST_CHANGED, host(actual)));
+            hostKeyRejection =
+                    Optional.of(new TroubleException(TroubleKind.SSH_HOST_CHANGED, hostAndFingerprint(actual)));
             return false;
         });
         client.setServerKeyVerifier(
-                (session, remote, key) -> isTrusted(key) && known.verifyServerKey(session, remote, key));
+                (session, remote, key) -> checkNotRevoked(key) && known.verifyServerKey(session, remote, key));
         client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
         client.setFilePasswordProvider((session, resource, attempt) ->
                 attempt > 0 ? null : password.get().map(String::new).orElse(null));
@@ -95,10 +96,10 @@ public final class SshTunnel implements Tunnel {
     }
 
     /**
-     * A key that any line revokes is refused for every host and port: the verifier compares the patterns of such lines with port 22 only, and a server that
-     * has stolen a key can show it anywhere.
+     * Returns false if a {@code @revoked} line in known_hosts has this key, for any host and port. The library's verifier matches such lines with port 22 only,
+     * but a stolen key can be used anywhere.
      */
-    private boolean isTrusted(PublicKey key) {
+    private boolean checkNotRevoked(PublicKey key) {
         Path file = knownHosts(settings);
         String text = PublicKeyEntry.toString(key);
         try (Stream<String> lines = Files.exists(file) ? Files.lines(file, StandardCharsets.ISO_8859_1) : Stream.of()) {
@@ -107,21 +108,22 @@ public final class SshTunnel implements Tunnel {
                             && words[0].equals("@revoked")
                             && text.equals(words[KEY_DATA - 1] + " " + words[KEY_DATA]));
             if (isRevoked) {
-                rejected = Optional.of(new TroubleException(TroubleKind.SSH_HOST_REVOKED, host(key)));
+                hostKeyRejection =
+                        Optional.of(new TroubleException(TroubleKind.SSH_HOST_REVOKED, hostAndFingerprint(key)));
             }
             return !isRevoked;
         } catch (IOException | UncheckedIOException unreadable) {
-            rejected = Optional.of(new TroubleException(TroubleKind.SSH_FAILED, "cannot read " + file));
+            hostKeyRejection = Optional.of(new TroubleException(TroubleKind.SSH_FAILED, "cannot read " + file));
             return false;
         }
     }
 
     private boolean rejectUnknown(ClientSession session, java.net.SocketAddress remote, PublicKey key) {
-        rejected = Optional.of(new TroubleException(TroubleKind.SSH_HOST_UNKNOWN, host(key)));
+        hostKeyRejection = Optional.of(new TroubleException(TroubleKind.SSH_HOST_UNKNOWN, hostAndFingerprint(key)));
         return RejectAllServerKeyVerifier.INSTANCE.verifyServerKey(session, remote, key);
     }
 
-    private String host(PublicKey key) {
+    private String hostAndFingerprint(PublicKey key) {
         return settings.host() + " " + KeyUtils.getFingerPrint(key);
     }
 
@@ -193,7 +195,7 @@ public final class SshTunnel implements Tunnel {
     }
 
     private ClientSession login() throws TroubleException {
-        rejected = Optional.empty();
+        hostKeyRejection = Optional.empty();
         if (!client.isStarted()) {
             client.start();
         }
@@ -205,7 +207,7 @@ public final class SshTunnel implements Tunnel {
         } catch (TroubleException told) {
             throw told;
         } catch (IOException | UnresolvedAddressException e) {
-            throw rejected.orElseGet(() -> trouble(e, false));
+            throw hostKeyRejection.orElseGet(() -> trouble(e, false));
         }
     }
 
@@ -218,7 +220,7 @@ public final class SshTunnel implements Tunnel {
             return fresh;
         } catch (IOException e) {
             fresh.close(true);
-            throw rejected.orElseGet(() -> trouble(e, true));
+            throw hostKeyRejection.orElseGet(() -> trouble(e, true));
         }
     }
 

@@ -14,6 +14,9 @@ import java.util.zip.Inflater;
 /**
  * Rows of numbers, packed column by column: each column is delta-encoded and then deflated. A day of 20 metrics takes 50 kB instead of 240. One column can be read
  * without the others.
+ *
+ * <p>A block holds the number of columns, the number of rows, the byte length of each column, and then the columns. All numbers are varints.
+ * The lowest bit of a length says whether the column is deflated.
  */
 final class Block {
     /** Stands for a number that is not known. */
@@ -22,9 +25,9 @@ final class Block {
     /** Column of the times. */
     static final int TIME = 0;
 
-    private static final int GROUP = 7;
+    private static final int VARINT_BITS = 7;
     private static final int SEVEN_BITS = 0x7f;
-    private static final int MORE = 0x80;
+    private static final int CONTINUATION_BIT = 0x80;
     /** Maximum number of bytes of one encoded number. */
     private static final int MAX_BYTES = 10;
 
@@ -69,20 +72,20 @@ final class Block {
                 1 + rows.values().stream().mapToInt(row -> row.length).max().orElse(0);
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         ByteArrayOutputStream content = new ByteArrayOutputStream();
-        putNumber(block, columns);
-        putNumber(block, rows.size());
+        putVarint(block, columns);
+        putVarint(block, rows.size());
         for (int column = 0; column < columns; column++) {
-            ByteArrayOutputStream distances = new ByteArrayOutputStream();
-            long above = 0;
+            ByteArrayOutputStream deltas = new ByteArrayOutputStream();
+            long previous = 0;
             for (Map.Entry<Long, long[]> row : rows.entrySet()) {
                 long number = column == TIME ? row.getKey() : at(row.getValue(), column - 1);
-                long distance = number - above;
-                putNumber(distances, distance << 1 ^ distance >> Long.SIZE - 1);
-                above = number;
+                long delta = number - previous;
+                putVarint(deltas, zigzag(delta));
+                previous = number;
             }
-            boolean isWorthIt = distances.size() >= WORTH_DEFLATING;
-            byte[] packed = isWorthIt ? deflate(distances.toByteArray()) : distances.toByteArray();
-            putNumber(block, (long) packed.length << 1 | (isWorthIt ? 1 : 0));
+            boolean isWorthIt = deltas.size() >= WORTH_DEFLATING;
+            byte[] packed = isWorthIt ? deflate(deltas.toByteArray()) : deltas.toByteArray();
+            putVarint(block, (long) packed.length << 1 | (isWorthIt ? 1 : 0));
             content.writeBytes(packed);
         }
         block.writeBytes(content.toByteArray());
@@ -119,11 +122,11 @@ final class Block {
         try {
             byte[] packed = Arrays.copyOfRange(bytes, starts[column], starts[column + 1]);
             Cursor cursor = new Cursor(isDeflated[column] ? inflate(packed) : packed);
-            long above = 0;
+            long previous = 0;
             for (int row = 0; row < rows; row++) {
-                long distance = cursor.number();
-                above += distance >>> 1 ^ -(distance & 1);
-                numbers[row] = above;
+                long delta = cursor.number();
+                previous += unzigzag(delta);
+                numbers[row] = previous;
             }
             return numbers;
         } catch (DataFormatException | IndexOutOfBoundsException | IllegalArgumentException e) {
@@ -131,11 +134,20 @@ final class Block {
         }
     }
 
-    private static void putNumber(ByteArrayOutputStream out, long number) {
+    /** Moves the sign to the lowest bit, so that small negative numbers have short varints. */
+    private static long zigzag(long number) {
+        return (number << 1) ^ (number >> (Long.SIZE - 1));
+    }
+
+    private static long unzigzag(long encoded) {
+        return (encoded >>> 1) ^ -(encoded & 1);
+    }
+
+    private static void putVarint(ByteArrayOutputStream out, long number) {
         long rest = number;
         while ((rest & ~SEVEN_BITS) != 0) {
-            out.write((int) (rest & SEVEN_BITS | MORE));
-            rest >>>= GROUP;
+            out.write((int) (rest & SEVEN_BITS | CONTINUATION_BIT));
+            rest >>>= VARINT_BITS;
         }
         out.write((int) rest);
     }
@@ -175,7 +187,7 @@ final class Block {
             int shift = 0;
             while (bytes[at] < 0) {
                 number |= (long) (bytes[at] & SEVEN_BITS) << shift;
-                shift += GROUP;
+                shift += VARINT_BITS;
                 at++;
             }
             number |= (long) bytes[at] << shift;

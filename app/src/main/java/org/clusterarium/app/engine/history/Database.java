@@ -26,7 +26,7 @@ import org.sqlite.SQLiteException;
 final class Database implements AutoCloseable {
     private static final int VERSION = 1;
     private static final int TIMEOUT_MILLIS = 10_000;
-    private static final int KIND_OF_ERROR = 0xff;
+    private static final int PRIMARY_CODE_MASK = 0xff;
     private static final String[] SCHEMA = {
         "create table deployment(id integer primary key, name text not null unique)",
         "create table node(id integer primary key, deployment integer not null, name text not null, unique(deployment, name))",
@@ -44,7 +44,7 @@ final class Database implements AutoCloseable {
     private final Path file;
     private final Clock clock;
     private @Nullable Connection open;
-    private @Nullable Object openFile;
+    private @Nullable Object openFileKey;
 
     /** Some statements, which may run twice if the file was damaged. */
     @FunctionalInterface
@@ -82,9 +82,9 @@ final class Database implements AutoCloseable {
             if (!isDamage(e)) {
                 throw new IOException("The history " + file + " cannot be used: " + e.getMessage(), e);
             }
-            putAside(e);
+            renameDamagedFile(e);
         } catch (DamagedException e) {
-            putAside(e);
+            renameDamagedFile(e);
         }
         try {
             return work.on(connection());
@@ -109,7 +109,7 @@ final class Database implements AutoCloseable {
     /** Returns the connection. Reopens it if another process has renamed the file or the user has deleted it. */
     private Connection connection() throws SQLException, IOException {
         Connection known = open;
-        if (known != null && Objects.equals(openFile, fileKey())) {
+        if (known != null && Objects.equals(openFileKey, fileKey())) {
             return known;
         }
         close();
@@ -124,18 +124,18 @@ final class Database implements AutoCloseable {
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);
         Connection connection = config.createConnection("jdbc:sqlite:" + file);
         open = connection;
-        openFile = fileKey();
-        prepare(connection);
+        openFileKey = fileKey();
+        createSchemaIfMissing(connection);
         return connection;
     }
 
-    private void prepare(Connection connection) throws SQLException, IOException {
+    private void createSchemaIfMissing(Connection connection) throws SQLException, IOException {
         if (version(connection) == VERSION) {
             return;
         }
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {
-            // another process may have been quicker
+            // read the version again inside the transaction: another process may have created the schema
             int version = version(connection);
             if (version > VERSION) {
                 throw new IOException("The history " + file + " was written by a later version of this program");
@@ -161,12 +161,12 @@ final class Database implements AutoCloseable {
         if (!(e instanceof SQLiteException error)) {
             return false;
         }
-        int code = error.getResultCode().code & KIND_OF_ERROR;
+        int code = error.getResultCode().code & PRIMARY_CODE_MASK;
         return code == SQLiteErrorCode.SQLITE_CORRUPT.code || code == SQLiteErrorCode.SQLITE_NOTADB.code;
     }
 
-    private void putAside(Exception damage) throws IOException {
-        Object damaged = openFile;
+    private void renameDamagedFile(Exception damage) throws IOException {
+        Object damaged = openFileKey;
         close();
         if (!Objects.equals(damaged, fileKey())) {
             return;

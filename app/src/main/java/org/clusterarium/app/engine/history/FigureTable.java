@@ -55,6 +55,7 @@ final class FigureTable {
     List<Point> points(long node, Metric metric, long fromMicros, long toMicros) throws SQLException, IOException {
         if (toMicros - fromMicros <= MAX_MICROS_BY_MINUTE) {
             List<Point> minutes = minutes(node, metric, fromMicros, toMicros);
+            // use hourly points for the time before the first stored minute, because minutes expire earlier
             long first = minutes.isEmpty() ? toMicros : minutes.getFirst().timeMicros();
             List<Point> all = first - fromMicros < MICROS_PER_HOUR
                     ? new ArrayList<>()
@@ -63,7 +64,7 @@ final class FigureTable {
             return all;
         }
         List<Point> all = hours(node, metric, fromMicros, toMicros);
-        // the present hour has no average yet
+        // append the minutes after the last stored hour, because the current hour has no average yet
         all.addAll(minutes(
                 node, metric, all.isEmpty() ? fromMicros : all.getLast().timeMicros() + MICROS_PER_HOUR, toMicros));
         return all;
@@ -79,13 +80,13 @@ final class FigureTable {
         return read(node, Tier.HOUR, from, to, column, column + 1);
     }
 
-    private List<Point> read(long node, Tier tier, long from, long to, int average, int maximum)
+    private List<Point> read(long node, Tier tier, long from, long to, int averageColumn, int maximumColumn)
             throws SQLException, IOException {
         SortedMap<Long, Point> points = new TreeMap<>();
         for (Block block : blocks(node, tier, tier.number(from) - tier.blockLength(), tier.number(to - 1))) {
             long[] times = block.column(Block.TIME);
-            long[] averages = block.column(average);
-            long[] maxima = average == maximum ? averages : block.column(maximum);
+            long[] averages = block.column(averageColumn);
+            long[] maxima = averageColumn == maximumColumn ? averages : block.column(maximumColumn);
             for (int i = 0; i < times.length; i++) {
                 long micros = tier.micros(times[i]);
                 if (micros >= from && micros < to && averages[i] != Block.UNKNOWN) {
@@ -112,7 +113,7 @@ final class FigureTable {
 
     /** Adds the averages and maxima of all completed hours that do not have them yet. */
     private void addHours(long node, long nowMicros) throws SQLException, IOException {
-        long first = 0;
+        long firstMissingHour = 0;
         try (PreparedStatement query =
                 connection.prepareStatement("select max(start) from block where node = ? and tier = ?")) {
             bind(query, node, Tier.HOUR.ordinal());
@@ -121,11 +122,11 @@ final class FigureTable {
                     long[] times = blocks(node, Tier.HOUR, result.getLong(1), Long.MAX_VALUE)
                             .getLast()
                             .column(Block.TIME);
-                    first = times[times.length - 1] + 1;
+                    firstMissingHour = times[times.length - 1] + 1;
                 }
             }
         }
-        long fromMinute = Tier.MINUTE.number(Tier.HOUR.micros(first));
+        long fromMinute = Tier.MINUTE.number(Tier.HOUR.micros(firstMissingHour));
         long toMinute = Tier.MINUTE.number(Tier.HOUR.micros(Tier.HOUR.number(nowMicros)));
         SortedMap<Long, List<long[]>> minutes = new TreeMap<>();
         for (Block block : blocks(node, Tier.MINUTE, fromMinute - Tier.MINUTE.blockLength(), toMinute - 1)) {

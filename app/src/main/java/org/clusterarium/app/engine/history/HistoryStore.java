@@ -51,7 +51,7 @@ public final class HistoryStore implements History, AutoCloseable {
     private final Database writer;
     private final Database reader;
     private volatile OperationSource operations = (nodes, from, to) -> List.of();
-    private final Map<String, Long> packedHours = new HashMap<>();
+    private final Map<String, Long> lastPackedHour = new HashMap<>();
 
     /** Knows the operations of this program. */
     public interface OperationSource {
@@ -90,20 +90,20 @@ public final class HistoryStore implements History, AutoCloseable {
             throws IOException {
         long hour = Tier.HOUR.number(timeMicros);
         writer.change(connection -> {
-            long owner = deployment(connection, deployment);
+            long deploymentId = findOrAddDeployment(connection, deployment);
             FigureTable table = new FigureTable(connection);
             for (Map.Entry<NodeId, Map<Metric, Long>> node : figures.entrySet()) {
-                table.add(node(connection, owner, node.getKey()), timeMicros, node.getValue());
+                table.add(findOrAddNode(connection, deploymentId, node.getKey()), timeMicros, node.getValue());
             }
-            if (packedHours.getOrDefault(deployment, 0L) != hour) {
+            if (lastPackedHour.getOrDefault(deployment, 0L) != hour) {
                 for (long node : nodes(connection, deployment).values()) {
                     table.pack(node, timeMicros);
                 }
-                deleteExpired(connection, owner, timeMicros);
+                deleteExpired(connection, deploymentId, timeMicros);
             }
-            return owner;
+            return deploymentId;
         });
-        packedHours.put(deployment, hour);
+        lastPackedHour.put(deployment, hour);
     }
 
     /** Adds an incident, or replaces the one that began at the same time. */
@@ -120,11 +120,11 @@ public final class HistoryStore implements History, AutoCloseable {
                             connection.prepareStatement("delete from incident where deployment = ? and start = ?");
                     PreparedStatement insert =
                             connection.prepareStatement("insert or replace into incident values(?, ?, ?, ?)")) {
-                long owner = deployment(connection, deployment);
-                delete.setLong(1, owner);
+                long deploymentId = findOrAddDeployment(connection, deployment);
+                delete.setLong(1, deploymentId);
                 delete.setLong(2, startMicros);
                 delete.executeUpdate();
-                insert.setLong(1, owner);
+                insert.setLong(1, deploymentId);
                 insert.setLong(2, incident.startMicros());
                 insert.setObject(
                         3,
@@ -155,7 +155,7 @@ public final class HistoryStore implements History, AutoCloseable {
         writer.change(connection -> {
             try (PreparedStatement insert =
                     connection.prepareStatement("insert or replace into topology values(?, ?, ?)")) {
-                insert.setLong(1, deployment(connection, deployment));
+                insert.setLong(1, findOrAddDeployment(connection, deployment));
                 insert.setLong(2, snapshot.timeMicros());
                 insert.setBytes(3, packed.toByteArray());
                 return insert.executeUpdate();
@@ -166,8 +166,8 @@ public final class HistoryStore implements History, AutoCloseable {
     /** Moves the whole history of a deployment to another name. Existing data under that name is kept, and wins where both have the same timestamp. */
     public void rename(String deployment, String newName) throws IOException {
         writer.change(connection -> {
-            long from = deployment(connection, deployment);
-            long to = deployment(connection, newName);
+            long from = findOrAddDeployment(connection, deployment);
+            long to = findOrAddDeployment(connection, newName);
             Renaming.move(connection, from, to);
             return to;
         });
@@ -176,7 +176,7 @@ public final class HistoryStore implements History, AutoCloseable {
     /** Adds the sample of an hour, or replaces it. */
     public void put(String deployment, SlotSample sample) throws IOException {
         writer.change(connection -> {
-            new SlotTable(connection).add(deployment(connection, deployment), sample);
+            new SlotTable(connection).add(findOrAddDeployment(connection, deployment), sample);
             return sample;
         });
     }
@@ -300,7 +300,7 @@ public final class HistoryStore implements History, AutoCloseable {
         }
     }
 
-    private static long deployment(Connection connection, String name) throws SQLException {
+    private static long findOrAddDeployment(Connection connection, String name) throws SQLException {
         try (PreparedStatement insert =
                         connection.prepareStatement("insert or ignore into deployment(name) values(?)");
                 PreparedStatement query = connection.prepareStatement("select id from deployment where name = ?")) {
@@ -311,7 +311,7 @@ public final class HistoryStore implements History, AutoCloseable {
         }
     }
 
-    private static long node(Connection connection, long deployment, NodeId node) throws SQLException {
+    private static long findOrAddNode(Connection connection, long deployment, NodeId node) throws SQLException {
         try (PreparedStatement insert =
                         connection.prepareStatement("insert or ignore into node(deployment, name) values(?, ?)");
                 PreparedStatement query =

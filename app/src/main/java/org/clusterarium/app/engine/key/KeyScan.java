@@ -30,8 +30,8 @@ final class KeyScan {
     private final KeySearch search;
     private final KeySearch.Listener listener;
     private final Set<KeyId> found = new HashSet<>();
-    private long seen;
-    private long all;
+    private long scannedKeys;
+    private long totalKeys;
 
     KeyScan(ClusterGateway gateway, KeySearch search, KeySearch.Listener listener) {
         this.gateway = gateway;
@@ -42,7 +42,7 @@ final class KeyScan {
     /** Scans all masters and blocks until the end. If a master does not answer, it fails after the others are done. */
     void of(List<NodeAddress> masters) {
         for (NodeAddress master : masters) {
-            all += ask(master, NodeCommand.of("DBSIZE")) instanceof NodeReply.Int keys ? keys.value() : 0;
+            totalKeys += ask(master, NodeCommand.of("DBSIZE")) instanceof NodeReply.Int keys ? keys.value() : 0;
         }
         CompletableFuture.allOf(masters.stream()
                         .map(master -> CompletableFuture.runAsync(() -> scanMaster(master), Thread::startVirtualThread))
@@ -70,7 +70,7 @@ final class KeyScan {
             } else {
                 part.forEach(key -> report(key, master, Optional.empty()));
             }
-            reached(part.size(), total);
+            reportProgress(part.size(), total);
         }
     }
 
@@ -115,8 +115,8 @@ final class KeyScan {
             List<NodeReply> page = required(master, reply).items();
             cursor = page.getFirst().text().orElse("0");
             List<byte[]> names = page.get(1).texts();
-            list(names, master, describing, all);
-            reached(Math.max(0, SCAN_COUNT - names.size()), all);
+            list(names, master, describing, totalKeys);
+            reportProgress(Math.max(0, SCAN_COUNT - names.size()), totalKeys);
         } while (!cursor.equals("0") && isWanted());
     }
 
@@ -131,8 +131,8 @@ final class KeyScan {
         }
     }
 
-    private synchronized void reached(int more, long total) {
-        seen = Math.min(seen + more, total);
-        listener.reached(seen, total);
+    private synchronized void reportProgress(int more, long total) {
+        scannedKeys = Math.min(scannedKeys + more, total);
+        listener.reached(scannedKeys, total);
     }
 }

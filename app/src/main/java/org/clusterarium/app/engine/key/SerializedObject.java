@@ -117,10 +117,10 @@ final class SerializedObject implements ObjectStreamConstants {
     }
 
     private JsonNode constant(Description type) throws IOException {
-        int place = handles.size();
+        int handleIndex = handles.size();
         handles.add(type);
         JsonNode name = content(in.readByte());
-        handles.set(place, name);
+        handles.set(handleIndex, name);
         return name;
     }
 
@@ -199,13 +199,13 @@ final class SerializedObject implements ObjectStreamConstants {
 
     private JsonNode object(Description type) throws IOException {
         ObjectNode object = NODES.objectNode().put(CLASS, type.name);
-        int place = handles.size();
+        int handleIndex = handles.size();
         handles.add(object);
         List<Description> hierarchy = new ArrayList<>();
         for (Description one = type; one != null && hierarchy.size() < MAX_DEPTH; one = one.parent) {
             hierarchy.addFirst(one);
         }
-        ArrayNode more = NODES.arrayNode();
+        ArrayNode extraData = NODES.arrayNode();
         for (Description part : hierarchy) {
             if (part.has(SC_SERIALIZABLE)) {
                 for (String field : part.fields) {
@@ -215,37 +215,37 @@ final class SerializedObject implements ObjectStreamConstants {
                 throw new IOException("only the class itself can read this");
             }
             if (part.has(SC_WRITE_METHOD) || part.has(SC_EXTERNALIZABLE)) {
-                more.addAll(annotation(part.has(SC_EXTERNALIZABLE)));
+                extraData.addAll(annotation(part.has(SC_EXTERNALIZABLE)));
             }
         }
-        JsonNode simple = simplified(type, object, more);
+        JsonNode simple = simplified(type, object, extraData);
         if (simple instanceof TextNode) {
-            handles.set(place, simple);
+            handles.set(handleIndex, simple);
         }
         return simple;
     }
 
     /** Shows boxed numbers as plain numbers, and map entries under their keys. */
-    private static JsonNode simplified(Description type, ObjectNode object, ArrayNode more) {
+    private static JsonNode simplified(Description type, ObjectNode object, ArrayNode extraData) {
         if (type.name.startsWith("java.lang.") && object.size() == 2 && object.has("value")) {
             return object.path("value");
         }
-        boolean isMap = type.name.endsWith("Map") && more.size() % 2 == 0;
-        for (int i = 0; isMap && i < more.size(); i += 2) {
+        boolean isMap = type.name.endsWith("Map") && extraData.size() % 2 == 0;
+        for (int i = 0; isMap && i < extraData.size(); i += 2) {
             object.set(
-                    more.path(i).isValueNode()
-                            ? more.path(i).asText()
-                            : more.path(i).toString(),
-                    more.path(i + 1));
+                    extraData.path(i).isValueNode()
+                            ? extraData.path(i).asText()
+                            : extraData.path(i).toString(),
+                    extraData.path(i + 1));
         }
-        if (!isMap && !more.isEmpty()) {
-            object.set(CONTENT, more);
+        if (!isMap && !extraData.isEmpty()) {
+            object.set(CONTENT, extraData);
         }
         return object;
     }
 
     private JsonNode array(Description type) throws IOException {
-        int place = handles.size();
+        int handleIndex = handles.size();
         handles.add(type);
         int size = in.readInt();
         char kind = type.name.charAt(1);
@@ -256,7 +256,7 @@ final class SerializedObject implements ObjectStreamConstants {
         for (int i = 0; i < size; i++) {
             array.add(value(kind));
         }
-        handles.set(place, array);
+        handles.set(handleIndex, array);
         return array;
     }
 

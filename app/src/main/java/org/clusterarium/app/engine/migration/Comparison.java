@@ -49,20 +49,22 @@ final class Comparison implements AutoCloseable {
     /** Counts the events after which the target may be wrong. Each one requires a new pass. */
     private final AtomicInteger requestedPass = new AtomicInteger(1);
     /** Whether each key has changed since it was read the second time. */
-    private final Map<Key, Boolean> watched = new ConcurrentHashMap<>();
+    private final Map<Key, Boolean> changedSinceRead = new ConcurrentHashMap<>();
 
     private final Queue<Suspect> suspects = new ConcurrentLinkedQueue<>();
     /** Differences that must be read back, and whether the follower has copied each. */
     private final Map<Key, Boolean> repairs = new ConcurrentHashMap<>();
 
+    /** Keys that differed at the first read, and are not yet rechecked. */
     private final Set<Key> unequal = new LinkedHashSet<>();
+
     private volatile int completedPass;
-    private volatile int started;
+    private volatile int currentPass;
     private volatile long lastChanges;
     private volatile boolean isClosed;
     private volatile Optional<MigrationException> failure = Optional.empty();
     private long changes;
-    private boolean isLossExcluded;
+    private boolean isSourceLossChecked;
 
     /**
      * A key that must be copied again.
@@ -105,8 +107,8 @@ final class Comparison implements AutoCloseable {
 
     /** Records that commands have changed these keys in the target. */
     void changed(Collection<Key> keys) {
-        if (!watched.isEmpty()) {
-            keys.forEach(key -> watched.replace(key, true));
+        if (!changedSinceRead.isEmpty()) {
+            keys.forEach(key -> changedSinceRead.replace(key, true));
         }
     }
 
@@ -123,7 +125,7 @@ final class Comparison implements AutoCloseable {
         });
         while (replay.staleKeys() < MAX_SUSPECTS && !suspects.isEmpty()) {
             Suspect suspect = suspects.element();
-            if (Boolean.FALSE.equals(watched.remove(suspect.key()))
+            if (Boolean.FALSE.equals(changedSinceRead.remove(suspect.key()))
                     && !replay.isInDoubt(suspect.key())
                     && suspect.kind().isPresent()) {
                 repairs.put(suspect.key(), false);
@@ -132,28 +134,28 @@ final class Comparison implements AutoCloseable {
                 }
             }
             replay.markStale(suspect.key());
-            // only now: the comparison takes an empty queue to mean that all repairs are listed
+            // remove it last: the comparison takes an empty queue to mean that all repairs are listed
             suspects.remove();
         }
     }
 
     private void work() {
         while (!isClosed && failure.isEmpty()) {
-            started = requestedPass.get();
+            currentPass = requestedPass.get();
             try {
                 boolean isScanning = run.streams.isScanning();
-                if ((completedPass != started || isScanning) && run.isReadyToCompare()) {
-                    pass();
-                    completedPass = started;
+                if ((completedPass != currentPass || isScanning) && run.isReadyToCompare()) {
+                    compareAllKeys();
+                    completedPass = currentPass;
                     for (long until = Pace.millis() + BETWEEN_SCANS_MILLIS; isScanning && Pace.millis() < until; ) {
                         requireCurrentPass();
                         Pace.sleep(WAIT_MILLIS);
                     }
                 }
             } catch (RestartException again) {
-                watched.clear();
+                changedSinceRead.clear();
             } catch (MigrationException e) {
-                watched.clear();
+                changedSinceRead.clear();
                 failure = e.isTransient() ? failure : Optional.of(e);
                 Pace.sleep(BETWEEN_SCANS_MILLIS);
             } catch (RuntimeException | OutOfMemoryError e) {
@@ -166,7 +168,7 @@ final class Comparison implements AutoCloseable {
         target.close();
     }
 
-    private void pass() {
+    private void compareAllKeys() {
         Layout from = run.from.completeLayout();
         Layout to = run.to.completeLayout();
         awaitTarget();
@@ -174,7 +176,7 @@ final class Comparison implements AutoCloseable {
         unequal.clear();
         repairs.clear();
         changes = 0;
-        isLossExcluded = run.streams.isScanning();
+        isSourceLossChecked = run.streams.isScanning();
         if (run.streams.isScanning()
                 && (completedPass > 0 || !run.values.accepted().contains(Kind.TARGET_NOT_EMPTY))) {
             requireNoLoss(from, to);
@@ -186,8 +188,7 @@ final class Comparison implements AutoCloseable {
                     List<Key> keys = all.stream()
                             .filter(key -> run.values.has(key.database()))
                             .toList();
-                    // the quick check needs a stream: only a target that follows it shows which strings of the source
-                    // are short
+                    // skip the quick check in scan mode: it relies on an up-to-date target to find the short strings
                     boolean isQuick = !keys.isEmpty() && !run.streams.isScanning() && progress.pace.limit() == 0;
                     compareDumps(isQuick ? quick.compare(keys, strings.get(), hasExpiries) : keys);
                     progress.comparedKeys.addAndGet(keys.size());
@@ -197,12 +198,12 @@ final class Comparison implements AutoCloseable {
             for (NodeAddress master : to.addresses()) {
                 target.scan(master, all -> {
                     List<Key> keys = all.stream().filter(run.values::isInSource).toList();
-                    paced(keys, page -> findExtra(quick.exist(page)));
+                    runThrottled(keys, page -> findExtra(quick.exist(page)));
                 });
             }
             findExtra(quick.finish());
         }
-        confirm();
+        repairUnequalKeys();
         lastChanges = changes;
     }
 
@@ -213,8 +214,8 @@ final class Comparison implements AutoCloseable {
 
     private void compareDumps(List<Key> keys) {
         // honour a pause even if the quick check left no keys to compare
-        paced(List.of(), none -> {});
-        portions(keys).forEach(portion -> paced(portion, this::compare));
+        runThrottled(List.of(), none -> {});
+        portions(keys).forEach(portion -> runThrottled(portion, this::compare));
     }
 
     private void requireNoLoss(Layout from, Layout to) {
@@ -239,7 +240,7 @@ final class Comparison implements AutoCloseable {
                 : KeyValue.portions(target, run.to.lastLayout(), keys);
     }
 
-    private void paced(List<Key> keys, Consumer<List<Key>> check) {
+    private void runThrottled(List<Key> keys, Consumer<List<Key>> check) {
         requireCurrentPass();
         while (progress.pace.allowed() == 0 || progress.isPaused() || suspects.size() > MAX_SUSPECTS) {
             Pace.sleep(WAIT_MILLIS);
@@ -248,12 +249,12 @@ final class Comparison implements AutoCloseable {
         check.accept(keys);
         progress.pace.used(keys.size());
         if (unequal.size() >= MAX_SUSPECTS) {
-            confirm();
+            repairUnequalKeys();
         }
     }
 
     private void requireCurrentPass() {
-        if (isClosed || requestedPass.get() != started) {
+        if (isClosed || requestedPass.get() != currentPass) {
             throw new RestartException();
         }
     }
@@ -274,7 +275,7 @@ final class Comparison implements AutoCloseable {
         Map<Key, KeyValue> values = KeyValue.read(
                 links, side.lastLayout(), side.equals(run.from) ? run.values.from() : run.values.to(), keys, false);
         if (values.size() < keys.size()) {
-            // slots have moved
+            // poll the layout again, because slots may have moved
             side.completeLayout();
         }
         return values;
@@ -302,7 +303,7 @@ final class Comparison implements AutoCloseable {
     }
 
     /** Checks the unequal keys again after the target has caught up, repairs them, and verifies the repairs. */
-    private void confirm() {
+    private void repairUnequalKeys() {
         List<Key> keys = List.copyOf(unequal);
         unequal.clear();
         for (int round = 0; !keys.isEmpty(); round++) {
@@ -312,7 +313,7 @@ final class Comparison implements AutoCloseable {
                 giveUp(keys);
                 return;
             } else if (!keys.isEmpty() && round > 0) {
-                // fields that are expiring differ until both sides have deleted them
+                // wait, because expiring fields differ until both sides have deleted them
                 Pace.sleep(BETWEEN_SCANS_MILLIS);
             }
         }
@@ -352,14 +353,15 @@ final class Comparison implements AutoCloseable {
                 portion.forEach(key -> suspects.add(new Suspect(key, Optional.empty(), isNew)));
                 changes += portion.size();
             } else {
-                confirm(portion, isNew);
+                recheck(portion, isNew);
             }
             run.streams.signalWork();
         }
     }
 
-    private void confirm(List<Key> keys, boolean isNew) {
-        keys.forEach(key -> watched.put(key, false));
+    /** Reads the keys again, the target after it has caught up. Keys that still differ, or cannot be read, become suspects. */
+    private void recheck(List<Key> keys, boolean isNew) {
+        keys.forEach(key -> changedSinceRead.put(key, false));
         Map<Key, KeyValue> original = read(source, run.from, keys);
         awaitTarget();
         Map<Key, KeyValue> copy = read(target, run.to, keys);
@@ -370,13 +372,13 @@ final class Comparison implements AutoCloseable {
             boolean isRead = one != null && other != null;
             Optional<Difference.Kind> kind = one != null && other != null ? difference(one, other) : Optional.empty();
             if (isRead && kind.isEmpty()) {
-                watched.remove(key);
+                changedSinceRead.remove(key);
             } else {
-                if (!isLossExcluded
+                if (!isSourceLossChecked
                         && kind.equals(Optional.of(Difference.Kind.EXTRA))
-                        && Boolean.FALSE.equals(watched.get(key))) {
+                        && Boolean.FALSE.equals(changedSinceRead.get(key))) {
                     requireNoLoss(run.from.lastLayout(), run.to.lastLayout());
-                    isLossExcluded = true;
+                    isSourceLossChecked = true;
                 }
                 boolean isExpiring = Stream.of(one, other)
                         .anyMatch(
@@ -397,7 +399,7 @@ final class Comparison implements AutoCloseable {
 
     private void awaitTarget() {
         Streams.Goal goal = run.streams.goal(source).orElseThrow(RestartException::new);
-        // the round that is running may have read keys again, and not yet written them
+        // also wait for the follower's current round: it may have read keys that it has not yet written
         long round = run.rounds() + 1;
         while (!goal.isReached() || run.rounds() < round) {
             requireCurrentPass();

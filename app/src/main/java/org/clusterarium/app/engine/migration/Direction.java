@@ -21,7 +21,7 @@ final class Direction implements AutoCloseable {
     final Side to;
     final Values values;
     final Progress progress;
-    private final WriteAccess access;
+    private final WriteAccess targetAccess;
     final Streams streams;
     final Target target;
     final Links source;
@@ -34,18 +34,18 @@ final class Direction implements AutoCloseable {
     private @Nullable Follower follower;
     private volatile boolean isReady;
     private volatile boolean isCopying;
-    private volatile long currentMillis = Pace.millis();
+    private volatile long caughtUpMillis = Pace.millis();
 
-    /** @param access to the deployment that follows */
-    Direction(Side from, WriteAccess access, Streams streams, Values values, Progress progress) {
+    /** @param targetAccess access to the deployment that follows */
+    Direction(Side from, WriteAccess targetAccess, Streams streams, Values values, Progress progress) {
         this.from = from;
-        this.to = access.side();
-        this.access = access;
+        this.to = targetAccess.side();
+        this.targetAccess = targetAccess;
         this.streams = streams;
         this.values = values;
         this.progress = progress;
 
-        this.target = new Target(to, access::login, values::require, progress);
+        this.target = new Target(to, targetAccess::login, values::require, progress);
         this.source = new Links(from, "DUMP");
         this.comparison = new Comparison(this);
         comparison.start();
@@ -77,7 +77,7 @@ final class Direction implements AutoCloseable {
     }
 
     private Optional<Notice> refusedWrites() {
-        return target.isDenying() && !access.closed().isEmpty()
+        return target.isDenying() && !targetAccess.closed().isEmpty()
                 ? Optional.of(Notice.of(Notice.Kind.WRITES_REFUSED, to.name(), from.name()))
                 : Optional.empty();
     }
@@ -87,7 +87,7 @@ final class Direction implements AutoCloseable {
         try {
             if (follower == null) {
                 to.requireNamedMaster();
-                access.keepClosed();
+                targetAccess.keepClosed();
                 follower = new Follower(this);
                 comparison.requestPass();
             }
@@ -97,7 +97,7 @@ final class Direction implements AutoCloseable {
             isReady = !isCopying
                     && streams.isFollowing()
                     && (streams.isScanning() || streams.all().stream().allMatch(Spool::hasSnapshot));
-            currentMillis = Math.max(currentMillis, Pace.millis() - follower.delayMillis());
+            caughtUpMillis = Math.max(caughtUpMillis, Pace.millis() - follower.delayMillis());
             return hasMore;
         } catch (Target.UnknownCommandException unknown) {
             unknownCommands.add(String.valueOf(unknown.getMessage()));
@@ -192,7 +192,7 @@ final class Direction implements AutoCloseable {
     }
 
     long delayMillis() {
-        return Pace.millis() - currentMillis;
+        return Pace.millis() - caughtUpMillis;
     }
 
     @Override

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the replication streams to the target, starting at the positions that the target has stored. Not thread-safe. After any exception it must be discarded; a
- * new follower reads the positions again.
+ * new follower reads the positions again. {@link Replay} explains stale keys.
  */
 final class Follower implements AutoCloseable {
     private static final int ROUND_COMMANDS = 5_000;
@@ -55,9 +55,12 @@ final class Follower implements AutoCloseable {
     private final WriteCounter writes;
     private final ScriptsAsText scripts;
     private final Map<Spool, Cursor> cursors = new LinkedHashMap<>();
-    private Optional<Streams.Goal> settling = Optional.empty();
-    private long checkpointMillis = Pace.millis();
-    private long currentMillis = Pace.millis();
+
+    /** When the target reaches this goal, slots that have moved in the source are assigned to their new streams; see {@link Replay#settle}. */
+    private Optional<Streams.Goal> settleGoal = Optional.empty();
+
+    private long lastCheckpointMillis = Pace.millis();
+    private long caughtUpMillis = Pace.millis();
     private boolean areLibrariesDue = true;
     private boolean isCopying;
     private Expiring expiring = Expiring.NOTHING;
@@ -96,13 +99,13 @@ final class Follower implements AutoCloseable {
 
         replay = new Replay(target.positions(PositionKeys.count(from, target.layout())), commands, from.isCluster());
         if (!replay.isKnown() && !run.values.isWayBack()) {
-            // the address may lead to other data than when the migration began
+            // check again that the target is empty: its address may lead to other data than when the migration began
             long keys = target.count(SlotSet.ALL, run.values);
             if (keys > 0) {
                 run.values.require(Kind.TARGET_NOT_EMPTY, run.to.name(), keys);
             }
             replay.reached(Replay.NO_STREAM, 0, SlotSet.ofSlots(List.of(0)));
-            apply();
+            sendQueuedWrites();
         }
     }
 
@@ -113,20 +116,22 @@ final class Follower implements AutoCloseable {
         streams.ended().forEach(this::discard);
         for (Spool spool : streams.all()) {
             if (spool.hasSnapshot() && !cursors.containsKey(spool)) {
-                reading(spool, () -> open(spool));
+                readOrDiscard(spool, () -> open(spool));
             }
         }
         Optional<Cursor> copying =
                 cursors.values().stream().filter(cursor -> cursor.copy != null).findFirst();
         isCopying = copying.isPresent() || streams.all().stream().anyMatch(spool -> !spool.hasSnapshot());
         if (copying.isPresent()) {
-            hasMore = reading(copying.get().spool, () -> copy(copying.get()));
+            hasMore = readOrDiscard(copying.get().spool, () -> copySnapshotPortion(copying.get()));
         } else {
-            boolean isBehind = replay.staleKeys() > MAX_STALE_KEYS;
-            for (Cursor cursor : isBehind ? List.<Cursor>of() : List.copyOf(cursors.values())) {
-                hasMore |= reading(cursor.spool, () -> replay(cursor));
+            boolean hasTooManyStaleKeys = replay.staleKeys() > MAX_STALE_KEYS;
+            for (Cursor cursor : hasTooManyStaleKeys ? List.<Cursor>of() : List.copyOf(cursors.values())) {
+                hasMore |= readOrDiscard(cursor.spool, () -> replay(cursor));
             }
-            currentMillis = hasMore || isBehind || !streams.isFollowing() ? currentMillis : Pace.millis();
+            if (!hasMore && !hasTooManyStaleKeys && streams.isFollowing()) {
+                caughtUpMillis = Pace.millis();
+            }
             run.comparison.takeSuspects(replay);
             hasMore |= copyStaleKeys();
         }
@@ -145,7 +150,7 @@ final class Follower implements AutoCloseable {
         boolean run() throws IOException;
     }
 
-    private boolean reading(Spool spool, Reading work) {
+    private boolean readOrDiscard(Spool spool, Reading work) {
         try {
             return work.run();
         } catch (IOException | NumberFormatException damaged) {
@@ -187,11 +192,11 @@ final class Follower implements AutoCloseable {
         }
         streams.discard(spool);
         replay.ended(spool.number());
-        settling = Optional.empty();
+        settleGoal = Optional.empty();
         run.comparison.requestPass();
     }
 
-    private boolean copy(Cursor cursor) throws IOException {
+    private boolean copySnapshotPortion(Cursor cursor) throws IOException {
         SnapshotCopy copy = Objects.requireNonNull(cursor.copy);
         if (copy.position().bytes() == 0) {
             copy.clear();
@@ -269,7 +274,7 @@ final class Follower implements AutoCloseable {
         int stream = cursor.spool.number();
         long position = cursor.position().bytes();
         replay.interrupted(stream);
-        apply();
+        sendQueuedWrites();
         SlotSet slots = replay.before(stream, position, replay.ownedBy(stream));
         target.scan(
                 slots,
@@ -292,18 +297,18 @@ final class Follower implements AutoCloseable {
                 .orElse(List.of());
         int copied = 0;
         for (List<Key> portion : portions) {
-            copied += copy(fromSource(() -> KeyValue.read(
+            copied += queueCopies(fromSource(() -> KeyValue.read(
                             source, run.from.lastLayout(), run.values.from(), portion, !streams.isScanning()))
                     .orElse(Map.of()));
-            apply();
+            sendQueuedWrites();
         }
         return copied > 0 && before > copied;
     }
 
-    private int copy(Map<Key, KeyValue> read) {
+    private int queueCopies(Map<Key, KeyValue> read) {
         int before = replay.staleKeys();
         read.forEach((key, value) -> {
-            List<NodeCommand> writes = writing(key, value);
+            List<NodeCommand> writes = writeCommands(key, value);
             Optional<Spool> spool = streams.at(value.master())
                     .filter(cursors::containsKey)
                     .filter(any -> value.offset().isPresent());
@@ -322,20 +327,20 @@ final class Follower implements AutoCloseable {
         return before - replay.staleKeys();
     }
 
-    private List<NodeCommand> writing(Key key, KeyValue value) {
+    private List<NodeCommand> writeCommands(Key key, KeyValue value) {
         return value.payload()
                 .map(payload -> run.values.writing(key, payload, value.expireAtMillis()))
                 .orElse(List.of(NodeCommand.of("UNLINK", key)));
     }
 
     /**
-     * Brings the last writes of a source that has stopped for good, and is no master any more.
+     * Copies the last writes of a source that has stopped for good, and is no longer a master.
      *
      * @return false if the streams have not arrived up to their end yet, or lack a command that names no keys
      */
     boolean finish(OldServerFence stopped) {
         for (Cursor cursor : List.copyOf(cursors.values())) {
-            reading(cursor.spool, () -> replay(cursor));
+            readOrDiscard(cursor.spool, () -> replay(cursor));
         }
         commit();
         if (!stopped.end().isReached()
@@ -353,12 +358,12 @@ final class Follower implements AutoCloseable {
                 Optional<Spool> spool = stopped.spoolOf(value);
                 replay.copied(
                         key,
-                        writing(key, value),
+                        writeCommands(key, value),
                         spool.map(Spool::number).orElse(Replay.NO_STREAM),
                         spool.map(stream -> stream.positionOf(value.offset().orElseThrow()))
                                 .orElse(0L));
             }
-            apply();
+            sendQueuedWrites();
         }
         return true;
     }
@@ -375,41 +380,41 @@ final class Follower implements AutoCloseable {
         }
     }
 
-    private void apply() {
+    private void sendQueuedWrites() {
         List<Key> failed = new ArrayList<>();
         target.apply(replay.take(), failed::add);
         failed.forEach(replay::markStale);
         if (!failed.isEmpty()) {
-            apply();
+            sendQueuedWrites();
         }
     }
 
     private void commit() {
-        apply();
+        sendQueuedWrites();
         cursors.forEach((spool, cursor) -> spool.confirmed(cursor.position().bytes()));
-        settling.filter(Streams.Goal::isReached).ifPresent(goal -> {
+        settleGoal.filter(Streams.Goal::isReached).ifPresent(goal -> {
             goal.positions()
                     .keySet()
                     .forEach(spool -> spool.master()
                             .ifPresent(master ->
                                     replay.settle(spool.number(), goal.layout().stableAt(master))));
-            settling = Optional.empty();
+            settleGoal = Optional.empty();
         });
         if (areLibrariesDue && streams.isFollowing()) {
             fromSource(() -> Libraries.of(source, run.from.lastLayout())).ifPresent(libraries -> {
-                // the preview has said that they do not take the way back to such a server
+                // on the way back, skip the libraries if the server has no functions; the preview warns of this
                 if (run.values.to().has(Ability.FUNCTIONS) || !run.values.isWayBack()) {
                     run.libraries.copy(libraries, target);
                 }
                 areLibrariesDue = false;
             });
         }
-        if (settling.isEmpty()
+        if (settleGoal.isEmpty()
                 && isCheckpointDue()
                 && !isCopying
                 && !streams.isScanning()
                 && !replay.unsettled().isEmpty()) {
-            settling = fromSource(() -> streams.goal(source)).flatMap(goal -> goal);
+            settleGoal = fromSource(() -> streams.goal(source)).flatMap(goal -> goal);
         }
         if (isCheckpointDue()) {
             checkpoint();
@@ -417,19 +422,19 @@ final class Follower implements AutoCloseable {
     }
 
     private boolean isCheckpointDue() {
-        return Pace.millis() - checkpointMillis >= CHECKPOINT_MILLIS;
+        return Pace.millis() - lastCheckpointMillis >= CHECKPOINT_MILLIS;
     }
 
     /** Stores the stream positions in the target, even if nothing has changed: the write shows whether its masters are still the same. */
     private void checkpoint() {
-        checkpointMillis = Pace.millis();
+        lastCheckpointMillis = Pace.millis();
         cursors.forEach((spool, cursor) -> {
             target.layout()
                     .masters()
                     .forEach(master -> replay.checkpoint(spool.number(), cursor.position(), master.slots()));
             spool.trim();
         });
-        apply();
+        sendQueuedWrites();
         target.watchMemory();
     }
 
@@ -463,7 +468,7 @@ final class Follower implements AutoCloseable {
 
     /** Returns the time since the target last had everything that the source had sent. */
     long delayMillis() {
-        return Pace.millis() - currentMillis;
+        return Pace.millis() - caughtUpMillis;
     }
 
     @Override

@@ -106,7 +106,8 @@ final class Links implements AutoCloseable {
         commands.forEach(buffer::add);
         long timeout = TIMEOUT_MILLIS + buffer.length() / BYTES_PER_MILLI;
         connection.timeout(timeout);
-        // a socket has no write timeout, and a suspended server reads nothing
+        // close the connection if a large write hangs: a socket has no write timeout, and a suspended server reads
+        // nothing
         CompletableFuture<Void> written = new CompletableFuture<>();
         if (buffer.length() > BUFFERED_BYTES) {
             var unused = written.orTimeout(timeout, TimeUnit.MILLISECONDS).exceptionally(late -> {

@@ -49,7 +49,7 @@ public final class MigrationRun implements Migration {
     private final Runnable permission;
     private final Progress progress = new Progress();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final AtomicReference<@Nullable Request> request = new AtomicReference<>();
+    private final AtomicReference<@Nullable SwitchRequest> pendingSwitch = new AtomicReference<>();
     private WriteAccess from;
     private WriteAccess to;
     private volatile MigrationPreview preview;
@@ -58,15 +58,18 @@ public final class MigrationRun implements Migration {
     private volatile OptionalLong pauseMillis = OptionalLong.empty();
 
     /** A switch that the user has asked for. */
-    private static final class Request {
+    private static final class SwitchRequest {
         private final String redirect;
         private final boolean areWritesStopped;
         private final CompletableFuture<Void> done = new CompletableFuture<>();
+
+        /** Counts the transient failures, and in scan mode also the requested comparisons. */
         private int tries;
+
         private int targetChanges;
         private long notBeforeMillis = Pace.millis();
 
-        Request(String redirect, boolean areWritesStopped) {
+        SwitchRequest(String redirect, boolean areWritesStopped) {
             this.redirect = redirect;
             this.areWritesStopped = areWritesStopped;
         }
@@ -91,12 +94,12 @@ public final class MigrationRun implements Migration {
     private void run() {
         try (folder) {
             try {
-                // the last process may have died in a switch
-                Direction current = newDirection(streams());
+                Direction current = newDirection(startStreams());
+                // allow writes and run a pending redirect, because the last process may have died during a switch
                 retryTransient(from::openMasters);
                 redirect();
                 if (folder.record().switches() > 0) {
-                    tidyUp(current);
+                    cleanUpAfterSwitch(current);
                 }
                 while (!progress.isStopping()) {
                     Objects.requireNonNull(direction).step();
@@ -117,7 +120,7 @@ public final class MigrationRun implements Migration {
         ended.complete(null);
     }
 
-    private Streams streams() {
+    private Streams startStreams() {
         Streams streams = new Streams(
                 from.side(), folder, preview.from().refusedReplication().isPresent(), progress::note);
         streams.start();
@@ -140,30 +143,32 @@ public final class MigrationRun implements Migration {
     }
 
     private void switchIfDue(Direction current) {
-        Request wanted = request.get();
+        SwitchRequest wanted = pendingSwitch.get();
         if (wanted == null || !current.isInSync() || progress.isPaused() || Pace.millis() < wanted.notBeforeMillis) {
             return;
         }
-        int before = folder.record().switches();
+        int switchesBefore = folder.record().switches();
         try {
-            if (isQuiet(current, wanted)) {
+            if (checkReadyToSwitch(current, wanted)) {
                 isSwitching = true;
                 switchNow(current, wanted);
-                request.set(null);
+                pendingSwitch.set(null);
                 wanted.done.complete(null);
             }
         } catch (MigrationException e) {
             if (e.notice().kind() == Kind.TARGET_CHANGED && ++wanted.targetChanges == MAX_SCANS_WITH_CHANGES) {
-                request.set(null);
+                pendingSwitch.set(null);
                 wanted.done.completeExceptionally(
                         new MigrationException(Kind.STILL_WRITTEN, to.side().name()));
-            } else if (e.isTransient() && folder.record().switches() == before && ++wanted.tries < MAX_SWITCH_TRIES) {
+            } else if (e.isTransient()
+                    && folder.record().switches() == switchesBefore
+                    && ++wanted.tries < MAX_SWITCH_TRIES) {
                 progress.note(e.notice());
                 wanted.notBeforeMillis = Pace.millis() + BETWEEN_TRIES_MILLIS;
             } else {
-                request.set(null);
+                pendingSwitch.set(null);
                 wanted.done.completeExceptionally(
-                        e.isTransient() && folder.record().switches() == before
+                        e.isTransient() && folder.record().switches() == switchesBefore
                                 ? new MigrationException(
                                         Kind.SWITCH_FAILED, from.side().name())
                                 : e);
@@ -173,8 +178,8 @@ public final class MigrationRun implements Migration {
         }
     }
 
-    /** Whether the switch may start. Without a stream, that needs a comparison that began after the request and found no change. */
-    private boolean isQuiet(Direction current, Request wanted) {
+    /** Returns whether the switch may start. In scan mode, it requests comparisons until one that began after the request finds no change. */
+    private boolean checkReadyToSwitch(Direction current, SwitchRequest wanted) {
         if (!current.streams.isScanning()) {
             return true;
         } else if (!wanted.areWritesStopped) {
@@ -188,7 +193,7 @@ public final class MigrationRun implements Migration {
         return false;
     }
 
-    private void switchNow(Direction current, Request wanted) {
+    private void switchNow(Direction current, SwitchRequest wanted) {
         MigrationPreview now =
                 MigrationPreview.of(InventoryReader.of(from.side()), InventoryReader.of(to.side()), true);
         Optional<Notice> risk = now.switchRisk();
@@ -204,18 +209,18 @@ public final class MigrationRun implements Migration {
         Switch change = new Switch(current, from, to, folder, now.from());
         boolean hasWayBack = now.from().writeStop().usesRights();
         change.run(wanted.redirect, hasWayBack && now.to().refusedReplication().isEmpty());
-        noteChecks(current, now);
+        reportSwitchChecks(current, now);
         WriteAccess left = from;
         from = to;
         to = left;
         accepted.removeAll(MigrationService.ACCEPTED_ONCE);
         preview = MigrationPreview.of(now.to(), now.from(), true);
         if (!hasWayBack) {
-            finish(current, change, now);
+            finishWithoutWayBack(current, change, now);
             return;
         }
         // start the streams before applications write, because the backlog may hold only a moment of their writes
-        Streams streams = streams();
+        Streams streams = startStreams();
         Direction next = newDirection(streams);
         try {
             retryTransient(from::openMasters);
@@ -226,13 +231,13 @@ public final class MigrationRun implements Migration {
             current.close();
             folder.deleteOtherStreams();
         }
-        // after the pause, because a replica can need seconds to catch up
+        // check the replicas only after the pause, because one can need seconds to catch up
         from.side().replicaWarnings().forEach(progress::note);
-        tidyUp(next);
+        cleanUpAfterSwitch(next);
     }
 
     /** Ends the migration with its switch, because the old side cannot follow. */
-    private void finish(Direction current, Switch change, MigrationPreview before) {
+    private void finishWithoutWayBack(Direction current, Switch change, MigrationPreview before) {
         try {
             redirect();
         } finally {
@@ -260,7 +265,7 @@ public final class MigrationRun implements Migration {
         }
     }
 
-    private void noteChecks(Direction current, MigrationPreview now) {
+    private void reportSwitchChecks(Direction current, MigrationPreview now) {
         progress.note(current.proof());
         for (Inventory side : List.of(now.from(), now.to())) {
             if (side.clocks().size() < side.layout().masters().size()) {
@@ -326,7 +331,7 @@ public final class MigrationRun implements Migration {
     }
 
     /** Deletes the position keys on the side that the applications now use. Waits until the deletions are spooled, so that they do not fill the backlog later. */
-    private void tidyUp(Direction current) {
+    private void cleanUpAfterSwitch(Direction current) {
         from.stillClosed().ifPresent(progress::note);
         retryTransient(() -> {
             deletePositions(
@@ -393,8 +398,8 @@ public final class MigrationRun implements Migration {
 
     @Override
     public CompletionStage<Void> switchOver(String redirect, boolean areWritesStopped) {
-        Request wanted = Objects.requireNonNull(
-                request.updateAndGet(open -> open == null ? new Request(redirect, areWritesStopped) : open));
+        SwitchRequest wanted = Objects.requireNonNull(pendingSwitch.updateAndGet(
+                open -> open == null ? new SwitchRequest(redirect, areWritesStopped) : open));
         return wanted.done.applyToEither(
                 ended.thenRun(() -> {
                     throw new CancellationException();

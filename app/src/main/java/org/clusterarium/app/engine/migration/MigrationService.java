@@ -42,12 +42,13 @@ public final class MigrationService {
         source.poll();
         target.poll();
         Optional<Map.Entry<Path, MigrationRecord>> found = MigrationFolder.all(root).entrySet().stream()
-                .filter(entry -> fits(entry.getValue(), source, target) || fits(entry.getValue(), target, source))
+                .filter(entry -> matches(entry.getValue(), source, target) || matches(entry.getValue(), target, source))
                 .findFirst();
         this.earlier = found.map(Map.Entry::getValue);
         this.root = root;
         this.path = found.map(Map.Entry::getKey).orElse(newFolder(root, source.name() + "-" + target.name()));
-        boolean isAsGiven = earlier.map(record -> fits(record, source, target)).orElse(true);
+        boolean isAsGiven =
+                earlier.map(record -> matches(record, source, target)).orElse(true);
         this.from = isAsGiven ? source : target;
         this.to = isAsGiven ? target : source;
         earlier.ifPresent(this::recognise);
@@ -68,7 +69,7 @@ public final class MigrationService {
         return List.copyOf(MigrationFolder.all(root).values());
     }
 
-    private static boolean fits(MigrationRecord record, Side from, Side to) {
+    private static boolean matches(MigrationRecord record, Side from, Side to) {
         return !Collections.disjoint(record.from().servers(), from.places())
                 && !Collections.disjoint(record.to().servers(), to.places());
     }
@@ -95,7 +96,8 @@ public final class MigrationService {
     /** Inspects both sides and returns what would be migrated. Changes nothing. */
     public MigrationPreview preview() {
         for (Side side : List.of(from, to)) {
-            // without an unfinished migration, the user may have undone the stop by hand
+            // refuse a stopped side, unless no migration is open and it has all its masters: the user may have reopened
+            // it
             if (StoppedServers.has(root, side)
                     && (earlier.isPresent() || !side.poll().isComplete())) {
                 throw new MigrationException(
@@ -136,7 +138,7 @@ public final class MigrationService {
             // the user has undone the stop of an earlier switch by hand
             StoppedServers.forget(root, from);
         }
-        MigrationFolder folder = take(lasting);
+        MigrationFolder folder = takeFolder(lasting);
         recognise(folder.record());
         MigrationRun run = new MigrationRun(folder, from, to, preview, all, permission);
         run.limit(keysPerSecond);
@@ -145,12 +147,12 @@ public final class MigrationService {
 
     /** Saves a redirect command that the next start runs first. Use it if a switch is done, but its command has failed. */
     public void redirectAgain(String command) {
-        try (MigrationFolder folder = take(Set.of())) {
+        try (MigrationFolder folder = takeFolder(Set.of())) {
             folder.save(folder.record().redirecting(Optional.of(command)));
         }
     }
 
-    private MigrationFolder take(Set<Kind> accepted) {
+    private MigrationFolder takeFolder(Set<Kind> accepted) {
         return MigrationFolder.take(path, saved -> {
             if (!saved.map(MigrationRecord::switches).equals(earlier.map(MigrationRecord::switches))) {
                 throw new MigrationException(Kind.IN_USE);
@@ -179,31 +181,32 @@ public final class MigrationService {
             reopenStopped(root, to);
         }
         boolean isLeftStopped = StoppedServers.has(root, to);
-        try (MigrationFolder folder = take(Set.of());
-                WriteAccess used = new WriteAccess(from, folder.record().from().name(), folder);
-                WriteAccess left = new WriteAccess(to, folder.record().to().name(), folder)) {
+        try (MigrationFolder folder = takeFolder(Set.of());
+                WriteAccess activeSide =
+                        new WriteAccess(from, folder.record().from().name(), folder);
+                WriteAccess oldSide = new WriteAccess(to, folder.record().to().name(), folder)) {
             int slots = isLeftStopped ? HashSlot.COUNT : PositionKeys.count(from.completeLayout(), to.completeLayout());
             int switches = folder.record().switches();
-            boolean wasClosed = switches > 1 || !used.closed().isEmpty();
+            boolean wasClosed = switches > 1 || !activeSide.closed().isEmpty();
             List<Notice> notes = new ArrayList<>();
-            used.open();
+            activeSide.open();
             if (reopens) {
-                left.open();
+                oldSide.open();
             }
             if (switches > 0) {
-                notes.addAll(cleanUp(used, slots));
+                notes.addAll(cleanUp(activeSide, slots));
             }
             if (!isLeftStopped) {
-                notes.addAll(cleanUp(left, slots));
+                notes.addAll(cleanUp(oldSide, slots));
             }
             if (wasClosed) {
-                used.savedRights().ifPresent(notes::add);
+                activeSide.savedRights().ifPresent(notes::add);
             }
             if (reopens && switches > 0) {
-                left.savedRights().ifPresent(notes::add);
+                oldSide.savedRights().ifPresent(notes::add);
             }
-            used.stillClosed().ifPresent(notes::add);
-            left.stillClosed().ifPresent(notes::add);
+            activeSide.stillClosed().ifPresent(notes::add);
+            oldSide.stillClosed().ifPresent(notes::add);
             folder.delete().ifPresent(notes::add);
             return notes;
         }
@@ -263,15 +266,15 @@ public final class MigrationService {
         MigrationRecord fresh = MigrationRecord.of(side.name(), side.name()).withServers(side.places(), List.of());
         try (MigrationFolder folder = MigrationFolder.take(
                         known.orElse(newFolder(root, side.name())), saved -> saved.or(() -> Optional.of(fresh)));
-                WriteAccess left =
+                WriteAccess oldSide =
                         new WriteAccess(side, leftSide(folder.record(), side).orElse(side.name()), folder)) {
-            if (known.isEmpty() || !left.closed().isEmpty()) {
-                left.recallBackups(layout);
+            if (known.isEmpty() || !oldSide.closed().isEmpty()) {
+                oldSide.recallBackups(layout);
             }
-            left.openMasters();
-            List<Notice> notes = new ArrayList<>(cleanUp(left, HashSlot.COUNT));
-            left.savedRights().ifPresent(notes::add);
-            left.stillClosed().ifPresent(notes::add);
+            oldSide.openMasters();
+            List<Notice> notes = new ArrayList<>(cleanUp(oldSide, HashSlot.COUNT));
+            oldSide.savedRights().ifPresent(notes::add);
+            oldSide.stillClosed().ifPresent(notes::add);
             folder.delete().ifPresent(notes::add);
             return notes;
         }

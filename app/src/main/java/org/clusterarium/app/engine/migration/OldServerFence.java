@@ -32,8 +32,8 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
- * Stops the writes to servers before Redis 6.0, which have neither users nor CLIENT PAUSE WRITE. {@link WriteStop} names the ways. None of them lets the migration
- * itself write there afterwards. For one switch, and one thread.
+ * Stops the writes to servers before Redis 6.0, which have neither users nor CLIENT PAUSE WRITE. {@link WriteStop} lists the methods. None of them lets the
+ * migration itself write there afterwards. Not thread-safe; each switch needs a new instance.
  */
 final class OldServerFence {
     private static final String MIN_REPLICAS = "min-slaves-to-write";
@@ -47,10 +47,10 @@ final class OldServerFence {
     private final Side side;
     private final Map<NodeAddress, Spool> spools;
     private final List<Write> unsent = new ArrayList<>();
-    private final Map<Spool, Long> ends = new HashMap<>();
+    private final Map<Spool, Long> endPositions = new HashMap<>();
     private final Links links;
     private final Layout layout;
-    private final WriteStop way;
+    private final WriteStop writeStop;
     private final Map<NodeAddress, List<NodeCommand>> undo = new LinkedHashMap<>();
     private final List<String> undoInWords = new ArrayList<>();
 
@@ -59,26 +59,26 @@ final class OldServerFence {
      *
      * @param spools the stream of each master that has one
      */
-    OldServerFence(Side side, Links links, Layout layout, WriteStop way, Map<NodeAddress, Spool> spools) {
+    OldServerFence(Side side, Links links, Layout layout, WriteStop writeStop, Map<NodeAddress, Spool> spools) {
         this.side = side;
         this.spools = spools;
         this.links = links;
         this.layout = layout;
-        this.way = way;
+        this.writeStop = writeStop;
         for (NodeAddress server : endsMasters() ? layout.addresses() : layout.servers()) {
             List<NodeCommand> commands = new ArrayList<>(
-                    switch (way) {
+                    switch (writeStop) {
                         case DETACH ->
                             List.of(
                                     NodeCommand.of("SLAVEOF", "NO", "ONE"),
-                                    restoring(server, MIN_REPLICAS),
-                                    restoring(server, MAX_LAG));
-                        case UNASSIGN -> List.of(restoring(server, FULL_COVERAGE));
-                        default -> List.of(restoring(server, MIN_REPLICAS), restoring(server, MAX_LAG));
+                                    restoreCommand(server, MIN_REPLICAS),
+                                    restoreCommand(server, MAX_LAG));
+                        case UNASSIGN -> List.of(restoreCommand(server, FULL_COVERAGE));
+                        default -> List.of(restoreCommand(server, MIN_REPLICAS), restoreCommand(server, MAX_LAG));
                     });
             List<String> lines =
                     new ArrayList<>(commands.stream().map(OldServerFence::line).toList());
-            if (way == WriteStop.UNASSIGN) {
+            if (writeStop == WriteStop.UNASSIGN) {
                 commands.add(slots("ADDSLOTS", server));
                 lines.add("CLUSTER ADDSLOTS with each of the slots " + slotsOf(server));
             }
@@ -91,7 +91,8 @@ final class OldServerFence {
         return IntStream.range(0, command.size()).mapToObj(command::text).collect(Collectors.joining(" "));
     }
 
-    private NodeCommand restoring(NodeAddress server, String name) {
+    /** Reads a setting, and returns the CONFIG SET that restores its current value. */
+    private NodeCommand restoreCommand(NodeAddress server, String name) {
         List<NodeReply> pair =
                 links.ask(server, NodeCommand.of("CONFIG", "GET", name)).items();
         return set(
@@ -121,7 +122,7 @@ final class OldServerFence {
 
     /** Whether the servers are no masters of their keys afterwards. Then only {@link #read} reaches the keys. */
     boolean endsMasters() {
-        return way == WriteStop.DETACH || way == WriteStop.UNASSIGN;
+        return writeStop == WriteStop.DETACH || writeStop == WriteStop.UNASSIGN;
     }
 
     /** The commands that make the servers writable again, for a user who must send them by hand. */
@@ -140,21 +141,21 @@ final class OldServerFence {
         undo.keySet()
                 .forEach(server -> commands.put(
                         server,
-                        way == WriteStop.UNASSIGN
+                        writeStop == WriteStop.UNASSIGN
                                 ? List.of(set(FULL_COVERAGE, "no"), slots("DELSLOTS", server))
                                 : List.of(
                                         set(MAX_LAG, "10"),
                                         set(MIN_REPLICAS, Integer.toString(FenceCheck.WANTED_REPLICAS)),
                                         KILL)));
         links.change(commands);
-        if (way == WriteStop.DETACH) {
+        if (writeStop == WriteStop.DETACH) {
             detach(layout.addresses().getFirst());
-        } else if (way == WriteStop.UNASSIGN) {
-            layout.addresses().forEach(this::noteEnd);
+        } else if (writeStop == WriteStop.UNASSIGN) {
+            layout.addresses().forEach(this::recordEndPosition);
         }
         for (Layout.Master master : layout.masters()) {
             master.slots().stream().limit(1).forEach(slot -> {
-                // an application never has this key
+                // test with a write that is harmless, because an application never has this key
                 if (links.tryAsk(master.address(), NodeCommand.of("DEL", PositionKeys.of(slot)))
                         .isOk()) {
                     throw new MigrationException(
@@ -168,20 +169,20 @@ final class OldServerFence {
         }
     }
 
-    /** Whether a first script has run since the way was chosen. The next try chooses a way that stops scripts. */
+    /** Whether a master has run its first script since the {@link WriteStop} was chosen. The next attempt chooses one that stops scripts. */
     boolean hasMissedScripts() {
-        return way == WriteStop.MIN_REPLICAS && InventoryReader.hasRunScripts(links, layout);
+        return writeStop == WriteStop.MIN_REPLICAS && InventoryReader.hasRunScripts(links, layout);
     }
 
     /**
-     * SLAVEOF cuts the stream off, with the writes that are still in its buffer. A pause before it does not help: other clients can be the first after a pause
-     * (findings/pause-does-not-keep-the-order-of-clients.sh). MONITOR stays connected, and names the keys of those writes.
+     * Makes the master a replica of an unused address, and records its last commands with MONITOR. SLAVEOF drops the writes that are still buffered.
+     * CLIENT PAUSE does not help, because other clients can run first when it ends (findings/pause-does-not-keep-the-order-of-clients.sh).
      */
     private void detach(NodeAddress master) {
         NodeCommand mark = NodeCommand.of("ECHO", UUID.randomUUID().toString());
         try (DirectSocket monitor = side.connect(master, "MONITOR")) {
             Links.required(master, NodeCommand.of("MONITOR"), monitor.ask(NodeCommand.of("MONITOR")));
-            noteEnd(master);
+            recordEndPosition(master);
             Pace.await(ARRIVAL_MILLIS, end()::isOnDisk);
             links.change(Map.of(
                     master,
@@ -201,8 +202,9 @@ final class OldServerFence {
         }
     }
 
-    private void noteEnd(NodeAddress master) {
-        Optional.ofNullable(spools.get(master)).ifPresent(spool -> ends.put(spool, spool.positionOf(offset(master))));
+    private void recordEndPosition(NodeAddress master) {
+        Optional.ofNullable(spools.get(master))
+                .ifPresent(spool -> endPositions.put(spool, spool.positionOf(offset(master))));
     }
 
     private long offset(NodeAddress master) {
@@ -214,7 +216,7 @@ final class OldServerFence {
 
     /** Returns the stream positions that include all writes before {@link #close}. Later writes are among {@link #unsent}. */
     Streams.Goal end() {
-        return new Streams.Goal(layout, ends);
+        return new Streams.Goal(layout, endPositions);
     }
 
     /** The commands that ran at the last moment, and that the stream may lack. They include reads, and the commands of scripts. */
@@ -228,23 +230,23 @@ final class OldServerFence {
     }
 
     /**
-     * Reads a key after {@link #close}. A master of a cluster takes the slot back for that moment. It runs the commands of one packet without a break.
+     * Reads a key after {@link #close}. In a cluster, the master takes the slot back only for this read: it runs the commands of one packet without a break.
      *
      * @throws MigrationException if the key cannot be read, or if the master has written meanwhile
      */
     KeyValue read(Key key) {
         NodeAddress master = layout.masterOf(key.slot()).orElseThrow().address();
         List<NodeCommand> questions = KeyValue.questions(key, false, false);
-        int frame = way == WriteStop.UNASSIGN ? 2 : 0;
-        if (frame > 0) {
+        int extraCommands = writeStop == WriteStop.UNASSIGN ? 2 : 0;
+        if (extraCommands > 0) {
             questions.addAll(0, List.of(KeyValue.ROLE, NodeCommand.of("CLUSTER", "ADDSLOTS", key.slot())));
             questions.addAll(List.of(NodeCommand.of("CLUSTER", "DELSLOTS", key.slot()), KeyValue.ROLE));
         }
         List<NodeReply> replies = Links.withoutSelect(
                 master, key.database(), links.send(master, Links.withSelect(key.database(), questions)));
         boolean isUnchanged =
-                frame == 0 || KeyValue.offset(replies.getFirst()).equals(KeyValue.offset(replies.getLast()));
-        return KeyValue.of(master, key, replies.subList(frame, replies.size() - frame), false, false)
+                extraCommands == 0 || KeyValue.offset(replies.getFirst()).equals(KeyValue.offset(replies.getLast()));
+        return KeyValue.of(master, key, replies.subList(extraCommands, replies.size() - extraCommands), false, false)
                 .filter(any -> isUnchanged)
                 .map(value ->
                         new KeyValue(master, value.payload(), value.expireAtMillis(), OptionalLong.of(offset(master))))

@@ -36,7 +36,7 @@ final class QuickCheck implements AutoCloseable {
     }
 
     /** Returns the result of the last check, and begins this one. */
-    private List<Key> next(Supplier<List<Key>> check) {
+    private List<Key> startAndAwaitPrevious(Supplier<List<Key>> check) {
         CompletableFuture<List<Key>> result = previous;
         previous = CompletableFuture.supplyAsync(check, thread);
         try {
@@ -47,27 +47,28 @@ final class QuickCheck implements AutoCloseable {
     }
 
     List<Key> finish() {
-        return next(List::of);
+        return startAndAwaitPrevious(List::of);
     }
 
     /** Proves that the source has all these keys. */
     List<Key> exist(List<Key> keys) {
-        return next(() -> askMultiKey("EXISTS", keys).equals(new NodeReply.Int(keys.size())) ? List.of() : keys);
+        return startAndAwaitPrevious(
+                () -> askMultiKey("EXISTS", keys).equals(new NodeReply.Int(keys.size())) ? List.of() : keys);
     }
 
     /** Proves that the short strings among the keys are equal. Their expiry is left out if no key of either side has one. */
     List<Key> compare(List<Key> keys, List<Key> strings, boolean hasExpiries) {
-        return next(() -> {
+        return startAndAwaitPrevious(() -> {
             Map<Key, NodeReply> equal = equalStrings(strings);
             if (hasExpiries) {
                 // PTTL proves only that neither key expires
                 boolean isExact = run.values.hasExactExpiries();
                 Function<Key, NodeCommand> expiry = key -> NodeCommand.of(isExact ? "PEXPIRETIME" : "PTTL", key);
-                Map<Key, NodeReply> one = source.askEachKey(run.from.lastLayout(), equal.keySet(), expiry);
-                Map<Key, NodeReply> other = target.askEachKey(run.to.lastLayout(), equal.keySet(), expiry);
+                Map<Key, NodeReply> atSource = source.askEachKey(run.from.lastLayout(), equal.keySet(), expiry);
+                Map<Key, NodeReply> atTarget = target.askEachKey(run.to.lastLayout(), equal.keySet(), expiry);
                 equal.keySet()
-                        .removeIf(key -> !(one.get(key) instanceof NodeReply.Int at
-                                && at.equals(other.get(key))
+                        .removeIf(key -> !(atSource.get(key) instanceof NodeReply.Int at
+                                && at.equals(atTarget.get(key))
                                 && (isExact || at.value() == -1)));
             }
             return keys.stream().filter(key -> !equal.containsKey(key)).toList();
@@ -76,13 +77,14 @@ final class QuickCheck implements AutoCloseable {
 
     /** Returns the short strings that are equal on both sides. The target is read first, because it shows which strings are short. */
     private Map<Key, NodeReply> equalStrings(List<Key> strings) {
-        Map<Key, NodeReply> copies = target.askEachKey(run.to.lastLayout(), strings, QuickCheck::beginning);
-        // GETRANGE does not tell a missing key from an empty one
+        Map<Key, NodeReply> copies = target.askEachKey(run.to.lastLayout(), strings, QuickCheck::getFirstBytes);
+        // leave out long values, and empty ones: GETRANGE gives the same reply for a missing key
         copies.values().removeIf(value -> length(value) == 0 || length(value) > MAX_STRING_BYTES);
         List<Key> keys = strings.stream().filter(copies::containsKey).toList();
         List<NodeReply> originals = askMultiKey("MGET", keys).items();
-        Map<Key, NodeReply> single =
-                originals.isEmpty() ? source.askEachKey(run.from.lastLayout(), keys, QuickCheck::beginning) : Map.of();
+        Map<Key, NodeReply> single = originals.isEmpty()
+                ? source.askEachKey(run.from.lastLayout(), keys, QuickCheck::getFirstBytes)
+                : Map.of();
         for (int i = 0; i < keys.size(); i++) {
             NodeReply original = originals.isEmpty() ? single.get(keys.get(i)) : originals.get(i);
             copies.computeIfPresent(keys.get(i), (key, copy) -> copy.equals(original) ? copy : null);
@@ -94,7 +96,7 @@ final class QuickCheck implements AutoCloseable {
         return value instanceof NodeReply.Text text ? text.bytes().length : 0;
     }
 
-    private static NodeCommand beginning(Key key) {
+    private static NodeCommand getFirstBytes(Key key) {
         return NodeCommand.of("GETRANGE", key, 0, MAX_STRING_BYTES);
     }
 

@@ -39,6 +39,8 @@ final class Receiver implements AutoCloseable {
 
     private static final int READ_MILLIS = 100;
     private static final long SILENCE_MILLIS = 60_000;
+    private static final long ACK_INTERVAL_MILLIS = 1_000;
+    private static final long FAST_ACK_PERIOD_MILLIS = 2_000;
     private static final int BUFFER_BYTES = 256 << 10;
 
     private final Side source;
@@ -61,19 +63,21 @@ final class Receiver implements AutoCloseable {
      * @throws MigrationException with the reason
      */
     void run(Optional<Spool> earlier) {
-        SlotSet before = source.lastLayout().stableAt(master);
+        SlotSet stableBefore = source.lastLayout().stableAt(master);
         try (DirectSocket link = source.connect(master, "PSYNC")) {
             connection = Optional.of(link);
-            String[] answer = askToFollow(link, earlier).split(" ", -1);
-            boolean isFull = answer[0].equals("+FULLRESYNC");
-            Spool spool = isFull
+            String[] answer = requestSync(link, earlier).split(" ", -1);
+            boolean isFullSync = answer[0].equals("+FULLRESYNC");
+            Spool spool = isFullSync
                     ? streams.begin(
-                            master, new StreamHead(answer[1], Long.parseLong(answer[2]), before.and(stableNow()), -1))
+                            master,
+                            new StreamHead(
+                                    answer[1], Long.parseLong(answer[2]), stableBefore.and(awaitStableSlots()), -1))
                     : earlier.orElseThrow(
                             () -> new IOException("The server continues a stream that was not asked for"));
             spool.connected(master);
             try {
-                if (isFull) {
+                if (isFullSync) {
                     download(link, spool);
                 } else if (answer.length > 1) {
                     onDisk(spool, () -> spool.continuedAs(answer[1]));
@@ -88,7 +92,7 @@ final class Receiver implements AutoCloseable {
     }
 
     /** Returns the stable slots of the master. Retries for up to a minute, because a large master does not answer while it forks. */
-    private SlotSet stableNow() throws IOException {
+    private SlotSet awaitStableSlots() throws IOException {
         for (long deadline = Pace.millis() + SILENCE_MILLIS;
                 !isClosed && Pace.millis() < deadline;
                 Pace.sleep(READ_MILLIS)) {
@@ -100,11 +104,12 @@ final class Receiver implements AutoCloseable {
         throw new IOException("The server is no master any more");
     }
 
-    private String askToFollow(DirectSocket link, Optional<Spool> earlier) throws IOException {
+    /** Does the handshake of a replica, and returns the reply to PSYNC: {@code +CONTINUE} or {@code +FULLRESYNC}. */
+    private String requestSync(DirectSocket link, Optional<Spool> earlier) throws IOException {
         link.timeout(SILENCE_MILLIS);
 
         link.ask(NodeCommand.of("REPLCONF", "capa", "eof", "capa", "psync2"));
-        // without this version, Valkey 9 cannot send hashes whose fields expire. Other servers refuse the option
+        // announce version 9, so that Valkey 9 can send hashes whose fields expire. Other servers refuse the option
         acknowledgement =
                 link.ask(NodeCommand.of("REPLCONF", "version", "9.0.0")).isOk() ? ACK_TO_VALKEY : ACK;
         if (source.hasSentinels()) {
@@ -160,13 +165,14 @@ final class Receiver implements AutoCloseable {
         byte[] buffer = new byte[BUFFER_BYTES];
         long began = Pace.millis();
         long lastReceived = began;
-        long acknowledged = began - 1_000;
+        long lastAckMillis = began - ACK_INTERVAL_MILLIS;
         while (!isClosed) {
             long now = Pace.millis();
-            // after a snapshot, the master sends commands only if an ACK comes after its child process has ended
-            if (now - acknowledged >= (now - began < 2_000 ? READ_MILLIS : 1_000)) {
+            // send ACKs often at first: after a snapshot, the master waits for one that follows the end of its fork
+            long ackInterval = now - began < FAST_ACK_PERIOD_MILLIS ? READ_MILLIS : ACK_INTERVAL_MILLIS;
+            if (now - lastAckMillis >= ackInterval) {
                 link.write(List.of(acknowledgement));
-                acknowledged = now;
+                lastAckMillis = now;
             }
             try {
                 int read = link.read(buffer, 0, buffer.length);

@@ -40,8 +40,8 @@ public final class Side {
     private final ServerGateway gateway;
     private final Supplier<Optional<NodeAddress>> sentinels;
     private final List<NodeAddress> seeds;
-    private final Set<NodeAddress> known = new LinkedHashSet<>();
-    private volatile List<String> recorded = List.of();
+    private final Set<NodeAddress> knownServers = new LinkedHashSet<>();
+    private volatile List<String> recordedPlaces = List.of();
     private volatile boolean hasSentinels;
     private volatile Layout lastLayout = new Layout(false, List.of(), List.of());
 
@@ -64,7 +64,7 @@ public final class Side {
         this.gateway = gateway;
         this.seeds = seeds;
         this.sentinels = sentinels;
-        known.addAll(servers);
+        knownServers.addAll(servers);
         gateway.timeout(TIMEOUT);
     }
 
@@ -75,35 +75,34 @@ public final class Side {
     /** Polls all servers and returns the current layout. Blocks. */
     synchronized Layout poll() {
         long began = Pace.millis();
-        Layout layout = ask();
-        // retry once: a query fails at once if the server has closed the connection, as it does after each failover by
-        // Sentinels
-        lastLayout = layout.isComplete() || Pace.millis() - began > TIMEOUT.toMillis() / 2 ? layout : ask();
+        Layout layout = queryLayout();
+        // retry once after a quick failure: a server closes its connections after each failover by Sentinels
+        lastLayout = layout.isComplete() || Pace.millis() - began > TIMEOUT.toMillis() / 2 ? layout : queryLayout();
         return lastLayout;
     }
 
-    private Layout ask() {
-        Optional<NodeAddress> named = sentinels.get().map(NodeAddress::withoutBus);
-        hasSentinels |= named.isPresent();
-        if (hasSentinels && named.isEmpty()) {
-            // no Sentinel answers: they may have promoted a replica on the other side of a partition
+    private Layout queryLayout() {
+        Optional<NodeAddress> sentinelMaster = sentinels.get().map(NodeAddress::withoutBus);
+        hasSentinels |= sentinelMaster.isPresent();
+        if (hasSentinels && sentinelMaster.isEmpty()) {
+            // report no master while no Sentinel answers: they may have promoted a replica behind a partition
             return new Layout(false, List.of(), lastLayout.servers());
         }
         List<NodeObservation> answers = new ArrayList<>(new Survey(gateway.forPolling(), gateway.routes())
-                .of(named.map(List::of).orElse(List.copyOf(known))));
+                .of(sentinelMaster.map(List::of).orElse(List.copyOf(knownServers))));
         if (answers.stream().anyMatch(answer -> answer.shape().has(Capability.BUS))) {
             answers.removeAll(MemberViews.foreignAnswers(answers));
         }
-        Layout layout = Layout.of(answers, named, runIds(answers));
+        Layout layout = Layout.of(answers, sentinelMaster, runIds(answers));
         if (layout.isCluster() && layout.isComplete()) {
-            // a node that has left may join another cluster
-            known.clear();
+            // forget the nodes that have left, because they may join another cluster
+            knownServers.clear();
         }
-        known.addAll(layout.servers());
+        knownServers.addAll(layout.servers());
         return layout;
     }
 
-    /** The {@code run_id} of each master. A survey does not have them for a cluster. */
+    /** Asks each master for its {@code run_id}, because the survey of a cluster does not include it. */
     private Map<NodeAddress, String> runIds(List<NodeObservation> answers) {
         List<NodeAddress> masters = answers.stream()
                 .filter(answer -> answer.info().master())
@@ -126,21 +125,21 @@ public final class Side {
      */
     List<Notice> replicaWarnings() {
         Layout layout = lastLayout;
-        List<Notice> doubts = new ArrayList<>();
+        List<Notice> warnings = new ArrayList<>();
         Map<NodeAddress, InfoReply> infos = new LinkedHashMap<>();
         layout.servers().forEach(server -> infos.put(server, RefusedCommands.ask(gateway.forPolling(), server)));
         for (NodeAddress master : layout.addresses()) {
             InfoReply ofMaster = Objects.requireNonNull(infos.remove(master));
             infos.forEach((server, info) -> {
                 if (info.text("master_replid").equals(ofMaster.text("master_replid"))) {
-                    doubt(server, ofMaster).ifPresent(doubts::add);
+                    replicaWarning(server, ofMaster).ifPresent(warnings::add);
                 }
             });
         }
-        return doubts;
+        return warnings;
     }
 
-    private Optional<Notice> doubt(NodeAddress replica, InfoReply ofMaster) {
+    private Optional<Notice> replicaWarning(NodeAddress replica, InfoReply ofMaster) {
         Optional<Long> refused = RefusedCommands.awaitReplica(gateway.forPolling(), replica, ofMaster)
                 .map(info -> NodeInfo.of(info).refusedWrites());
         return refused.isEmpty()
@@ -182,17 +181,17 @@ public final class Side {
 
     /** Sets the {@link #places} with which the migration began. From now on, the master may move among them. */
     void recognise(List<String> places) {
-        recorded = places;
+        recordedPlaces = places;
     }
 
     /** Returns the master of the last poll if the user has named only its replicas. They may belong to a deployment that the user does not mean. */
     Optional<String> unnamedMaster() {
         Layout layout = lastLayout;
-        if (layout.isCluster() || hasSentinels && !recorded.isEmpty()) {
+        if (layout.isCluster() || hasSentinels && !recordedPlaces.isEmpty()) {
             return Optional.empty();
         }
         return layout.addresses().stream()
-                .filter(master -> !recorded.contains(place(master)) && areSeedsReplicas())
+                .filter(master -> !recordedPlaces.contains(place(master)) && areSeedsReplicas())
                 .map(NodeAddress::hostAndPort)
                 .findFirst();
     }

@@ -35,8 +35,11 @@ final class SnapshotCopy implements AutoCloseable {
     private final Values values;
     private final ShardFile source;
     private final RdbFile file;
-    private final SlotSet wanted;
-    private final SlotSet moving;
+    private final SlotSet slotsToCopy;
+
+    /** Slots that neither this snapshot nor a later one has completely. Their keys are marked stale instead of copied. */
+    private final SlotSet movingSlots;
+
     private final boolean hasAbsoluteSet;
     private long position;
 
@@ -49,8 +52,8 @@ final class SnapshotCopy implements AutoCloseable {
         this.values = values;
         this.position = from;
         this.hasAbsoluteSet = values.to().has(Ability.ABSOLUTE_SET);
-        this.wanted = replay.before(spool.number(), spool.head().snapshotBytes(), streams.claimedBy(spool));
-        this.moving = SlotSet.ALL.minus(spool.head().claimed()).minus(streams.claimedAfter(spool));
+        this.slotsToCopy = replay.before(spool.number(), spool.head().snapshotBytes(), streams.claimedBy(spool));
+        this.movingSlots = SlotSet.ALL.minus(spool.head().claimed()).minus(streams.claimedAfter(spool));
         this.source = new ShardFile(spool.snapshot());
         try {
             this.file = RdbFile.open(source, true);
@@ -62,27 +65,28 @@ final class SnapshotCopy implements AutoCloseable {
 
     /** Deletes the target's keys in the slots that have not yet received anything from this stream. */
     void clear() throws IOException {
-        SlotSet fresh = replay.before(spool.number(), 0, wanted);
-        if (!fresh.isEmpty()) {
-            requireNoLoss(values.isWayBack() ? fresh : fresh.and(replay.copiedEarlier()));
-            target.scan(fresh, values, target::delete);
-            replay.begin(spool.number(), fresh);
+        SlotSet untouched = replay.before(spool.number(), 0, slotsToCopy);
+        if (!untouched.isEmpty()) {
+            requireNoLoss(values.isWayBack() ? untouched : untouched.and(replay.copiedEarlier()));
+            target.scan(untouched, values, target::delete);
+            replay.begin(spool.number(), untouched);
         }
     }
 
+    /** Refuses a snapshot that has lost most keys of these slots; see {@link Values#requireNoLoss}. Counting stops at half of the target's keys. */
     private void requireNoLoss(SlotSet slots) throws IOException {
-        long before = target.count(slots, values);
-        long now = 0;
+        long targetKeys = target.count(slots, values);
+        long snapshotKeys = 0;
         RdbFile counted = RdbFile.open(source, false);
-        while (2 * now < before && counted.next()) {
-            now += slots.contains(HashSlot.of(counted.key())) ? 1 : 0;
+        while (2 * snapshotKeys < targetKeys && counted.next()) {
+            snapshotKeys += slots.contains(HashSlot.of(counted.key())) ? 1 : 0;
         }
         values.requireNoLoss(
                 spool.master()
                         .map(NodeAddress::hostAndPort)
                         .orElse(values.from().name()),
-                now,
-                before);
+                snapshotKeys,
+                targetKeys);
     }
 
     /** Returns the position after the last key that the target has confirmed. */
@@ -108,9 +112,9 @@ final class SnapshotCopy implements AutoCloseable {
                 continue;
             }
             int slot = HashSlot.of(name);
-            if (moving.contains(slot)) {
+            if (movingSlots.contains(slot)) {
                 replay.markStale(Key.of(file.database(), name));
-            } else if (wanted.contains(slot)) {
+            } else if (slotsToCopy.contains(slot)) {
                 byDatabase
                         .computeIfAbsent(file.database(), any -> new ArrayList<>())
                         .add(new Transaction(slot, writes(name)));
@@ -120,7 +124,7 @@ final class SnapshotCopy implements AutoCloseable {
         byDatabase.values().forEach(target::write);
         position = hasMore ? Math.max(position, file.offset()) : spool.head().snapshotBytes();
         if (isDone()) {
-            replay.reached(spool.number(), position, wanted);
+            replay.reached(spool.number(), position, slotsToCopy);
         }
         return keys;
     }

@@ -28,12 +28,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One replication stream on disk: the snapshot of a source master, and the commands that it has sent since. With it, the source never waits for the target, and
  * commands can be replayed if the target loses them in a failover. One thread appends, and another one reads.
+ *
+ * <p>A <i>position</i> counts bytes from the start of the snapshot. The commands follow the snapshot, in files called <i>segments</i>.
  */
 final class Spool {
     private static final RecordFile<StreamHead> FORMAT = Folders.format("Stream", StreamHead.class);
     private static final String LOG = "log-";
     private static final long SEGMENT_BYTES = 16 << 20;
-    /** How many bytes stay on the disk after the target has confirmed them. Its replicas may not have that yet. */
+    /** This many confirmed bytes stay on disk, because a failover of the target can lose writes that its replicas do not have yet. */
     private static final long KEPT_BYTES = 64 << 20;
 
     private final int number;
@@ -46,7 +48,7 @@ final class Spool {
     private volatile long confirmed;
     private volatile Optional<NodeAddress> master = Optional.empty();
     private final AtomicInteger connections = new AtomicInteger();
-    private @Nullable FileChannel appended;
+    private @Nullable FileChannel openSegment;
 
     private Spool(Path folder, StreamHead head) {
         this.number = Integer.parseInt(folder.getFileName().toString());
@@ -120,7 +122,7 @@ final class Spool {
         }
     }
 
-    /** The position that has this replication offset. */
+    /** Converts a replication offset of the master to a position. */
     long positionOf(long offset) {
         return head.snapshotBytes() + offset - head.offset();
     }
@@ -160,32 +162,32 @@ final class Spool {
 
     void disconnected() {
         try {
-            if (appended != null) {
-                appended.close();
+            if (openSegment != null) {
+                openSegment.close();
             }
         } catch (IOException e) {
             // all bytes were written before, and the next connection opens the file again
         }
-        appended = null;
+        openSegment = null;
         master = Optional.empty();
         connections.incrementAndGet();
     }
 
     /** Appends bytes of the stream. If the disk is full, {@link #end} shows how many of them were written. */
     void append(byte[] bytes, int length) throws IOException {
-        boolean isFull = segments.isEmpty() || end - segments.last() >= SEGMENT_BYTES;
-        if (appended == null || isFull) {
-            if (appended != null) {
-                appended.close();
+        boolean needsNewSegment = segments.isEmpty() || end - segments.last() >= SEGMENT_BYTES;
+        if (openSegment == null || needsNewSegment) {
+            if (openSegment != null) {
+                openSegment.close();
             }
-            long start = isFull ? end : segments.last();
-            appended = OwnerOnly.append(segment(start));
+            long start = needsNewSegment ? end : segments.last();
+            openSegment = OwnerOnly.append(segment(start));
             segments.add(start);
         }
         ByteBuffer rest = ByteBuffer.wrap(bytes, 0, length);
         long written = end;
         while (rest.hasRemaining()) {
-            written += appended.write(rest);
+            written += openSegment.write(rest);
             end = written;
         }
     }
@@ -236,14 +238,14 @@ final class Spool {
         private final RespReader reader = new RespReader();
         private final long start;
         /** The reader has the bytes up to this position. */
-        private long fed;
+        private long fedPosition;
 
         private int database;
 
         SpoolReader(Spool spool, Position from) {
             this.spool = spool;
             this.start = from.bytes();
-            this.fed = start;
+            this.fedPosition = start;
             this.database = from.database();
         }
 
@@ -259,7 +261,7 @@ final class Spool {
          */
         @Nullable
         NodeCommand next() throws IOException {
-            NodeReply array = take();
+            NodeReply array = nextArray();
             if (array == null) {
                 return null;
             }
@@ -274,13 +276,13 @@ final class Spool {
             return command;
         }
 
-        private @Nullable NodeReply take() throws IOException {
+        private @Nullable NodeReply nextArray() throws IOException {
             try {
                 NodeReply array;
-                while ((array = reader.next(ReplyBound.STREAM)) == null && fed < spool.end()) {
-                    ByteBuffer portion = ByteBuffer.allocate((int) Math.min(PORTION_BYTES, spool.end() - fed));
+                while ((array = reader.next(ReplyBound.STREAM)) == null && fedPosition < spool.end()) {
+                    ByteBuffer portion = ByteBuffer.allocate((int) Math.min(PORTION_BYTES, spool.end() - fedPosition));
                     while (portion.hasRemaining()) {
-                        fed += spool.read(fed, portion);
+                        fedPosition += spool.read(fedPosition, portion);
                     }
                     reader.feed(portion.array());
                 }

@@ -42,11 +42,16 @@ final class Streams implements AutoCloseable {
     private final Consumer<Notice> notes;
     private final NavigableMap<Integer, Spool> spools = new ConcurrentSkipListMap<>();
     private final Map<NodeAddress, Receiver> receivers = new ConcurrentHashMap<>();
-    private final Set<Spool> offered = ConcurrentHashMap.newKeySet();
+    /** Spools that a receiver has taken for a partial sync. No second receiver may take them. */
+    private final Set<Spool> resuming = ConcurrentHashMap.newKeySet();
+
     private final Map<NodeAddress, Notice> failures = new ConcurrentHashMap<>();
-    private final Semaphore signal = new Semaphore(0);
-    private final AtomicInteger brokenCopies = new AtomicInteger();
+    private final Semaphore workSignal = new Semaphore(0);
+    private final AtomicInteger brokenFullSyncs = new AtomicInteger();
+
+    /** No receiver starts before this time. */
     private volatile long notBeforeMillis = Pace.millis();
+
     private volatile boolean isScanning;
     private volatile boolean isClosed;
 
@@ -97,6 +102,7 @@ final class Streams implements AutoCloseable {
         });
     }
 
+    /** Closes the receivers of servers that are no longer masters, and starts one for each master that has none. In scan mode, it closes all. */
     private synchronized void attach(Layout layout) {
         receivers.forEach((server, receiver) -> {
             if (isScanning || layout.isComplete() && layout.masterAt(server).isEmpty()) {
@@ -109,25 +115,25 @@ final class Streams implements AutoCloseable {
                     && !isScanning
                     && !receivers.containsKey(master.address())
                     && Pace.millis() >= notBeforeMillis) {
-                Optional<Spool> earlier = spools.descendingMap().values().stream()
-                        .filter(spool -> spool.hasSnapshot() && spool.master().isEmpty() && !offered.contains(spool))
+                Optional<Spool> resumable = spools.descendingMap().values().stream()
+                        .filter(spool -> spool.hasSnapshot() && spool.master().isEmpty() && !resuming.contains(spool))
                         .filter(spool ->
                                 master.histories().contains(spool.head().replicationId()))
                         .findFirst();
-                earlier.ifPresent(offered::add);
+                resumable.ifPresent(resuming::add);
                 Receiver receiver = new Receiver(source, master.address(), this);
                 receivers.put(master.address(), receiver);
                 Thread.ofPlatform()
                         .daemon()
                         .name("migration-replica")
-                        .start(() -> receive(master.address(), receiver, earlier));
+                        .start(() -> receive(master.address(), receiver, resumable));
             }
         }
     }
 
-    private void receive(NodeAddress master, Receiver receiver, Optional<Spool> earlier) {
+    private void receive(NodeAddress master, Receiver receiver, Optional<Spool> resumable) {
         try {
-            receiver.run(earlier);
+            receiver.run(resumable);
         } catch (MigrationException e) {
             if (e.notice().kind() == Kind.NO_REPLICATION && !isScanning) {
                 isScanning = true;
@@ -138,15 +144,17 @@ final class Streams implements AutoCloseable {
             failures.put(master, Notice.of(Kind.FAILED, e.toString()));
         } finally {
             for (Spool spool : spools.values()) {
-                if (!spool.hasSnapshot() && spool.master().isEmpty() && !offered.contains(spool)) {
+                boolean isBrokenFullSync =
+                        !spool.hasSnapshot() && spool.master().isEmpty() && !resuming.contains(spool);
+                if (isBrokenFullSync) {
                     discard(spool);
                     notBeforeMillis = Pace.millis()
                             + Math.min(
                                     MAX_RETRY_MILLIS,
-                                    RETRY_MILLIS << Math.min(brokenCopies.incrementAndGet(), MAX_DOUBLINGS));
+                                    RETRY_MILLIS << Math.min(brokenFullSyncs.incrementAndGet(), MAX_DOUBLINGS));
                 }
             }
-            earlier.ifPresent(offered::remove);
+            resumable.ifPresent(resuming::remove);
             receivers.remove(master);
         }
     }
@@ -158,9 +166,10 @@ final class Streams implements AutoCloseable {
                 throw new IOException("The migration has stopped");
             }
             Spool spool = Spool.create(streamsFolder.resolve(Integer.toString(folder.nextStream())), head);
-            if (spools.values().stream()
+            boolean repeatsSlots = spools.values().stream()
                     .anyMatch(other -> other.hasSnapshot()
-                            && !other.head().claimed().and(head.claimed()).isEmpty())) {
+                            && !other.head().claimed().and(head.claimed()).isEmpty());
+            if (repeatsSlots) {
                 notes.accept(Notice.of(Kind.FULL_COPY, master.hostAndPort()));
             }
             spool.connected(master);
@@ -209,7 +218,7 @@ final class Streams implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Streams that no master will continue. */
+    /** Returns the streams that no master will continue. Returns none while a master has no stream, because it may still continue one. */
     List<Spool> ended() {
         // read each master's stream only once, because a connection can come and go meanwhile
         Layout layout = source.lastLayout();
@@ -263,15 +272,15 @@ final class Streams implements AutoCloseable {
 
     /** Wakes the thread that writes to the target. */
     void signalWork() {
-        if (signal.availablePermits() == 0) {
-            signal.release();
+        if (workSignal.availablePermits() == 0) {
+            workSignal.release();
         }
     }
 
     void await(long millis) {
         try {
-            if (signal.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
-                signal.drainPermits();
+            if (workSignal.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
+                workSignal.drainPermits();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

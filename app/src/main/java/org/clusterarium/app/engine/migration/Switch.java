@@ -46,19 +46,24 @@ final class Switch {
     private final WriteAccess source;
     private final WriteAccess target;
     private final MigrationFolder folder;
-    private final Inventory left;
+    private final Inventory sourceInventory;
     private final boolean stopsWrites;
     private boolean hasFence;
     private long beganMillis;
 
-    /** @param left the source as it is now. If it refuses a command of the switch, the user has stopped the applications instead */
-    Switch(Direction direction, WriteAccess source, WriteAccess target, MigrationFolder folder, Inventory left) {
+    /** @param sourceInventory the source as it is now. If it refuses a command of the switch, the user has stopped the applications instead */
+    Switch(
+            Direction direction,
+            WriteAccess source,
+            WriteAccess target,
+            MigrationFolder folder,
+            Inventory sourceInventory) {
         this.direction = direction;
         this.source = source;
         this.target = target;
         this.folder = folder;
-        this.left = left;
-        this.stopsWrites = left.refusedSwitch().isEmpty();
+        this.sourceInventory = sourceInventory;
+        this.stopsWrites = sourceInventory.refusedSwitch().isEmpty();
     }
 
     /**
@@ -77,12 +82,12 @@ final class Switch {
         }
         direction.compareLibraries();
         drain(PAUSE_MILLIS, () -> true);
-        List<Notice> doubts = List.of();
+        List<Notice> warnings = List.of();
         try {
-            if (stopsWrites && !left.writeStop().usesRights()) {
-                closeOldServers(from);
+            if (stopsWrites && !sourceInventory.writeStop().usesRights()) {
+                stopWritesWithoutAcl(from);
             } else {
-                doubts = closeByRights(from);
+                warnings = stopWritesByAcl(from);
                 drainLastWrites(from);
             }
             awaitReplicas();
@@ -90,7 +95,7 @@ final class Switch {
             direction.requireSameTarget();
             saveOffsets(canFollow);
             folder.save(folder.record().switched(redirect));
-            doubts.forEach(direction.progress::note);
+            warnings.forEach(direction.progress::note);
         } catch (RuntimeException e) {
             rollBack();
             throw e;
@@ -99,30 +104,31 @@ final class Switch {
         }
     }
 
-    private List<Notice> closeByRights(Layout from) {
-        List<Notice> doubts = List.of();
+    private List<Notice> stopWritesByAcl(Layout from) {
+        List<Notice> warnings = List.of();
         if (stopsWrites) {
             source.saveRights(from);
         }
-        begin();
-        if (pauses()) {
-            doubts = source.links()
+        beginWriteStop();
+        if (usesClientPause()) {
+            warnings = source.links()
                     .changeCounted(from.addresses(), NodeCommand.of("CLIENT", "PAUSE", PAUSE_MILLIS, "WRITE"));
             drain(DRAIN_MILLIS, direction::isClean);
         }
         if (stopsWrites) {
             source.close(from);
-            // the user has accepted that those with selectors keep the right to write
-            source.requireClosed(from, left.users().writingBySelector(), left.has(Ability.ACL_DRYRUN));
+            // skip the ACL users with selectors: the user has accepted that they keep the right to write
+            source.requireClosed(
+                    from, sourceInventory.users().writingBySelector(), sourceInventory.has(Ability.ACL_DRYRUN));
         }
-        return doubts;
+        return warnings;
     }
 
-    private boolean pauses() {
-        return stopsWrites && left.writeStop() == WriteStop.PAUSE;
+    private boolean usesClientPause() {
+        return stopsWrites && sourceInventory.writeStop() == WriteStop.PAUSE;
     }
 
-    private void begin() {
+    private void beginWriteStop() {
         direction.progress.hurry(true);
         beganMillis = Pace.millis();
     }
@@ -131,33 +137,34 @@ final class Switch {
         if (!source.side().completeLayout().processes().equals(from.processes())) {
             throw new MigrationException(Kind.NO_MASTER, source.side().name());
         }
-        // if this process was slow, the pause has ended before the source became read-only
+        // drain again: if this process was slow, the pause ended before the source became read-only
         drain(DRAIN_MILLIS, direction::isClean);
     }
 
-    private void closeOldServers(Layout from) {
+    private void stopWritesWithoutAcl(Layout from) {
         Map<NodeAddress, Spool> spools = new HashMap<>();
         from.addresses().forEach(master -> direction.streams.at(master).ifPresent(spool -> spools.put(master, spool)));
-        OldServerFence closing = new OldServerFence(source.side(), source.links(), from, left.writeStop(), spools);
-        Notice undo = closing.undoByHand(left.name());
+        OldServerFence fence =
+                new OldServerFence(source.side(), source.links(), from, sourceInventory.writeStop(), spools);
+        Notice undo = fence.undoByHand(sourceInventory.name());
         if (!direction.progress.notes().contains(undo)) {
             direction.progress.note(undo);
         }
-        StoppedServers.remember(folder.root(), source.side(), closing.undo());
+        StoppedServers.remember(folder.root(), source.side(), fence.undo());
         hasFence = true;
-        begin();
-        closing.close();
+        beginWriteStop();
+        fence.close();
         direction.source.close();
-        if (closing.endsMasters()) {
+        if (fence.endsMasters()) {
             boolean isFollowed = direction.streams.isScanning()
                     || spools.size() == from.masters().size();
-            if (!isFollowed || !Pace.await(DRAIN_MILLIS, () -> direction.finish(closing))) {
+            if (!isFollowed || !Pace.await(DRAIN_MILLIS, () -> direction.finish(fence))) {
                 throw new MigrationException(
                         Kind.SWITCH_POSTPONED, target.side().name());
             }
         } else {
             drainLastWrites(from);
-            if (closing.hasMissedScripts()) {
+            if (fence.hasMissedScripts()) {
                 throw new MigrationException(
                         Kind.SWITCH_POSTPONED, target.side().name());
             }
@@ -204,12 +211,12 @@ final class Switch {
                 .filter(Layout.Master::hasReplicas)
                 .map(Layout.Master::address)
                 .toList();
-        Collection<List<NodeReply>> copies = direction
+        Collection<List<NodeReply>> waitReplies = direction
                 .target
                 .links()
                 .exchange(Links.each(replicated, NodeCommand.of("WAIT", 1, REPLICAS_MILLIS)))
                 .values();
-        if (copies.contains(List.of(new NodeReply.Int(0)))) {
+        if (waitReplies.contains(List.of(new NodeReply.Int(0)))) {
             throw new MigrationException(Kind.SWITCH_POSTPONED, target.side().name());
         }
     }
@@ -219,7 +226,7 @@ final class Switch {
         Folders.delete(place);
         Layout to = direction.target.layout();
         for (Layout.Master master : canFollow ? to.masters() : List.<Layout.Master>of()) {
-            // a stream does not say which database is selected; after this write it is database 0
+            // write a key to select database 0 in the stream, which does not say which one is selected
             List<NodeCommand> commands = new ArrayList<>();
             String mark = Long.toString(Pace.millis());
             master.slots().stream().limit(1).mapToObj(PositionKeys::of).forEach(key -> {
@@ -254,7 +261,7 @@ final class Switch {
             }
             source.open();
         } finally {
-            if (pauses()) {
+            if (usesClientPause()) {
                 source.unpause();
             }
         }

@@ -41,7 +41,7 @@ import org.clusterarium.model.topology.SlotSet;
 final class Target implements AutoCloseable {
     private static final String CLIENT_NAME = "clusterarium-migration";
     private static final Pattern OWN_CLIENT = Pattern.compile("(?m)^id=(\\d+) .* name=" + CLIENT_NAME + " ");
-    private static final Set<String> OWN_TYPES = Set.of("string", "list", "set", "zset", "hash", "stream");
+    private static final Set<String> BUILT_IN_TYPES = Set.of("string", "list", "set", "zset", "hash", "stream");
 
     private static final String ABORTED = "EXECABORT Transaction discarded because of: ";
     /** After a write has waited this long, for example for a moving slot, the user is notified and retries slow down. */
@@ -59,9 +59,9 @@ final class Target implements AutoCloseable {
     private Layout layout;
     private final Map<NodeAddress, Long> evictedKeys = new HashMap<>();
     private final Map<NodeAddress, Long> deniedCommands = new HashMap<>();
-    private OptionalLong deniedMillis = OptionalLong.empty();
+    private OptionalLong lastDeniedMillis = OptionalLong.empty();
     private Expiring expiring = Expiring.NOTHING;
-    private Consumer<NodeCommand> confirmed = command -> {};
+    private Consumer<NodeCommand> onCommandConfirmed = command -> {};
     private long maxArgumentBytes = DEFAULT_BULK_BYTES;
 
     /** Throws unless the user has accepted the risk. */
@@ -116,7 +116,7 @@ final class Target implements AutoCloseable {
     /** Starts a new count of the writes to the target. */
     WriteCounter countWrites(WriteCommands commands) {
         WriteCounter counter = new WriteCounter(links, layout.addresses(), commands);
-        confirmed = counter::sent;
+        onCommandConfirmed = counter::sent;
         return counter;
     }
 
@@ -136,7 +136,7 @@ final class Target implements AutoCloseable {
         }
     }
 
-    /** The answers to HGETALL of the position keys of the first slots. */
+    /** Reads the {@link PositionKeys} of the slots from 0 to {@code slots - 1}, and returns the replies to HGETALL. */
     List<NodeReply> positions(int slots) {
         return List.copyOf(positions(IntStream.range(0, slots)).values());
     }
@@ -183,6 +183,7 @@ final class Target implements AutoCloseable {
         run(keys, false, (key, replies) -> {});
     }
 
+    /** Throws if the reply is an error. A failed RESTORE of a module's value is tolerated if the user has accepted that risk. */
     private void requireWritten(Transaction part, NodeCommand command, NodeReply reply) {
         if (reply instanceof NodeReply.Error error) {
             boolean isUnknown = command.name().equals("RESTORE") && error.code().equals("ERR");
@@ -206,7 +207,9 @@ final class Target implements AutoCloseable {
             left = left.stream().filter(refused::containsKey).toList();
             if (!left.isEmpty()) {
                 MigrationException why = Objects.requireNonNull(refused.get(left.getFirst()));
-                if (progress.isStopping() || progress.isHurried() && Pace.millis() - began > RETRY_MILLIS) {
+                boolean givesUp =
+                        progress.isStopping() || (progress.isHurried() && Pace.millis() - began > RETRY_MILLIS);
+                if (givesUp) {
                     throw why;
                 }
                 boolean isLong = Pace.millis() - began > TIMEOUT_MILLIS;
@@ -231,9 +234,9 @@ final class Target implements AutoCloseable {
                 List<Write> writes = isAtomic ? part.withFrame() : part.writes();
                 List<NodeReply> own = replies.subList(at, at + writes.size());
                 at += writes.size();
-                refusal(part, writes, own, isAtomic && !part.isSingle())
+                retryReason(part, writes, own, isAtomic && !part.isSingle())
                         .ifPresentOrElse(why -> refused.put(part, why), () -> {
-                            part.writes().forEach(write -> confirmed.accept(write.command()));
+                            part.writes().forEach(write -> onCommandConfirmed.accept(write.command()));
                             done.accept(part, own);
                         });
             }
@@ -259,7 +262,7 @@ final class Target implements AutoCloseable {
     }
 
     /** Why the part must be sent again; empty if it was run. */
-    private Optional<MigrationException> refusal(
+    private Optional<MigrationException> retryReason(
             Transaction part, List<Write> writes, List<NodeReply> replies, boolean isAtomic) {
         for (int i = 0; i < replies.size(); i++) {
             if (replies.get(i) instanceof NodeReply.Error error) {
@@ -301,7 +304,7 @@ final class Target implements AutoCloseable {
         return keys.stream()
                 .filter(key -> types.getOrDefault(key, new NodeReply.Nil())
                         .text()
-                        .filter(OWN_TYPES::contains)
+                        .filter(BUILT_IN_TYPES::contains)
                         .isPresent())
                 .toList();
     }
@@ -322,11 +325,13 @@ final class Target implements AutoCloseable {
             InfoReply info = InfoReply.of(replies.getFirst());
             expiring = expiring.or(expiring(info));
             long denied = info.part("errorstat_NOPERM", "count").orElse(0);
-            if (denied > Objects.requireNonNullElse(deniedCommands.put(master, denied), denied)) {
-                deniedMillis = OptionalLong.of(Pace.millis());
+            long deniedBefore = Objects.requireNonNullElse(deniedCommands.put(master, denied), denied);
+            if (denied > deniedBefore) {
+                lastDeniedMillis = OptionalLong.of(Pace.millis());
             }
-            long now = info.number("evicted_keys").orElse(0);
-            if (now > evictedKeys.computeIfAbsent(master, first -> now)) {
+            long evicted = info.number("evicted_keys").orElse(0);
+            long evictedAtConnect = evictedKeys.computeIfAbsent(master, first -> evicted);
+            if (evicted > evictedAtConnect) {
                 risks.require(Kind.EVICTED, master.hostAndPort());
             }
         });
@@ -349,7 +354,7 @@ final class Target implements AutoCloseable {
 
     /** Whether {@link #watchMemory} has seen a master answer NOPERM in the last seconds. */
     boolean isDenying() {
-        return deniedMillis.isPresent() && Pace.millis() - deniedMillis.getAsLong() < DENIED_MILLIS;
+        return lastDeniedMillis.isPresent() && Pace.millis() - lastDeniedMillis.getAsLong() < DENIED_MILLIS;
     }
 
     /** @param keys all in the same database */

@@ -33,8 +33,8 @@ final class WriteAccess implements AutoCloseable {
     private static final String USER = MigrationUsers.WRITER;
     private static final String ALL = "+@all";
     private static final long RETRY_MILLIS = 1_000;
-    private static final int FLAGS = 2;
-    private static final int CATEGORIES = 6;
+    private static final int FLAGS_INDEX = 2;
+    private static final int CATEGORIES_INDEX = 6;
 
     private final Side side;
     private final String name;
@@ -63,6 +63,7 @@ final class WriteAccess implements AutoCloseable {
         return links;
     }
 
+    /** Returns the saved rights that were not given back yet; empty if this side is writable. */
     List<Rights> closed() {
         return folder.record().closedAt(name);
     }
@@ -95,9 +96,9 @@ final class WriteAccess implements AutoCloseable {
         writes = new WriteCommands(table);
         uncategorised = table.items().stream()
                 .map(NodeReply::items)
-                .filter(fields -> fields.size() > CATEGORIES
-                        && has(fields.get(FLAGS), "write")
-                        && !has(fields.get(CATEGORIES), "@write"))
+                .filter(fields -> fields.size() > CATEGORIES_INDEX
+                        && has(fields.get(FLAGS_INDEX), "write")
+                        && !has(fields.get(CATEGORIES_INDEX), "@write"))
                 .map(fields -> " -" + fields.getFirst().name().orElse(""))
                 .collect(Collectors.joining());
         recallBackups(layout);
@@ -117,7 +118,7 @@ final class WriteAccess implements AutoCloseable {
     private void record(Layout layout, Function<String, Optional<String>> owner) {
         List<Rights> all = new ArrayList<>(folder.record().closed());
         for (NodeAddress server : layout.servers()) {
-            Set<String> known = at(server).map(Rights::user).collect(Collectors.toSet());
+            Set<String> known = savedRightsAt(server).map(Rights::user).collect(Collectors.toSet());
             for (AclUser user : AclUser.all(links, server)) {
                 owner.apply(user.name())
                         .filter(login -> !known.contains(login))
@@ -133,7 +134,7 @@ final class WriteAccess implements AutoCloseable {
         return list.items().contains(NodeReply.Text.of(word));
     }
 
-    private Stream<Rights> at(NodeAddress server) {
+    private Stream<Rights> savedRightsAt(NodeAddress server) {
         return closed().stream().filter(rights -> rights.server().equals(server.hostAndPort()));
     }
 
@@ -159,7 +160,7 @@ final class WriteAccess implements AutoCloseable {
         layout.servers()
                 .forEach(server -> trials.put(
                         server,
-                        at(server)
+                        savedRightsAt(server)
                                 .map(Rights::user)
                                 .filter(user -> !excepted.contains(user))
                                 .flatMap(user -> Stream.of(
@@ -202,7 +203,8 @@ final class WriteAccess implements AutoCloseable {
         change(layout, rights -> setUser(rights.user(), rights.commands()));
         layout.servers().forEach(server -> requireRights(server, user -> user));
         change(layout, WriteAccess::deleteBackup);
-        Set<Rights> given = layout.servers().stream().flatMap(this::at).collect(Collectors.toSet());
+        Set<Rights> given =
+                layout.servers().stream().flatMap(this::savedRightsAt).collect(Collectors.toSet());
         folder.save(folder.record()
                 .withClosed(folder.record().closed().stream()
                         .filter(rights -> !given.contains(rights))
@@ -219,7 +221,7 @@ final class WriteAccess implements AutoCloseable {
                 AclUser.all(links, server).stream().collect(Collectors.toMap(AclUser::name, AclUser::commands));
         // Redis 7.0 reports the rules in its own order
         Function<String, Set<String>> words = rules -> Set.copyOf(List.of(rules.split(" ")));
-        if (at(server)
+        if (savedRightsAt(server)
                 .anyMatch(rights -> !words.apply(rights.commands())
                         .equals(words.apply(now.getOrDefault(holder.apply(rights.user()), ""))))) {
             throw new MigrationException(Notice.Kind.NO_EFFECT, server.hostAndPort(), "ACL SETUSER");
@@ -250,7 +252,7 @@ final class WriteAccess implements AutoCloseable {
         open();
         if (!closed().isEmpty()
                 && side.completeLayout().addresses().stream()
-                        .anyMatch(master -> at(master).findAny().isPresent())) {
+                        .anyMatch(master -> savedRightsAt(master).findAny().isPresent())) {
             throw new MigrationException(Notice.Kind.NO_MASTER, side.name());
         }
     }
@@ -269,7 +271,7 @@ final class WriteAccess implements AutoCloseable {
 
     /** Ends a pause of writes. The pause also expires automatically, so a failure does no harm. */
     void unpause() {
-        quietly(NodeCommand.of("CLIENT", "UNPAUSE"));
+        sendToAllQuietly(NodeCommand.of("CLIENT", "UNPAUSE"));
     }
 
     /**
@@ -285,10 +287,10 @@ final class WriteAccess implements AutoCloseable {
         if (canPause) {
             commands.add(NodeCommand.of("CLIENT", "UNPAUSE"));
         }
-        return quietly(commands.toArray(NodeCommand[]::new));
+        return sendToAllQuietly(commands.toArray(NodeCommand[]::new));
     }
 
-    private List<Notice> quietly(NodeCommand... commands) {
+    private List<Notice> sendToAllQuietly(NodeCommand... commands) {
         List<Notice> doubts = new ArrayList<>();
         for (NodeAddress server : side.lastLayout().servers()) {
             try {
@@ -306,7 +308,7 @@ final class WriteAccess implements AutoCloseable {
             triedMillis = Pace.millis();
             try {
                 if (side.lastLayout().servers().stream()
-                        .anyMatch(server -> at(server).findAny().isPresent())) {
+                        .anyMatch(server -> savedRightsAt(server).findAny().isPresent())) {
                     open();
                 }
             } catch (MigrationException e) {
@@ -318,7 +320,7 @@ final class WriteAccess implements AutoCloseable {
     private void change(Layout layout, Function<Rights, NodeCommand> command) {
         Map<NodeAddress, List<NodeCommand>> commands = new HashMap<>();
         for (NodeAddress server : layout.servers()) {
-            commands.put(server, at(server).map(command).toList());
+            commands.put(server, savedRightsAt(server).map(command).toList());
         }
         links.change(commands);
     }
@@ -337,7 +339,7 @@ final class WriteAccess implements AutoCloseable {
         List<Notice> left = new ArrayList<>();
         for (NodeAddress server : side.lastLayout().servers()) {
             links.tryAsk(server, NodeCommand.of("ACL", "DELUSER", USER));
-            boolean needsBackups = at(server).findAny().isPresent();
+            boolean needsBackups = savedRightsAt(server).findAny().isPresent();
             links.tryAsk(server, NodeCommand.of("ACL", "USERS")).items().stream()
                     .flatMap(user -> user.text().stream())
                     .filter(user -> needsBackups ? user.equals(USER) : MigrationUsers.contains(user))

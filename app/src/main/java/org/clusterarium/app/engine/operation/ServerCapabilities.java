@@ -66,17 +66,17 @@ public final class ServerCapabilities {
 
     private final Map<NodeId, ServerFeatures> features;
     private final Set<NodeId> withOpenSlots;
-    private final Set<Route> relayed;
+    private final Set<Route> relayRoutes;
     private final PeerPorts ports;
     /** Per target, the slots that must not use atomic migration: it has failed for them, or the target's replicas are too old. */
-    private final Map<NodeId, SlotSet> unreadable = new TreeMap<>();
+    private final Map<NodeId, SlotSet> nonAtomicSlots = new TreeMap<>();
 
     private ServerCapabilities(
-            Map<NodeId, ServerFeatures> features, Set<NodeId> withOpenSlots, Set<Route> relayed, PeerPorts ports) {
+            Map<NodeId, ServerFeatures> features, Set<NodeId> withOpenSlots, Set<Route> relayRoutes, PeerPorts ports) {
         this.ports = ports;
         this.features = features;
         this.withOpenSlots = withOpenSlots;
-        this.relayed = relayed;
+        this.relayRoutes = relayRoutes;
     }
 
     /**
@@ -91,7 +91,7 @@ public final class ServerCapabilities {
     public static ServerCapabilities ask(
             OperationContext context, Plan plan, List<PlanStep> steps, ClusterTopology now) {
         Set<Route> routes = new LinkedHashSet<>();
-        Set<Route> copies = new LinkedHashSet<>();
+        Set<Route> fullSyncs = new LinkedHashSet<>();
         Set<Route> compared = new LinkedHashSet<>();
         // these may come back with another version, and are checked then
         Set<NodeId> restarted = steps.stream()
@@ -104,7 +104,7 @@ public final class ServerCapabilities {
             } else if (step instanceof PlanStep.MoveKeys moved) {
                 routes.add(new Route(moved.source(), moved.owner()));
             } else if (step instanceof PlanStep.Replicate replicate && !restarted.contains(replicate.node())) {
-                copies.add(new Route(replicate.master(), replicate.node()));
+                fullSyncs.add(new Route(replicate.master(), replicate.node()));
             } else if (step instanceof PlanStep.DeleteCopies delete) {
                 // no keys move, but each database of these nodes is inspected
                 compared.add(new Route(delete.node(), delete.owner()));
@@ -122,7 +122,7 @@ public final class ServerCapabilities {
         Map<String, CompletableFuture<List<NodeReply>>> ports =
                 PeerPorts.ask(context.gateway(), peers(routes, steps, addresses, now));
         ServerCapabilities asked = new ServerCapabilities(
-                ask(context, addresses, Stream.of(routes, copies, compared).flatMap(Set::stream)),
+                ask(context, addresses, Stream.of(routes, fullSyncs, compared).flatMap(Set::stream)),
                 new TreeSet<>(now.nodes().stream()
                         .filter(node -> !node.openSlots().isEmpty())
                         .map(ClusterNode::id)
@@ -134,11 +134,12 @@ public final class ServerCapabilities {
         routes.stream()
                 .map(Route::target)
                 .distinct()
-                .forEach(target -> asked.noteUnreadable(context.gateway(), addresses, target, replicas));
+                .forEach(target -> asked.findNonAtomicSlots(context.gateway(), addresses, target, replicas));
         TransferChecks checks = new TransferChecks(asked, context.gateway(), addresses, now);
         steps.forEach(step -> checks.requireFeasible(step, asked.ports));
         routes.forEach(route -> checks.requireKeys(route, plan.kind(), replicas));
-        copies.forEach(checks::requireFullSync);
+        fullSyncs.forEach(checks::requireFullSync);
+        // keep only the routes that can be relayed; this changes the result, which holds the key set of this map
         relays.entrySet()
                 .removeIf(route -> !route.getValue().join()
                         || !hasFewKeys(
@@ -147,9 +148,10 @@ public final class ServerCapabilities {
         return asked;
     }
 
-    private void noteUnreadable(ClusterGateway gateway, NodeRoutes addresses, NodeId target, TargetReplicas replicas) {
+    private void findNonAtomicSlots(
+            ClusterGateway gateway, NodeRoutes addresses, NodeId target, TargetReplicas replicas) {
         if (migrationCommands(target).contains("MIGRATESLOTS")) {
-            unreadable.put(
+            nonAtomicSlots.put(
                     target,
                     replicas.predateSlotMigration(target)
                             ? SlotSet.ALL
@@ -231,7 +233,7 @@ public final class ServerCapabilities {
         return withOpenSlots.contains(move.source())
                         || withOpenSlots.contains(move.target())
                         || mightBeEmptied(move)
-                        || !unreadable
+                        || !nonAtomicSlots
                                 .getOrDefault(move.target(), SlotSet.EMPTY)
                                 .and(move.slots())
                                 .isEmpty()
@@ -305,7 +307,7 @@ public final class ServerCapabilities {
 
     /** Whether slots with few keys should be relayed through this process instead of sent by MIGRATE. */
     public boolean canRelay(SlotMove move) {
-        return !driver(move).isAtomic() && relayed.contains(new Route(move.source(), move.target()));
+        return !driver(move).isAtomic() && relayRoutes.contains(new Route(move.source(), move.target()));
     }
 
     /** Whether source or target wait for their replicas whenever one of these slots is marked. */
@@ -327,7 +329,7 @@ public final class ServerCapabilities {
 
     /** Whether {@link #canRelay} holds for any move. */
     public boolean canRelay() {
-        return !relayed.isEmpty();
+        return !relayRoutes.isEmpty();
     }
 
     /** Whether the node may hold a big key at all. */

@@ -82,6 +82,7 @@ public record ServerFeatures(
     /** Commands that run a script, as INFO counts them. */
     private static final List<String> SCRIPTS = List.of("cmdstat_eval", "cmdstat_evalsha");
 
+    /** @param replies to {@link #QUESTIONS}, in that order */
     static ServerFeatures of(List<NodeReply> replies) {
         InfoReply info = InfoReply.of(replies.get(1));
         SortedMap<Integer, Long> keys = info.keysByDatabase();
@@ -90,17 +91,17 @@ public record ServerFeatures(
         NodeReply databasesReply = replies.get(isStandalone ? 4 : 2);
         int databases = (int) Math.max(usedDatabases, databasesReply.parameter().orElse(1L));
         Optional<ReportedVersion> version = ReportedVersion.of(info);
-        boolean mixes = databases > 1
+        boolean mixesDatabases = databases > 1
                 && version.filter(KnownDefect.DATABASES_MIXED::affects).isPresent();
-        InfoReply used = InfoReply.of(replies.get(5));
-        boolean loses = runsScriptsInTransactions(used)
+        InfoReply commandStats = InfoReply.of(replies.get(5));
+        boolean mayLoseWrites = runsScriptsInTransactions(commandStats)
                         && version.filter(KnownDefect.TRANSACTIONS_TORN::affects)
                                 .isPresent()
-                || used.text("cmdstat_msetex").isPresent()
+                || commandStats.text("cmdstat_msetex").isPresent()
                         && version.filter(KnownDefect.MSETEX_LOST::affects).isPresent();
         return new ServerFeatures(
                 KeyFormat.of(info, replies.get(7)),
-                mixes || loses || lacksCopyCommand(replies.get(8))
+                mixesDatabases || mayLoseWrites || lacksCopyCommand(replies.get(8))
                         ? Set.of()
                         : MasterProbes.slotMoveCommands(replies.get(0)),
                 libraries(replies.get(6)),
@@ -150,9 +151,9 @@ public record ServerFeatures(
     }
 
     /** Whether the server may run scripts inside transactions: its command statistics show both. */
-    private static boolean runsScriptsInTransactions(InfoReply used) {
-        return used.text("cmdstat_exec").isPresent()
-                && SCRIPTS.stream().anyMatch(script -> used.text(script).isPresent());
+    private static boolean runsScriptsInTransactions(InfoReply commandStats) {
+        return commandStats.text("cmdstat_exec").isPresent()
+                && SCRIPTS.stream().anyMatch(script -> commandStats.text(script).isPresent());
     }
 
     /** Whether a key could be so big that MIGRATE blocks the server for longer than the node timeout. */

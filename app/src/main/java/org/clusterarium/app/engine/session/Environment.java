@@ -124,7 +124,8 @@ public record Environment(
             return Optional.empty();
         }
         ConnectionRequest.OtherServer other = request.other().get();
-        return NodeSecret.given(other.user(), given(other.passwordFile(), other.ask(), OTHER_PASSWORD_VARIABLE));
+        return NodeSecret.given(
+                other.user(), givenPassword(other.passwordFile(), other.ask(), OTHER_PASSWORD_VARIABLE));
     }
 
     /** Logs in at the server from which a plan imports keys, if the user gave a login for it. */
@@ -141,13 +142,13 @@ public record Environment(
     public Optional<NodeSecret> sentinelSecret(ConnectionRequest request) throws IOException {
         return NodeSecret.given(
                 request.sentinels().user(),
-                given(request.sentinels().passwordFile(), false, SENTINEL_PASSWORD_VARIABLE)
+                givenPassword(request.sentinels().passwordFile(), false, SENTINEL_PASSWORD_VARIABLE)
                         .or(() -> request.saved()
                                 .flatMap(name -> Keychain.open().read(name, Keychain.Purpose.SENTINELS))));
     }
 
     private Optional<char[]> password(ConnectionRequest request) throws IOException {
-        return given(request.passwordFile(), request.ask(), PASSWORD_VARIABLE)
+        return givenPassword(request.passwordFile(), request.ask(), PASSWORD_VARIABLE)
                 .or(() -> request.saved().flatMap(name -> Keychain.open().read(name, Keychain.Purpose.SERVERS)));
     }
 
@@ -163,7 +164,7 @@ public record Environment(
                 .map(String::toCharArray);
     }
 
-    private Optional<char[]> given(Optional<Path> file, boolean ask, String name) throws IOException {
+    private Optional<char[]> givenPassword(Optional<Path> file, boolean ask, String name) throws IOException {
         if (file.isPresent()) {
             try (BufferedReader lines = Files.newBufferedReader(file.get())) {
                 @Nullable String line = lines.readLine();
@@ -216,7 +217,7 @@ public record Environment(
 
     /** Where the journals of operations are; it need not exist. */
     public Path journals() {
-        // an earlier version may have left both folders open to other users
+        // restrict the backup folder too: an earlier version may have left both folders open to other users
         backups();
         return ownFolder("operations");
     }

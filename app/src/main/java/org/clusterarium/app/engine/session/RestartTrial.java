@@ -58,7 +58,7 @@ public final class RestartTrial implements OperationListener {
     private final VirtualLab lab;
     private final VirtualStepTime time;
     private final Map<NodeId, NodeAddress> addresses = new TreeMap<>();
-    private int handedOver = -1;
+    private int lastHandOverStep = -1;
     private Runnable onReturn = () -> {};
 
     private final Optional<Plan> staged;
@@ -168,10 +168,10 @@ public final class RestartTrial implements OperationListener {
     @Override
     public void progressed(Progress progress) {
         progress.state().steps(StepStatus.BEGUN).stream()
-                .filter(step -> step.number() > handedOver)
+                .filter(step -> step.number() > lastHandOverStep)
                 .forEach(step -> {
                     if (step.step() instanceof PlanStep.HandOver(String host, List<NodeId> nodes)) {
-                        handedOver = step.number();
+                        lastHandOverStep = step.number();
                         nodes.forEach(node -> lab.gateway().send(addressOf(node), NodeCommand.of("SHUTDOWN")));
                         time.at(DOWNTIME_MICROS, () -> comeBack(nodes));
                     }
@@ -190,7 +190,7 @@ public final class RestartTrial implements OperationListener {
             nodes.forEach(node -> lab.inject(new Fault.BootNode(node)));
             onReturn.run();
         } else {
-            // it still waits for its replicas, or writes its data
+            // try again in a second: a node still waits for its replicas, or writes its data
             time.at(SECOND, () -> comeBack(nodes));
         }
     }

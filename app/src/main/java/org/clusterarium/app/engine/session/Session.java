@@ -229,11 +229,11 @@ public record Session(
                 .flatMap(address -> reader.read(address, Optional.empty())
                         .toCompletableFuture()
                         .join())
-                .flatMap(this::known);
+                .flatMap(this::idOf);
     }
 
     /** The node id of an observed server. Outside a cluster servers have no id, so they are matched by run id. */
-    private Optional<NodeId> known(NodeObservation there) {
+    private Optional<NodeId> idOf(NodeObservation there) {
         return there.shape().has(Capability.BUS)
                 ? there.id()
                 : answers.stream()
@@ -256,7 +256,7 @@ public record Session(
         private final List<NodeAddress> seeds;
         private SentinelReports reports = SentinelReports.EMPTY;
         private @Nullable SentinelSurvey survey;
-        private boolean isDone;
+        private boolean hasSearched;
 
         /** @param login of the Sentinels, if they have one of their own */
         SentinelLookup(ServerGateway gateway, Optional<NodeSecret> login, List<NodeAddress> seeds) {
@@ -287,8 +287,8 @@ public record Session(
         SentinelReports watching(List<NodeObservation> servers) {
             boolean mayHaveSentinels =
                     servers.stream().noneMatch(answer -> answer.shape().has(Capability.BUS));
-            if (!isDone && mayHaveSentinels) {
-                isDone = true;
+            if (!hasSearched && mayHaveSentinels) {
+                hasSearched = true;
                 List<NodeAddress> addresses =
                         servers.stream().map(NodeObservation::address).toList();
                 if (reports.isEmpty()) {

@@ -31,7 +31,7 @@ public final class EventLog {
     private static final long LATE_MICROS = 5_000_000;
 
     private final Path file;
-    private final Map<NodeId, NodeAddress> known = new HashMap<>();
+    private final Map<NodeId, NodeAddress> writtenAddresses = new HashMap<>();
     private long writtenMicros;
     private boolean failed;
 
@@ -111,14 +111,16 @@ public final class EventLog {
                 .toList();
         writtenMicros = untilMicros;
         if (!events.isEmpty()) {
-            write(PastEventsText.write(events, moved(now)));
+            write(PastEventsText.write(events, takeAddressChanges(now)));
         }
     }
 
-    private Map<NodeId, NodeAddress> moved(DeploymentSnapshot now) {
+    /** Returns the addresses that this session has not written yet, and remembers them as written. */
+    private Map<NodeId, NodeAddress> takeAddressChanges(DeploymentSnapshot now) {
         Map<NodeId, NodeAddress> moved = new HashMap<>();
         for (ClusterNode node : now.topology().nodes()) {
-            if (!node.address().equals(known.put(node.id(), node.address()))) {
+            NodeAddress previous = writtenAddresses.put(node.id(), node.address());
+            if (!node.address().equals(previous)) {
                 moved.put(node.id(), node.address());
             }
         }

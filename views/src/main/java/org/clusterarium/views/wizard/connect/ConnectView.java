@@ -67,7 +67,7 @@ public final class ConnectView extends StackPane {
                 focus(seeds);
             }
         }));
-        // opened for the first time, the form comes into the scene with the next layout only
+        // set the focus later on the first opening, because the form joins the scene only with the next layout
         subscriptions.add(seeds.sceneProperty().subscribe(scene -> {
             if (scene != null && viewModel.open().get()) {
                 Platform.runLater(() -> first.requestFocus());
@@ -150,7 +150,7 @@ public final class ConnectView extends StackPane {
     private void showLines(List<ConnectViewModel.Line> lines) {
         report.getChildren().setAll(lines.stream().map(ConnectView::line).toList());
         if (!lines.isEmpty()) {
-            // with TLS and a tunnel the form is higher than the window
+            // scroll to the report: with TLS and a tunnel, the form is taller than the window
             scroll.reveal(report);
         }
     }

@@ -69,11 +69,11 @@ public final class ConnectViewModel {
     private final ReadOnlyBooleanWrapper creating = new ReadOnlyBooleanWrapper();
     private final ReadOnlyBooleanWrapper foundEmptyServers = new ReadOnlyBooleanWrapper();
     private Consumer<String> onCreate = name -> {};
-    private AddressMap known = AddressMap.EMPTY;
-    private String edited = "";
+    private AddressMap knownAddresses = AddressMap.EMPTY;
+    private String editedName = "";
     private final LatestRequest connectionTest;
 
-    /** A locked keychain answers late. Its passwords must not reach a form that shows other servers by then. */
+    /** Reads the saved passwords. It is cancelled when the form is refilled or closed, because a locked keychain answers late. */
     private final LatestRequest storedSecrets;
 
     private Runnable onPasswordNeeded = () -> {};
@@ -117,13 +117,13 @@ public final class ConnectViewModel {
 
     /** Opens the dialog to change what is saved. The connection keeps its history under a new name. */
     public void edit(ConnectionSettings settings) {
-        openFilled(settings, settings.name(), () -> edited = settings.name());
+        openFilled(settings, settings.name(), () -> editedName = settings.name());
     }
 
     /** Opens the dialog with the focus in the password field, for a connection whose servers reject the login. */
     public void askForPassword(ConnectionSettings settings) {
         openFilled(settings, settings.name(), () -> {
-            edited = settings.name();
+            editedName = settings.name();
             onPasswordNeeded.run();
         });
     }
@@ -174,7 +174,7 @@ public final class ConnectViewModel {
             } else if (report.usable()) {
                 ConnectionSettings settings = settings();
                 if (isRenamed(settings.name())) {
-                    connections.rename(edited, settings.name());
+                    connections.rename(editedName, settings.name());
                 }
                 connections.open(settings, secrets(), save.get());
                 cancel();
@@ -186,7 +186,7 @@ public final class ConnectViewModel {
     }
 
     private boolean isRenamed(String title) {
-        return !edited.isEmpty() && !edited.equals(title);
+        return !editedName.isEmpty() && !editedName.equals(title);
     }
 
     private void attempt(Consumer<ConnectReport> then) {
@@ -208,9 +208,9 @@ public final class ConnectViewModel {
     }
 
     private void show(ConnectReport report) {
-        known = known.with(report.proposal().entries());
+        knownAddresses = knownAddresses.with(report.proposal().entries());
         if (!report.proposal().entries().isEmpty()) {
-            addressMap.set(text(known));
+            addressMap.set(text(knownAddresses));
         }
         lines.set(words.lines(report));
         unfolded.set(unfolded.get() || !report.usable());
@@ -235,7 +235,7 @@ public final class ConnectViewModel {
             throw new IllegalArgumentException(texts.get("problem.seeds"));
         }
         parsed.password().ifPresent(secret -> {
-            // a password belongs into its own field, where it is neither shown nor saved with the addresses
+            // move a URI's password to its own field, where it is neither shown nor saved with the addresses
             password.set(secret);
             user.set(parsed.user());
             tls.set(tls.get() || parsed.encrypted());
@@ -312,7 +312,7 @@ public final class ConnectViewModel {
             if (both.size() != 2) {
                 throw new IllegalArgumentException(texts.get("problem.map", line));
             }
-            entries.add(known.entries().stream()
+            entries.add(knownAddresses.entries().stream()
                     .filter(entry ->
                             entry.announced().hostAndPort().equals(both.get(0).hostAndPort())
                                     && entry.reachable()
@@ -333,7 +333,7 @@ public final class ConnectViewModel {
     private void fill(ConnectionSettings settings) {
         storedSecrets.cancel();
         connectionTest.cancel();
-        edited = "";
+        editedName = "";
         unfolded.set(!settings.name().isEmpty());
         group.set(settings.listing().group());
         history.set(settings.listing().history().text());
@@ -355,8 +355,8 @@ public final class ConnectViewModel {
         sshServer.set(server.enabled() ? server.user() + "@" + server.host() + ":" + server.port() : "");
         sshKeyFile.set(server.keyFile());
         sshPassword.set("");
-        known = settings.addressMap();
-        addressMap.set(text(known));
+        knownAddresses = settings.addressMap();
+        addressMap.set(text(knownAddresses));
         lines.set(List.of());
         creating.set(false);
         foundEmptyServers.set(false);

@@ -65,7 +65,7 @@ public final class MaintenanceViewModel extends WizardRequest {
         }
         hosts.offer(List.copyOf(known.values()));
         if (!isFilled && known.size() == 1) {
-            // no replica could take over while the whole host is away
+            // with a single host, go server by server: no replica could take over while the whole host is down
             hosts.ticked(known.values().iterator().next()).set(true);
             purpose.set(Purpose.SETTINGS);
         }

@@ -33,7 +33,7 @@ public final class ReshardViewModel extends WizardRequest {
     private final StringProperty number = new SimpleStringProperty("1000");
     private final StringProperty slots = new SimpleStringProperty("");
     private final MultiChoice<NodeOption> sources = new MultiChoice<>(NodeOption::id, this::changed);
-    private String blamed = "target";
+    private String errorField = "target";
 
     /** @param wanted the master that the user preselected as the target */
     public ReshardViewModel(Optional<NodeId> wanted, Locale language) {
@@ -69,7 +69,7 @@ public final class ReshardViewModel extends WizardRequest {
     }
 
     private Supplier<WizardDraft> byNumber(WizardSubject surveyed, NodeId targetId) {
-        blamed = "number";
+        errorField = "number";
         String typed = number.get().strip();
         if (!typed.matches("[0-9]{1,6}")) {
             return problem("number", "problem.number");
@@ -80,7 +80,7 @@ public final class ReshardViewModel extends WizardRequest {
     }
 
     private Supplier<WizardDraft> chosen(WizardSubject surveyed, NodeId targetId) {
-        blamed = "slots";
+        errorField = "slots";
         SlotSet typed;
         try {
             typed = SlotSet.parse(slots.get());
@@ -95,7 +95,7 @@ public final class ReshardViewModel extends WizardRequest {
 
     @Override
     protected String errorField() {
-        return blamed;
+        return errorField;
     }
 
     /** The master that gets the slots. */

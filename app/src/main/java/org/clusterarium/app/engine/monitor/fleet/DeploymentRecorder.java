@@ -53,7 +53,7 @@ final class DeploymentRecorder {
     private Optional<ProcessLock> lock = Optional.empty();
     private List<?> outline = List.of();
     private long storedMicros;
-    private long askedMinute;
+    private long lastMetricsMinute;
     private boolean isClosed;
 
     /**
@@ -96,7 +96,7 @@ final class DeploymentRecorder {
                 .isPresent();
         if (!seen.equals(outline) || hasSlept) {
             outline = seen;
-            // the last sight of the former state tells a change that was seen from one during a gap
+            // also store the last snapshot of the former state, so that readers can tell an observed change from a gap
             before.filter(last -> last.timeMicros() - storedMicros > MIN_STORED_GAP_MICROS)
                     .ifPresent(last -> enqueue(changes, last));
             enqueue(changes, now.snapshot());
@@ -132,9 +132,9 @@ final class DeploymentRecorder {
             }
             return;
         }
-        if (nowMicros / MINUTE_MICROS != askedMinute) {
-            askedMinute = nowMicros / MINUTE_MICROS;
-            session.metrics().thenAccept(nodes -> noteReadings(new Readings(nowMicros, nodes, session.ownCommands())));
+        if (nowMicros / MINUTE_MICROS != lastMetricsMinute) {
+            lastMetricsMinute = nowMicros / MINUTE_MICROS;
+            session.metrics().thenAccept(nodes -> queueMinute(new Readings(nowMicros, nodes, session.ownCommands())));
         }
         put(now.incidents());
         for (DeploymentSnapshot next = changes.peek(); next != null; next = changes.peek()) {
@@ -160,7 +160,7 @@ final class DeploymentRecorder {
         }
     }
 
-    private void noteReadings(Readings now) {
+    private void queueMinute(Readings now) {
         Readings before = readings;
         readings = now;
         Map<NodeId, Map<Metric, Long>> figures = new HashMap<>();
@@ -191,7 +191,7 @@ final class DeploymentRecorder {
                     .reduce(now.snapshot().timeMicros(), Math::min);
             for (Incident stored :
                     store.incidents(session.name(), from - DeploymentStatus.SAME_START_MICROS, Long.MAX_VALUE)) {
-                inherit(stored, now);
+                continueOrEndIncident(stored, now);
             }
         } catch (IOException e) {
             taken.get().close();
@@ -201,7 +201,7 @@ final class DeploymentRecorder {
         return true;
     }
 
-    private void inherit(Incident stored, DeploymentStatus now) throws IOException {
+    private void continueOrEndIncident(Incident stored, DeploymentStatus now) throws IOException {
         Optional<Incident> own = now.incidents().stream()
                 .filter(one -> Math.abs(one.startMicros() - stored.startMicros()) <= DeploymentStatus.SAME_START_MICROS)
                 .findFirst();
@@ -226,7 +226,7 @@ final class DeploymentRecorder {
     synchronized void close() throws IOException {
         try {
             if (lock.isPresent() && status.isPresent()) {
-                write(askedMinute * MINUTE_MICROS);
+                write(lastMetricsMinute * MINUTE_MICROS);
                 store.put(session.name(), status.get().snapshot());
                 put(status.get().incidents().stream()
                         .map(one -> one.endMicros().isEmpty() ? one.interrupted(session.nowMicros()) : one)
@@ -248,6 +248,7 @@ final class DeploymentRecorder {
         private final Supplier<SlotSample> count;
         private final Executor counter;
         private CompletableFuture<Optional<SlotSample>> counted = CompletableFuture.completedFuture(Optional.empty());
+        /** When the next count is due; 0 before the first call of {@link #step}. */
         private long dueMicros;
 
         /** Keeps a sample. */

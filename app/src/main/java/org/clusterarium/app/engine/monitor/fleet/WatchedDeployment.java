@@ -41,11 +41,11 @@ final class WatchedDeployment {
     private final Latencies latencies = new Latencies();
     private final StatusLog log = new StatusLog();
     private final IncidentTracker tracker = new IncidentTracker();
-    private Optional<CompletableFuture<RecordedDay>> reading = Optional.empty();
+    private Optional<CompletableFuture<RecordedDay>> historyRead = Optional.empty();
     private final CompletableFuture<RecordedDay> recordedAtStart;
     private Optional<ClusterObservation> servers = Optional.empty();
-    private DeploymentSnapshot tracked = DeploymentSnapshot.EMPTY;
-    private DeploymentSnapshot judged = DeploymentSnapshot.EMPTY;
+    private DeploymentSnapshot lastTracked = DeploymentSnapshot.EMPTY;
+    private DeploymentSnapshot lastJudged = DeploymentSnapshot.EMPTY;
     private long judgedMicros;
     private long pulsedMicros = TimeUnit.NANOSECONDS.toMicros(openedNanos);
     private boolean isOperating;
@@ -89,28 +89,28 @@ final class WatchedDeployment {
         HealthState state = status.map(DeploymentStatus::state).orElse(HealthState.HEALTHY);
         hasChanged |= monitor.pulse(micros - pulsedMicros, now, state, false);
         pulsedMicros = micros;
-        if (isFirstSurvey(now)) {
-            // without the settings of the servers, the first answer would often be wrong
-            tracked = now;
+        if (awaitsFirstSurvey(now)) {
+            // give no status yet: without the settings of the servers, it would often be wrong
+            lastTracked = now;
             return Optional.empty();
         }
         hasChanged |= takeRecorded(now);
         Allowance allowance = allowances.apply(deployment.name());
         hasChanged |= status.filter(before -> !before.verdict().allowance().equals(allowance))
                 .isPresent();
-        if (!hasChanged && now == tracked) {
+        if (!hasChanged && now == lastTracked) {
             return Optional.empty();
         }
         status.ifPresent(before -> trackBefore(now, before.verdict().health()));
-        if (!hasChanged && micros - judgedMicros < FIGURES_MICROS && SurveyResult.isAlike(judged, now)) {
+        if (!hasChanged && micros - judgedMicros < FIGURES_MICROS && SurveyResult.isAlike(lastJudged, now)) {
             return status.flatMap(before -> track(now, before));
         }
-        judged = now;
+        lastJudged = now;
         judgedMicros = micros;
         latencies.update(deployment.commandLog(), now.topology(), now.timeMicros());
         Diagnosis made = monitor.judge().diagnose(now, deployment, true, latencies.slow());
         HealthVerdict verdict = HealthJudge.verdict(made, now, underWay, allowance);
-        tracked = now;
+        lastTracked = now;
         tracker.note(now, verdict.health());
         servers = made.observation();
         status = Optional.of(log.note(name(), now, servers, verdict, tracker.incidents()));
@@ -119,17 +119,17 @@ final class WatchedDeployment {
 
     /** Passes the snapshots since the last evaluation to the incident tracker, which needs every poll. */
     private void trackBefore(DeploymentSnapshot now, Health health) {
-        if (now.timeMicros() > tracked.timeMicros()) {
+        if (now.timeMicros() > lastTracked.timeMicros()) {
             deployment
                     .timeline()
-                    .snapshots(tracked.timeMicros() + 1, now.timeMicros())
+                    .snapshots(lastTracked.timeMicros() + 1, now.timeMicros())
                     .forEach(missed -> tracker.note(missed, health));
         }
     }
 
     /** Tracks a poll that does not change the health state. Returns a new status only if the incidents have changed. */
     private Optional<DeploymentStatus> track(DeploymentSnapshot now, DeploymentStatus before) {
-        tracked = now;
+        lastTracked = now;
         tracker.note(now, before.verdict().health());
         if (tracker.incidents().equals(before.incidents())) {
             return Optional.empty();
@@ -143,12 +143,13 @@ final class WatchedDeployment {
      * has finished since the last call.
      */
     private boolean takeRecorded(DeploymentSnapshot now) {
-        if (status.isEmpty() || now.timeMicros() - tracked.timeMicros() > DayLog.SLICE_MICROS) {
-            reading = Optional.of(read(history -> RecordedDay.read(history, name(), now)));
+        if (status.isEmpty() || now.timeMicros() - lastTracked.timeMicros() > DayLog.SLICE_MICROS) {
+            historyRead = Optional.of(read(history -> RecordedDay.read(history, name(), now)));
         }
-        Optional<RecordedDay> read = reading.filter(CompletableFuture::isDone).map(CompletableFuture::join);
+        Optional<RecordedDay> read =
+                historyRead.filter(CompletableFuture::isDone).map(CompletableFuture::join);
         read.ifPresent(recorded -> {
-            reading = Optional.empty();
+            historyRead = Optional.empty();
             log.remember(recorded);
         });
         return read.isPresent();
@@ -179,7 +180,7 @@ final class WatchedDeployment {
     }
 
     /** Whether the first survey is still pending. Servers behind Sentinels are found a few polls later, and servers that were down may answer much later. */
-    private boolean isFirstSurvey(DeploymentSnapshot now) {
+    private boolean awaitsFirstSurvey(DeploymentSnapshot now) {
         if (now.nodes().isEmpty()) {
             return status.isEmpty()
                     && deployment

@@ -93,18 +93,18 @@ public final class LabSession implements AutoCloseable {
                         (id, announced) -> announced,
                         reachable -> reachable,
                         answers -> NodeObservation.inGroups(
-                                replication.assemble(members.of(answers), lab.removed()), watched())),
+                                replication.assemble(members.of(answers), lab.removed()), sentinelReports())),
                 lab::nowMicros,
                 this::surroundings);
-        cluster.watchedBy(this::watched);
+        cluster.watchedBy(this::sentinelReports);
         cluster.offer(new SessionConsole(gateway));
         quiet = new Quiet(lab.nowMicros());
-        lab.timeline().setOnEvent(this::happened);
-        cluster.onTouch(this::touched);
+        lab.timeline().setOnEvent(this::onLabEvent);
+        cluster.onTouch(this::onUserIdleChanged);
         this.work = worker.map(maker -> maker.on(new SessionAccess(
                 gateway,
                 secrets,
-                new LabGuide(lab, lab::sentinels, lab.folder(), this::refresh, this::watched, cluster::latest),
+                new LabGuide(lab, lab::sentinels, lab.folder(), this::refresh, this::sentinelReports, cluster::latest),
                 lab::nowMicros)));
         work.ifPresent(cluster::offer);
         cluster.offer(new KeyWork(gateway.onKeys(), () -> cluster.latest().topology()));
@@ -118,14 +118,14 @@ public final class LabSession implements AutoCloseable {
         });
     }
 
-    private void touched(boolean isUntouched) {
+    private void onUserIdleChanged(boolean isUntouched) {
         quiet.untouched(isUntouched);
         if (!isUntouched) {
             rest(false);
         }
     }
 
-    private void happened() {
+    private void onLabEvent() {
         quiet.event(lab.nowMicros());
         rest(false);
         refresh();
@@ -172,7 +172,7 @@ public final class LabSession implements AutoCloseable {
         return session;
     }
 
-    private SentinelReports watched() {
+    private SentinelReports sentinelReports() {
         SentinelReports reports = watch.map(SentinelWatch::latest).orElse(SentinelReports.EMPTY);
         List<String> removed =
                 lab.removed().stream().map(NodeAddress::hostAndPort).toList();
@@ -195,7 +195,7 @@ public final class LabSession implements AutoCloseable {
 
     /** Injects a fault and polls at once when it is in force; as {@link org.clusterarium.model.deployment.Lab#inject}. */
     public CompletionStage<Void> inject(Fault fault) {
-        happened();
+        onLabEvent();
         CompletionStage<Void> done = lab.inject(fault);
         done.whenComplete((nothing, failure) -> refresh());
         return done;

@@ -62,10 +62,10 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
     private final StandbyRuns standby = new StandbyRuns(this::scenario);
     private final Thread thread;
     private final AtomicInteger pendingBranches = new AtomicInteger();
-    private volatile long busyNanos;
+    private volatile long lastStartNanos;
     private volatile boolean closed;
     /** True while the lab is being handed over, when its run may still be in the past. Used only by the simulation thread. */
-    private boolean isHolding;
+    private boolean isHandingOver;
 
     /** A formed lab, with the services for operations and slot polling that are attached to it. */
     private record Formed(VirtualLab lab, SessionWork work, SlotRounds slots) {}
@@ -110,7 +110,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
                 worker,
                 speed);
         future.formed.whenComplete((lab, failure) -> {
-            busyNanos = System.nanoTime();
+            lastStartNanos = System.nanoTime();
             pendingBranches.decrementAndGet();
         });
         return future;
@@ -125,8 +125,9 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
         if (formed.isDone() && !formed.isCompletedExceptionally()) {
             VirtualLab lab = formed.join().lab();
             long shown = Math.min(micros, lab.nowMicros());
-            boolean isSettled = pendingBranches.get() == 0 && System.nanoTime() - busyNanos >= FIRST_PICTURES_NANOS;
-            // while a large cluster runs, a second run would take the processor that the window needs
+            boolean isSettled =
+                    pendingBranches.get() == 0 && System.nanoTime() - lastStartNanos >= FIRST_PICTURES_NANOS;
+            // use the lower node limit while the simulation runs: a standby run takes CPU from the window
             if (isSettled
                     && lab.nodes().size() <= (pace.speed() > 0 ? MAX_NODES_FOR_THREE_RUNS : MAX_NODES_FOR_TWO_RUNS)) {
                 OptionalLong fault =
@@ -157,7 +158,7 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
 
     @Override
     public void betweenEvents(Runnable work) {
-        if (Thread.currentThread().equals(thread) && !isHolding) {
+        if (Thread.currentThread().equals(thread) && !isHandingOver) {
             work.run();
         } else {
             waiting.add(work);
@@ -168,10 +169,10 @@ public final class SimulatedSession implements LabClock, AutoCloseable {
         try (TempFolder folder = TempFolder.create()) {
             VirtualLab lab = maker.apply(this);
             lab.drivenBy(pace);
-            isHolding = true;
-            busyNanos = System.nanoTime();
+            isHandingOver = true;
+            lastStartNanos = System.nanoTime();
             formed.complete(offer(lab, worker, folder.path()));
-            isHolding = false;
+            isHandingOver = false;
             lab.catchUp();
             runLoop(lab);
         } catch (IOException | RuntimeException failure) {

@@ -21,7 +21,7 @@ final class StandbyRun implements AutoCloseable {
     /** Maximum lag behind the requested moment. A cluster of a hundred nodes catches up with it in some hundredths of a second. */
     private static final long BEHIND_MICROS = 500_000;
 
-    private static final long NOWHERE = Long.MIN_VALUE / 2;
+    private static final long NO_RUN = Long.MIN_VALUE / 2;
 
     private final Supplier<CompletionStage<Scenario>> scenario;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(Thread.ofPlatform()
@@ -29,8 +29,8 @@ final class StandbyRun implements AutoCloseable {
             .name("standby-run")
             .priority(Thread.MIN_PRIORITY)
             .factory());
-    private final AtomicBoolean follows = new AtomicBoolean();
-    private volatile long reachedMicros = NOWHERE;
+    private final AtomicBoolean isCatchingUp = new AtomicBoolean();
+    private volatile long reachedMicros = NO_RUN;
     private volatile boolean closed;
     private @Nullable VirtualRun run;
 
@@ -46,12 +46,12 @@ final class StandbyRun implements AutoCloseable {
      */
     void stayAt(long elapsedMicros) {
         boolean isElsewhere = reachedMicros > elapsedMicros || reachedMicros < elapsedMicros - BEHIND_MICROS;
-        if (isElsewhere && !closed && follows.compareAndSet(false, true)) {
+        if (isElsewhere && !closed && isCatchingUp.compareAndSet(false, true)) {
             // if the simulation has ended, this never completes, which does no harm
             scenario.get()
-                    .thenAcceptAsync(past -> follow(past, elapsedMicros), thread)
+                    .thenAcceptAsync(past -> catchUp(past, elapsedMicros), thread)
                     .whenComplete((done, failure) -> {
-                        follows.set(false);
+                        isCatchingUp.set(false);
                         if (failure != null) {
                             giveUp(failure);
                         }
@@ -59,7 +59,7 @@ final class StandbyRun implements AutoCloseable {
         }
     }
 
-    private void follow(Scenario past, long until) {
+    private void catchUp(Scenario past, long until) {
         ensureRun(past, until);
         boolean isOnTheWay = true;
         while (isOnTheWay && !closed) {
@@ -111,7 +111,7 @@ final class StandbyRun implements AutoCloseable {
             return Optional.empty();
         }
         run = null;
-        reachedMicros = NOWHERE;
+        reachedMicros = NO_RUN;
         return Optional.of(current);
     }
 

@@ -101,7 +101,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         this.nowMicros = nowMicros;
         this.poller = new TopologyPoller(gateway, plan, nowMicros, surroundings, this::publish);
         if (identity.kind() == DeploymentKind.REMOTE) {
-            // a lab knows which of its nodes are paused
+            // not needed in a lab, which knows which of its nodes are paused
             poller.noticeHangs();
         }
         this.polls = new NodePolls(gateway, plan);
@@ -280,7 +280,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
 
     private void publish(DeploymentSnapshot polled) {
         if (isHidden.getAsBoolean()) {
-            // old links must not look new
+            // forget the bus links: they are not polled while hidden, and would look current later
             polls.links().clear();
             int recent = timeline.snapshots(polled.timeMicros() - HIDDEN_MICROS, Long.MAX_VALUE)
                     .size();
@@ -296,7 +296,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         changes.forEach(timeline::append);
         int covered = snapshot.health().coveredSlots().size();
         if (covered != latest.health().coveredSlots().size()) {
-            // slots lose their coverage when their master stops answering, which may have been before this poll
+            // date the change back to its earliest cause: a master may have stopped before this poll
             Stream<TraceEvent> stops = timeline.events(latest.timeMicros(), snapshot.timeMicros()).stream()
                     .filter(event ->
                             event instanceof TraceEvent.ProcessChanged change && change.state() != ProcessState.RUNNING)

@@ -25,11 +25,11 @@ final class PollTurns {
 
     private static final double MICROS_PER_SECOND = 1_000_000;
 
-    private final Map<NodeAddress, Long> viewed = new HashMap<>();
-    private final Map<NodeAddress, Long> asked = new HashMap<>();
-    private long lastMicros;
-    private double views;
-    private double livenessChecks;
+    private final Map<NodeAddress, Long> lastViewMicros = new HashMap<>();
+    private final Map<NodeAddress, Long> lastAskedMicros = new HashMap<>();
+    private long lastRefillMicros;
+    private double viewBudget;
+    private double livenessBudget;
 
     /** What a node is asked. */
     enum Question {
@@ -46,8 +46,8 @@ final class PollTurns {
      */
     Map<NodeAddress, Question> next(Collection<NodeAddress> targets, Set<NodeAddress> known, long nowMicros) {
         Map<NodeAddress, Question> questions = new LinkedHashMap<>();
-        viewed.keySet().retainAll(known);
-        asked.keySet().retainAll(known);
+        lastViewMicros.keySet().retainAll(known);
+        lastAskedMicros.keySet().retainAll(known);
         boolean isLarge = targets.size() > PollRhythm.NODES_AT_FULL_PACE;
         targets.stream()
                 .filter(target -> !isLarge || !known.contains(target))
@@ -60,14 +60,14 @@ final class PollTurns {
                     .sorted(Comparator.comparing(NodeAddress::hostAndPort))
                     .limit(WITNESSES)
                     .forEach(witness -> questions.put(witness, Question.VIEW));
-            views = Math.max(0, views - WITNESSES);
-            views -= take(answeringNodes, viewed, (int) views, Question.VIEW, questions);
-            livenessChecks -= take(answeringNodes, asked, (int) livenessChecks, Question.SIGN, questions);
+            viewBudget = Math.max(0, viewBudget - WITNESSES);
+            viewBudget -= take(answeringNodes, lastViewMicros, (int) viewBudget, Question.VIEW, questions);
+            livenessBudget -= take(answeringNodes, lastAskedMicros, (int) livenessBudget, Question.SIGN, questions);
         }
         questions.forEach((node, question) -> {
-            asked.put(node, nowMicros);
+            lastAskedMicros.put(node, nowMicros);
             if (question == Question.VIEW) {
-                viewed.put(node, nowMicros);
+                lastViewMicros.put(node, nowMicros);
             }
         });
         return questions;
@@ -75,11 +75,11 @@ final class PollTurns {
 
     /** Refills the budgets of views and liveness checks. They hold at most one second's worth, so that there is no burst after a pause. */
     private void refillBudgets(long nowMicros, int nodes) {
-        double seconds = Math.clamp((nowMicros - lastMicros) / MICROS_PER_SECOND, 0, 1);
-        lastMicros = nowMicros;
+        double seconds = Math.clamp((nowMicros - lastRefillMicros) / MICROS_PER_SECOND, 0, 1);
+        lastRefillMicros = nowMicros;
         double viewsPerSecond = Math.max(WITNESSES + 1, LINES_PER_SECOND / (double) nodes);
-        views = Math.min(viewsPerSecond, views + seconds * viewsPerSecond);
-        livenessChecks = Math.min(LIVENESS_CHECKS_PER_SECOND, livenessChecks + seconds * LIVENESS_CHECKS_PER_SECOND);
+        viewBudget = Math.min(viewsPerSecond, viewBudget + seconds * viewsPerSecond);
+        livenessBudget = Math.min(LIVENESS_CHECKS_PER_SECOND, livenessBudget + seconds * LIVENESS_CHECKS_PER_SECOND);
     }
 
     /** Assigns the question to the nodes that have waited longest for it, and returns their number. */

@@ -56,7 +56,9 @@ public final class SentinelWatch implements AutoCloseable {
     private volatile boolean closed;
     private volatile BooleanSupplier isHidden = () -> false;
     private volatile Map<NodeId, PromotionCheck> trials = Map.of();
+    /** Addresses found by {@link SentinelSurvey#unlisted}. The polls ask them too. */
     private volatile List<NodeAddress> unlisted = List.of();
+
     private long triedNanos = System.nanoTime() - TRIAL_NANOS;
     private long searchedNanos = System.nanoTime() - SEARCH_NANOS;
 
@@ -153,16 +155,16 @@ public final class SentinelWatch implements AutoCloseable {
     private void pollSentinels() {
         if (!latest.isEmpty()) {
             latest = survey.of(unlisted, latest).with(trials);
-            tryOrders();
+            checkSentinelRightsIfDue();
         }
         if (latest.all().stream().noneMatch(SentinelReport::answers)) {
-            search();
+            searchIfDue();
         }
         subscribeToAll();
     }
 
     /** Checks once a minute whether the servers would accept the Sentinels' commands. Runs in the background, so that a hanging server does not delay the polls. */
-    private void tryOrders() {
+    private void checkSentinelRightsIfDue() {
         if (System.nanoTime() - triedNanos < TRIAL_NANOS) {
             return;
         }
@@ -181,7 +183,7 @@ public final class SentinelWatch implements AutoCloseable {
         });
     }
 
-    private void search() {
+    private void searchIfDue() {
         if (System.nanoTime() - searchedNanos < SEARCH_NANOS) {
             return;
         }
@@ -190,6 +192,7 @@ public final class SentinelWatch implements AutoCloseable {
         if (servers.isEmpty()) {
             latest = survey.of(sources.seeds(), latest);
         } else if (servers.get().isEmpty()) {
+            // stop watching: no server of this deployment can have Sentinels
             closed = true;
         } else {
             latest = survey.around(servers.get(), latest);

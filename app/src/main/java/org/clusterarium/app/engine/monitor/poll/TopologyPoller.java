@@ -40,6 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TopologyPoller implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TopologyPoller.class);
+    /** How long the poll interval for alarms stays in use after the last alarm. */
     private static final Duration AFTERMATH = Duration.ofSeconds(3);
     /** Timeout for a newly found node. It is longer than usual, because the connection must be opened first. */
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(1);
@@ -73,9 +74,11 @@ public final class TopologyPoller implements AutoCloseable {
     private volatile boolean closed;
     private volatile boolean resting;
     private volatile boolean noticesHangs;
+    /** When the cluster was last seen unhealthy, or a node late; at first far in the past. */
     private long lastAlarmMicros = Long.MIN_VALUE / 2;
-    private long changeMicros;
-    private long beatMicros;
+
+    private long lastChangeMicros;
+    private long lastHeartbeatMicros;
 
     /**
      * @param plan which nodes to ask, and how often
@@ -142,11 +145,11 @@ public final class TopologyPoller implements AutoCloseable {
     }
 
     private void run() {
-        boolean isWanted = true;
+        boolean isRefreshRequested = true;
         while (!closed) {
             try {
-                tryRound(isWanted);
-                isWanted = wakeUps.poll(interval().toMillis(), TimeUnit.MILLISECONDS) != null;
+                tryRound(isRefreshRequested);
+                isRefreshRequested = wakeUps.poll(interval().toMillis(), TimeUnit.MILLISECONDS) != null;
             } catch (InterruptedException e) {
                 closed = true;
             }
@@ -154,9 +157,9 @@ public final class TopologyPoller implements AutoCloseable {
     }
 
     /** Runs a round and logs any failure. The usual pause then follows, so that a recurring failure does not flood the servers. */
-    private void tryRound(boolean isWanted) {
+    private void tryRound(boolean isRefreshRequested) {
         try {
-            if (isWanted || !isHeartbeatEnough()) {
+            if (isRefreshRequested || !isHeartbeatEnough()) {
                 round();
             }
         } catch (RuntimeException e) {
@@ -168,7 +171,7 @@ public final class TopologyPoller implements AutoCloseable {
     private boolean isHeartbeatEnough() {
         long now = nowMicros.getAsLong();
         boolean isCalm = isHidden.getAsBoolean()
-                && now - changeMicros >= UNREST_MICROS
+                && now - lastChangeMicros >= UNREST_MICROS
                 && now - snapshot.timeMicros() < HIDDEN_MICROS
                 && now >= snapshot.timeMicros()
                 && snapshot.nodes().size() <= PollRhythm.NODES_AT_FULL_PACE
@@ -177,16 +180,16 @@ public final class TopologyPoller implements AutoCloseable {
         if (isCalm
                 && heartbeat.isSteady(
                         List.copyOf(latest.values()), plan.rhythm().timeout())) {
-            beatMicros = now;
+            lastHeartbeatMicros = now;
             return true;
         }
         return false;
     }
 
     private void round() {
-        if (beatMicros > snapshot.timeMicros() && !closed) {
+        if (lastHeartbeatMicros > snapshot.timeMicros() && !closed) {
             // publish the time of the last good heartbeat, so that readers know until when the deployment was healthy
-            assemble(beatMicros);
+            assemble(lastHeartbeatMicros);
             sink.accept(snapshot);
         }
         DeploymentSnapshot before = snapshot;
@@ -197,7 +200,7 @@ public final class TopologyPoller implements AutoCloseable {
             pollNodes(FIRST_ANSWER);
         }
         if (!SurveyResult.isAlike(before, snapshot) || !inFlight.isEmpty()) {
-            changeMicros = snapshot.timeMicros();
+            lastChangeMicros = snapshot.timeMicros();
             heartbeat.forget();
         }
         if (!closed) {
@@ -225,7 +228,7 @@ public final class TopologyPoller implements AutoCloseable {
         List<NodeObservation> answered = targets().stream()
                 .map(latest::get)
                 .flatMap(observation -> Optional.ofNullable(observation).stream())
-                .map(observation -> observation.aliveAt(beatMicros))
+                .map(observation -> observation.aliveAt(lastHeartbeatMicros))
                 .toList();
         List<NodeObservation> seen = plan.lens().apply(answered);
         snapshot = SnapshotAssembler.assemble(snapshot, seen, surroundings.get(), timeMicros, views);

@@ -51,7 +51,7 @@ public final class ConnectionTester {
     private final SentinelSurvey sentinels;
     private final NodeTroubles troubles = new NodeTroubles(WallClock::micros);
     /** Logins that seeds refused. Later questions without a login would hide them. */
-    private List<Trouble> refused = List.of();
+    private List<Trouble> refusedLogins = List.of();
 
     private ConnectionTester(
             ConnectionSettings settings,
@@ -97,25 +97,27 @@ public final class ConnectionTester {
 
     private ConnectReport report() {
         List<NodeObservation> direct = new Survey(gateway.forPolling(), settings.addressMap()).of(settings.seeds());
-        refused = troubles.now().stream()
+        refusedLogins = troubles.now().stream()
                 .filter(trouble -> trouble.kind() == TroubleKind.WRONG_PASSWORD)
                 .toList();
-        List<NodeAddress> speaking = direct.isEmpty() ? troubles.speakingResp(settings.seeds()) : List.of();
-        SentinelReports watching =
-                speaking.isEmpty() ? SentinelReports.EMPTY : sentinels.of(speaking, SentinelReports.EMPTY);
-        List<NodeAddress> watched = reachable(watching);
+        List<NodeAddress> possibleSentinels = direct.isEmpty() ? troubles.speakingResp(settings.seeds()) : List.of();
+        SentinelReports sentinelReports = possibleSentinels.isEmpty()
+                ? SentinelReports.EMPTY
+                : sentinels.of(possibleSentinels, SentinelReports.EMPTY);
+        List<NodeAddress> watched = reachable(sentinelReports);
         List<NodeObservation> answers = watched.isEmpty()
                 ? direct
                 : NodeObservation.inGroups(
-                        new Survey(gateway.forPolling(), settings.addressMap()).of(watched), watching);
+                        new Survey(gateway.forPolling(), settings.addressMap()).of(watched), sentinelReports);
         List<SeedAnswer> seeds = settings.seeds().stream()
-                .map(seed -> ofSentinel(seed, watching, answers).orElseGet(() -> seed(seed, answers)))
+                .map(seed ->
+                        sentinelAnswer(seed, sentinelReports, answers).orElseGet(() -> serverAnswer(seed, answers)))
                 .toList();
         Shape shape = Shape.together(answers.stream().map(NodeObservation::shape));
         List<Permission> denied = troubles.denied().stream()
                 .map(command -> new Permission(command, Permission.Purpose.WATCH))
                 .toList();
-        boolean uncreated = shape.has(Capability.SLOTS)
+        boolean isClusterUncreated = shape.has(Capability.SLOTS)
                 && answers.stream()
                         .map(NodeObservation::view)
                         .allMatch(view ->
@@ -125,17 +127,19 @@ public final class ConnectionTester {
         // guess addresses only if nodes are reached elsewhere: otherwise a silent member is dead, and neighbouring
         // ports must not get the password
         List<NodeRoute> ways = (found.isInOtherNetwork() ? guess.complete(found) : found).routes();
-        return new ConnectReport(shape, seeds, ways, denied, uncreated);
+        return new ConnectReport(shape, seeds, ways, denied, isClusterUncreated);
     }
 
-    private List<NodeAddress> reachable(SentinelReports watching) {
-        return watching.servers().stream().map(gateway.routes()::reachable).toList();
+    private List<NodeAddress> reachable(SentinelReports sentinelReports) {
+        return sentinelReports.servers().stream()
+                .map(gateway.routes()::reachable)
+                .toList();
     }
 
     /** Returns a successful result for a seed that is a Sentinel, if a server that it monitors answers. */
-    private static Optional<SeedAnswer> ofSentinel(
-            NodeAddress seed, SentinelReports watching, List<NodeObservation> answers) {
-        return watching.all().stream()
+    private static Optional<SeedAnswer> sentinelAnswer(
+            NodeAddress seed, SentinelReports sentinelReports, List<NodeObservation> answers) {
+        return sentinelReports.all().stream()
                 .filter(one -> one.address().hostAndPort().equals(seed.hostAndPort()) && !answers.isEmpty())
                 .findFirst()
                 .map(one -> new SeedAnswer(
@@ -146,7 +150,7 @@ public final class ConnectionTester {
                         Optional.empty()));
     }
 
-    private SeedAnswer seed(NodeAddress seed, List<NodeObservation> answers) {
+    private SeedAnswer serverAnswer(NodeAddress seed, List<NodeObservation> answers) {
         Optional<NodeObservation> answer = answers.stream()
                 .filter(candidate -> candidate.address().hostAndPort().equals(seed.hostAndPort()))
                 .findFirst();
@@ -162,7 +166,7 @@ public final class ConnectionTester {
     private Trouble trouble(NodeAddress seed) {
         // ignore PASSWORD_NEEDED if a login was given: it comes from the Sentinel queries, which were sent without one
         boolean hasLogin = secrets.secretFor(seed).isPresent();
-        Trouble known = Stream.concat(refused.stream(), troubles.now().stream())
+        Trouble known = Stream.concat(refusedLogins.stream(), troubles.now().stream())
                 .filter(trouble -> !hasLogin || trouble.kind() != TroubleKind.PASSWORD_NEEDED)
                 .filter(trouble -> trouble.node().hostAndPort().equals(seed.hostAndPort()))
                 .findFirst()

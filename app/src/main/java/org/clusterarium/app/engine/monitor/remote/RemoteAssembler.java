@@ -21,10 +21,10 @@ import org.clusterarium.model.topology.NodeId;
 /** Completes the answers of each poll: leaves out servers that are no members, and learns where nodes are reached that announce another address. */
 final class RemoteAssembler {
     private final ReplicationAssembler replication = new ReplicationAssembler();
-    private final ProviderReplicas hidden;
+    private final ProviderReplicas providerReplicas;
     private final NodeTroubles troubles;
     private AddressMap saved;
-    private final Consumer<AddressMap> routes;
+    private final Consumer<AddressMap> onRoutesChanged;
     private final Set<NodeAddress> seeds;
     private final Set<NodeId> members = new HashSet<>();
     private volatile AddressMap known;
@@ -34,12 +34,12 @@ final class RemoteAssembler {
      * @param gateway gets each changed address map
      */
     RemoteAssembler(Collection<NodeAddress> seeds, AddressMap saved, ServerGateway gateway, NodeTroubles troubles) {
-        this.hidden = new ProviderReplicas(gateway.forPolling());
+        this.providerReplicas = new ProviderReplicas(gateway.forPolling());
         this.troubles = troubles;
         this.seeds = seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toSet());
         this.saved = saved;
         this.known = saved;
-        this.routes = gateway::routes;
+        this.onRoutesChanged = gateway::routes;
     }
 
     AddressMap known() {
@@ -52,14 +52,14 @@ final class RemoteAssembler {
         updateRoutes(known.with(List.of(route)));
     }
 
-    private synchronized void found(List<NodeObservation> seen) {
+    private synchronized void learnRoutesFrom(List<NodeObservation> seen) {
         updateRoutes(saved.with(AddressMap.of(NodeLocations.of(seen).routes()).entries()));
     }
 
     private void updateRoutes(AddressMap ways) {
         if (!ways.equals(known)) {
             known = ways;
-            routes.accept(ways);
+            onRoutesChanged.accept(ways);
         }
     }
 
@@ -67,17 +67,17 @@ final class RemoteAssembler {
         if (answers.isEmpty()) {
             return answers;
         }
-        var unused =
-                hidden.update(answers, replica -> troubles.now().stream().anyMatch(trouble -> isAt(trouble, replica)));
+        var unused = providerReplicas.update(
+                answers, replica -> troubles.now().stream().anyMatch(trouble -> isAt(trouble, replica)));
         List<NodeObservation> own = MemberViews.withoutRemoved(MemberViews.withoutStrangers(answers, seeds, members));
-        List<NodeObservation> seen = replication.assembleWithout(own, hidden.all());
-        found(seen);
+        List<NodeObservation> seen = replication.assembleWithout(own, providerReplicas.all());
+        learnRoutesFrom(seen);
         return seen;
     }
 
     /** Why members do not answer. */
     List<Trouble> troubles() {
-        List<NodeAddress> others = hidden.all();
+        List<NodeAddress> others = providerReplicas.all();
         return troubles.now().stream()
                 .filter(trouble -> others.stream().noneMatch(replica -> isAt(trouble, replica)))
                 .toList();

@@ -63,14 +63,14 @@ final class HotKeyFinder {
 
     HotKeys find(HotKeySearch search) {
         List<HotKey> keys = switch (search.way()) {
-            case HOTKEYS -> counted(search);
-            case FREQUENCY -> rated(search);
-            case MONITOR -> requested(search);
+            case HOTKEYS -> findByHotKeysCommand(search);
+            case FREQUENCY -> findByLfuFrequency(search);
+            case MONITOR -> findByMonitor(search);
         };
         return new HotKeys(search.way(), keys);
     }
 
-    private List<HotKey> counted(HotKeySearch search) {
+    private List<HotKey> findByHotKeysCommand(HotKeySearch search) {
         List<NodeCommand> start = List.of(NodeCommand.of(
                 "HOTKEYS",
                 "START",
@@ -85,7 +85,7 @@ final class HotKeyFinder {
                 search.most().toSeconds() + 1));
         Map<NodeAddress, List<NodeReply>> before = questions.replies(nodes, List.of(WireTraffic.QUESTION));
         Map<NodeAddress, List<NodeReply>> replies = questions.replies(nodes, start);
-        // if another user has already started HOTKEYS, the result covers the time since then
+        // ignore errors other than missing rights: another user may have started HOTKEYS, and that result is read
         replies.values().removeIf(reply -> reply.getFirst() instanceof NodeReply.Error no && !no.forbidsCommand());
         Set<NodeAddress> begun = questions.useful(start, replies).keySet();
         waitFor(search);
@@ -94,7 +94,7 @@ final class HotKeyFinder {
         List<HotKey> keys = new ArrayList<>();
         Map<NodeAddress, List<NodeReply>> counted = new LinkedHashMap<>(questions.ask(counting, List.of(GET)));
         Map<NodeAddress, List<NodeReply>> after = questions.replies(counting, List.of(WireTraffic.QUESTION));
-        // a replica that has served no read has only counted the writes of its master
+        // leave out replicas that have served no read: they have only counted the writes of their master
         questions.replies(begun, List.of(NodeCommand.of("ROLE"))).forEach((node, role) -> {
             if (role.getFirst().items().contains(NodeReply.Text.of("slave"))
                     && reads(before, node) == reads(after, node)) {
@@ -104,12 +104,12 @@ final class HotKeyFinder {
         counted.forEach((node, reply) -> {
             List<HotKey> reported = HotKey.parse(node, reply.getFirst());
             long bytes = reported.stream().mapToLong(HotKey::networkBytes).sum();
-            boolean isWrong = begun.contains(node)
+            boolean areBytesOverstated = begun.contains(node)
                     && wire(before, node)
                             .overstatement(wire(after, node), bytes)
                             .isPresent();
             keys.addAll(
-                    isWrong
+                    areBytesOverstated
                             ? reported.stream()
                                     .filter(key -> key.load() > 0)
                                     .map(HotKey::withoutNetworkBytes)
@@ -140,7 +140,7 @@ final class HotKeyFinder {
         }
     }
 
-    private List<HotKey> rated(HotKeySearch search) {
+    private List<HotKey> findByLfuFrequency(HotKeySearch search) {
         return onEach(NodeCommand.of("SCAN"), node -> {
             FrequencyScan scan = new FrequencyScan(gateway.forPolling(), node);
             NodeReply reply = scan.run(search.isStopped());
@@ -148,7 +148,7 @@ final class HotKeyFinder {
         });
     }
 
-    private List<HotKey> requested(HotKeySearch search) {
+    private List<HotKey> findByMonitor(HotKeySearch search) {
         KeyPositions places = questions.ask(nodes.subList(0, 1), List.of(KeyPositions.QUESTION)).values().stream()
                 .map(replies -> KeyPositions.parse(replies.getFirst()))
                 .findFirst()

@@ -270,7 +270,7 @@ public final class Inspector {
                 .orElse(0L);
         Optional<ServerState.RepeatedImport> repeatedImport =
                 ofClusterMaster.flatMap(version -> MasterProbes.repeatedImport(queries, node, version));
-        // a managed service does not know CONFIG, while an ACL rule only denies it
+        // find out why there is no configuration: a managed service lacks CONFIG, while an ACL rule only denies it
         boolean lacksConfig = configuration.isEmpty()
                 && queries.ask(node, List.of(NodeCommand.of("CONFIG", "GET", "port"))).stream()
                         .anyMatch(NodeReply::isUnknownCommand);

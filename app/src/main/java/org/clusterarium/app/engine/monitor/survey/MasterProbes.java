@@ -76,12 +76,12 @@ public final class MasterProbes {
         }
         long hidden = Long.MAX_VALUE;
         for (int sample = 0; sample < SAMPLES && hidden > 0; sample++) {
-            hidden = Math.min(hidden, difference(gateway, address, master));
+            hidden = Math.min(hidden, sampleHiddenKeys(gateway, address, master));
         }
         return hidden;
     }
 
-    private static long difference(ClusterGateway gateway, NodeAddress address, ClusterNode master) {
+    private static long sampleHiddenKeys(ClusterGateway gateway, NodeAddress address, ClusterNode master) {
         long before = InfoReply.of(gateway.ask(address, KEYSPACE)).keys();
         if (before == 0) {
             return 0;
@@ -116,18 +116,21 @@ public final class MasterProbes {
             return known;
         }
         NodeAddress node = master.address();
-        boolean isPaused = known.contains(WriteObstacle.CLIENTS_WAIT) && has(questions, node, PAUSED, "CLIENT", "LIST")
-                || has(questions, node, PAUSED_ONCE, "INFO", "commandstats")
-                        // an older server cannot pause only writers, and a migration would take our script for a
-                        // client's
-                        && canPauseWrites(questions, node)
-                        && isHeldBack(questions, node);
-        if (!isPaused) {
+        boolean listsPausedClient =
+                known.contains(WriteObstacle.CLIENTS_WAIT) && replyMatches(questions, node, PAUSED, "CLIENT", "LIST");
+        if (!listsPausedClient && !isPausedByProbe(questions, node)) {
             return known;
         }
         Set<WriteObstacle> all = EnumSet.of(WriteObstacle.PAUSED);
         all.addAll(known);
         return all;
+    }
+
+    /** Probes with a script, but only a server that can pause writes and may have run CLIENT PAUSE. On older ones a migration would take it for a client's. */
+    private static boolean isPausedByProbe(NodeQueries questions, NodeAddress node) {
+        return replyMatches(questions, node, PAUSED_ONCE, "INFO", "commandstats")
+                && canPauseWrites(questions, node)
+                && isHeldBack(questions, node);
     }
 
     private static boolean canPauseWrites(NodeQueries questions, NodeAddress node) {
@@ -160,7 +163,8 @@ public final class MasterProbes {
         return seconds.matches("[0-9]+(\\.[0-9]+)?") && Double.parseDouble(seconds) < DENIED_SECONDS;
     }
 
-    private static boolean has(NodeQueries questions, NodeAddress node, Pattern sign, String command, String argument) {
+    private static boolean replyMatches(
+            NodeQueries questions, NodeAddress node, Pattern sign, String command, String argument) {
         return questions.ask(node, List.of(NodeCommand.of(command, argument))).stream()
                 .anyMatch(reply -> sign.matcher(reply.text().orElse("")).find());
     }

@@ -93,7 +93,7 @@ public final class NodeInvestigator implements Investigator {
         NodeCommand question = KeyPositions.question(commands);
         NodeReply reply = access.gateway().forPolling().ask(server, question);
         if (!reply.isOk()) {
-            refused(server, question, reply);
+            recordRefusal(server, question, reply);
         }
         return KeyPositions.parse(reply);
     }
@@ -199,6 +199,7 @@ public final class NodeInvestigator implements Investigator {
         return useful(questions, replies(asked, questions));
     }
 
+    /** Records each failed command for {@link #participation}. Returns the replies of the nodes where at least one command succeeded. */
     Map<NodeAddress, List<NodeReply>> useful(List<NodeCommand> questions, Map<NodeAddress, List<NodeReply>> all) {
         Map<NodeAddress, List<NodeReply>> answers = new LinkedHashMap<>();
         all.forEach((node, replies) -> {
@@ -207,7 +208,7 @@ public final class NodeInvestigator implements Investigator {
                 boolean isOptional = questions.get(i).equals(ClientSample.QUESTIONS.getFirst())
                         && replies.get(i).complaint().startsWith("ERR Syntax error");
                 if (!replies.get(i).isOk() && !isOptional) {
-                    refused(node, questions.get(i), replies.get(i));
+                    recordRefusal(node, questions.get(i), replies.get(i));
                 }
             }
             if (replies.size() == questions.size() && replies.stream().anyMatch(NodeReply::isOk)) {
@@ -222,7 +223,7 @@ public final class NodeInvestigator implements Investigator {
         return NodeQueries.each(asked, node -> access.gateway().forPolling().sendAll(node, questions));
     }
 
-    private void refused(NodeAddress node, NodeCommand question, NodeReply reply) {
+    private void recordRefusal(NodeAddress node, NodeCommand question, NodeReply reply) {
         Set<String> rights = new TreeSet<>();
         if (reply instanceof NodeReply.Error failure && failure.forbidsCommand()) {
             rights.add(question.aclName());

@@ -40,9 +40,9 @@ public final class SentinelSurvey {
     private final Optional<NodeSecret> login;
     private final SentinelReader reader;
     /** Addresses that are asked without the login of the servers. */
-    private final Set<String> known = Collections.synchronizedSet(new LinkedHashSet<>());
+    private final Set<String> withOwnLogin = Collections.synchronizedSet(new LinkedHashSet<>());
     /** Addresses that have answered as Sentinels. */
-    private final Set<String> proven = Collections.synchronizedSet(new LinkedHashSet<>());
+    private final Set<String> confirmedSentinels = Collections.synchronizedSet(new LinkedHashSet<>());
     /** The time at which each address last refused the login. */
     private final Map<String, Long> refused = new ConcurrentHashMap<>();
 
@@ -183,7 +183,7 @@ public final class SentinelSurvey {
         if (since != null && nowMicros.getAsLong() - since < REFUSED_MICROS) {
             return CompletableFuture.completedStage(List.of(new NodeReply.Nil()));
         }
-        if (known.add(target.hostAndPort())) {
+        if (withOwnLogin.add(target.hostAndPort())) {
             gateway.logIn(target, Optional.empty());
         }
         return gateway.forPolling()
@@ -194,10 +194,10 @@ public final class SentinelSurvey {
                 })
                 .thenApply(replies -> {
                     if (replies.getFirst() instanceof NodeReply.Array) {
-                        proven.add(target.hostAndPort());
-                    } else if (!proven.contains(target.hostAndPort())) {
-                        // it may be a server that did not answer, or whose login is wrong
-                        known.remove(target.hostAndPort());
+                        confirmedSentinels.add(target.hostAndPort());
+                    } else if (!confirmedSentinels.contains(target.hostAndPort())) {
+                        // use the servers' login again: this may be a data server that was silent, or refused us
+                        withOwnLogin.remove(target.hostAndPort());
                         gateway.logInAsUsual(target);
                     }
                     return replies;

@@ -23,9 +23,9 @@ import org.clusterarium.model.watch.GrowthRate;
 import org.clusterarium.model.watch.SlotReadings;
 import org.clusterarium.model.watch.SlotReadings.Gap;
 
-/** One walk over the slots of all masters: a few slots of one, then a few of the next. A master that does not answer is left out until the next walk. */
+/** Measures the slots of all masters once: a few slots of one master, then a few of the next. A master that does not answer is left out of this round. */
 final class SlotRound {
-    /** Slots that are asked for together. */
+    /** The size of a stretch: a group of slots that are measured together. */
     static final int STRETCH = 64;
 
     private final SlotBoard board;
@@ -138,7 +138,7 @@ final class SlotRound {
         private boolean estimate;
         private Optional<Gap> gap = Optional.empty();
         private SlotReadings measured;
-        private boolean isNewer;
+        private boolean hasUnpublishedChanges;
 
         SlotBoard(Measure measure) {
             this.measure = measure;
@@ -152,9 +152,9 @@ final class SlotRound {
 
         /** The latest readings. Returns the same object while nothing was written. */
         synchronized SlotReadings readings() {
-            if (isNewer) {
+            if (hasUnpublishedChanges) {
                 measured = new SlotReadings(measure, values, takenMicros, estimate, gap);
-                isNewer = false;
+                hasUnpublishedChanges = false;
             }
             return measured;
         }
@@ -175,7 +175,7 @@ final class SlotRound {
             });
             estimate |= sampled;
             gap = Optional.empty();
-            isNewer = true;
+            hasUnpublishedChanges = true;
         }
 
         private void writeSum(int slot, long sum, long nowMicros) {
@@ -191,7 +191,7 @@ final class SlotRound {
         }
 
         synchronized void miss(Gap why) {
-            isNewer |= !gap.equals(Optional.of(why));
+            hasUnpublishedChanges |= !gap.equals(Optional.of(why));
             gap = Optional.of(why);
         }
     }

@@ -173,7 +173,8 @@ public final class BackupScan {
                 return;
             }
             keys++;
-            if (versions[file.valueVersion()]++ == 0) {
+            versions[file.valueVersion()]++;
+            if (versions[file.valueVersion()] == 1) {
                 examples[file.valueVersion()] = KeyName.of(file.key());
             }
         }

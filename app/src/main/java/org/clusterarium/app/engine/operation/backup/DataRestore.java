@@ -99,14 +99,14 @@ public final class DataRestore {
             Optional<Reason> trouble;
             try {
                 TargetCluster.Owner[] owners = cluster.owners();
-                BitSet wanted = changed(owners);
+                BitSet wanted = slotsToSend(owners);
                 if (wanted.isEmpty()) {
-                    Optional<Reason> missing = missing();
+                    Optional<Reason> missing = findMissingKeys();
                     if (missing.isPresent()) {
-                        // a master that is busy for a moment counts no keys
-                        missing = missing();
+                        // count once more: a master that is busy for a moment reports no keys
+                        missing = findMissingKeys();
                     }
-                    if (missing.isPresent() && changed(cluster.owners()).isEmpty()) {
+                    if (missing.isPresent() && slotsToSend(cluster.owners()).isEmpty()) {
                         throw new RefusedException(missing.get());
                     }
                     if (missing.isEmpty()) {
@@ -125,8 +125,7 @@ public final class DataRestore {
             if (trouble.isEmpty()) {
                 awaited = Optional.empty();
             } else {
-                // to read a large backup takes longer than any failover, so only the time since the first trouble
-                // counts
+                // start the timeout at the first failure: reading a large backup takes longer than any failover
                 troubledSince = awaited.isEmpty() ? System.nanoTime() : troubledSince;
                 waitFor(trouble.get(), troubledSince);
             }
@@ -148,7 +147,8 @@ public final class DataRestore {
         return libraries;
     }
 
-    private BitSet changed(TargetCluster.Owner[] owners) {
+    /** Returns the slots whose current owner has not received their keys: they were never sent, or the owner has changed or restarted. */
+    private BitSet slotsToSend(TargetCluster.Owner[] owners) {
         BitSet changed = new BitSet();
         for (int slot = 0; slot < owners.length; slot++) {
             changed.set(slot, !owners[slot].equals(holders[slot]));
@@ -245,7 +245,7 @@ public final class DataRestore {
     }
 
     /** Compares key counts, and reports the first file whose keys are not all in the cluster. */
-    private Optional<Reason> missing() throws IOException {
+    private Optional<Reason> findMissingKeys() throws IOException {
         int databases = sent.values().stream()
                 .mapToInt(ShardUpload.Sent::databases)
                 .max()

@@ -34,7 +34,7 @@ final class MasterPipeline {
     private final KeyWriter writer;
     private final AtomicLong sentKeys;
     private final BlockingQueue<Batch> batches = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
-    private final BlockingQueue<CommandBuffer> empty = new ArrayBlockingQueue<>(2 * QUEUE_CAPACITY);
+    private final BlockingQueue<CommandBuffer> freeBuffers = new ArrayBlockingQueue<>(2 * QUEUE_CAPACITY);
     /** Held while one command is split over several batches. */
     private final ReentrantLock writeLock = new ReentrantLock();
 
@@ -61,7 +61,7 @@ final class MasterPipeline {
 
     /** An empty buffer; it comes back with {@link #put}. */
     CommandBuffer buffer() {
-        CommandBuffer known = empty.poll();
+        CommandBuffer known = freeBuffers.poll();
         return known == null ? new CommandBuffer(2 * BATCH_BYTES) : known;
     }
 
@@ -130,12 +130,12 @@ final class MasterPipeline {
     }
 
     private void work() {
-        Batch before = END;
+        Batch previous = END;
         try {
             while (true) {
                 Batch batch = batches.take();
                 busySinceNanos = System.nanoTime();
-                before = failure == null ? exchange(batch, before) : batch;
+                previous = failure == null ? exchange(batch, previous) : batch;
                 busySinceNanos = IDLE;
                 if (batch == END) {
                     writer.close();
@@ -147,11 +147,11 @@ final class MasterPipeline {
         }
     }
 
-    /** Sends commands, and only then waits for the replies to those before. */
-    private Batch exchange(Batch batch, Batch before) {
+    /** Sends a batch, and only then reads the replies to the previous one. Returns the batch whose replies are still to be read. */
+    private Batch exchange(Batch batch, Batch previous) {
         try {
             Batch sent = batch == END ? END : send(batch);
-            readReplies(before);
+            readReplies(previous);
             return sent;
         } catch (IOException e) {
             fail(String.valueOf(e.getMessage()));
@@ -168,11 +168,11 @@ final class MasterPipeline {
             database = batch.database();
             replies++;
         }
-        boolean isUsual = batch.commands().length() <= 2 * BATCH_BYTES;
+        boolean isReusable = batch.commands().length() <= 2 * BATCH_BYTES;
         writer.write(batch.commands());
-        if (isUsual) {
-            // a buffer that has grown for a large value would keep its memory
-            empty.offer(batch.commands());
+        if (isReusable) {
+            // reuse only buffers of the usual size: one that has grown for a large value would keep its memory
+            freeBuffers.offer(batch.commands());
         }
         return new Batch(batch.commands(), replies, batch.keys(), database);
     }

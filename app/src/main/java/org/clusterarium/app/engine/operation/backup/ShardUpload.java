@@ -135,6 +135,7 @@ final class ShardUpload implements SlotGroups.CommandSink {
         boolean isLong = file.valueBytes() > MasterPipeline.BATCH_BYTES;
         if (isLong) {
             flush(pipeline);
+            // the command spans several batches, so keep out the batches of other threads
             pipeline.writeLock().lock();
         }
         try {

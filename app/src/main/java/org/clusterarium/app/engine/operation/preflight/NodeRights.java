@@ -60,11 +60,11 @@ final class NodeRights {
             if (send(0, List.of(AclRights.harmless("config|get").orElseThrow()))
                     .getFirst()
                     .isUnknownCommand()) {
-                // a managed service may block commands in front of its servers, which then know nothing of it
+                // test the rights with real commands too: a managed service may block some before they reach the ACL
                 undetermined.addAll(need.rights());
             }
             tryHarmlessCommands();
-            dropThoseOfLaterVersions();
+            ignoreCommandsOfLaterVersions();
         }
         return answer();
     }
@@ -75,7 +75,7 @@ final class NodeRights {
 
     private Answer answer() {
         if (lacking.contains(SELECT)) {
-            // a user who may not choose a database has none of its rights there either
+            // report the rights on data as missing too: a user who may not select a database has none there
             need.rights().stream().filter(AclRights::isOnData).forEach(lacking::add);
         }
         return new Answer(user, lacking, unknown, hasSelectors);
@@ -107,7 +107,7 @@ final class NodeRights {
                 unanswered.add(rights.get(i));
             }
         }
-        // the script needs 7.0 too, and a migration would take it for one of the server's clients
+        // send no script to servers before 7.0: it fails there, and a migration would take it for a client's script
         if (!unanswered.isEmpty()
                 && replies.stream().noneMatch(NodeRights::isDenied)
                 && !abilities().has(Ability.ACL_DRYRUN)) {
@@ -132,6 +132,7 @@ final class NodeRights {
         }
     }
 
+    /** Records what a reply to ACL DRYRUN says about a right. Returns false if it says nothing. */
     private boolean recordReply(String right, NodeReply reply, int database) {
         String message = reply instanceof NodeReply.Error failure
                 ? failure.message()
@@ -172,8 +173,8 @@ final class NodeRights {
         }
     }
 
-    /** The steps do without the commands that a server is too old for. */
-    private void dropThoseOfLaterVersions() {
+    /** Does not report commands as unknown that the server is too old to have, because the steps work without them. */
+    private void ignoreCommandsOfLaterVersions() {
         unknown.removeIf(right -> Ability.ofCommand(right)
                 .filter(ability -> !abilities().has(ability))
                 .isPresent());

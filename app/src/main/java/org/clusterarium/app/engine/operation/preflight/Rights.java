@@ -93,7 +93,7 @@ public final class Rights {
         Map<String, MissingRights> lacks = new LinkedHashMap<>();
         answers.forEach((node, asked) -> {
             NodeRights.Answer answer = asked.join();
-            // servers without functions have none to copy
+            // ignore an unknown FUNCTION command: a server without it has no functions to copy
             List<String> unknown = answer.unknown().stream()
                     .filter(command -> !command.startsWith("function"))
                     .toList();

@@ -135,7 +135,8 @@ public final class OperationJournals {
                 OperationState state = JournalFile.read(path).state();
                 boolean isHere =
                         state.operation().plan().madeFor().nodes().stream().anyMatch(isMember);
-                if (isOver(state.phase()) || state.phase() == OperationPhase.READY && !JournalFile.isInUse(path)) {
+                boolean neverStarted = state.phase() == OperationPhase.READY && !JournalFile.isInUse(path);
+                if (isOver(state.phase()) || neverStarted) {
                     JournalFile.archive(path);
                 } else if (isHere) {
                     found.add(path);

@@ -127,10 +127,10 @@ public final class OperationRun implements AutoCloseable {
             OperationRun run = new OperationRun(
                     context, journal, state, options, pace.isLimited() ? pace : state.pace(), listener);
             List<OperationStep> begun = state.steps(StepStatus.BEGUN);
-            // the names and counts of their keys were lost with the process
+            // interrupted moves cannot be verified: the names and counts of their keys were lost with the process
             begun.stream()
                     .filter(step -> step.move().isPresent())
-                    .forEach(step -> run.doubt(step.number(), Reason.of(PlanObstacle.CHECK_INTERRUPTED)));
+                    .forEach(step -> run.markUnverified(step.number(), Reason.of(PlanObstacle.CHECK_INTERRUPTED)));
             if (!begun.isEmpty()) {
                 journal.append(new OperationEvent.Interrupted(), System.currentTimeMillis());
                 run.state = run.state.after(new OperationEvent.Interrupted());
@@ -269,7 +269,7 @@ public final class OperationRun implements AutoCloseable {
                 pace,
                 rollbackListener);
         try {
-            state.losses().forEach(loss -> back.doubt(0, Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
+            state.losses().forEach(loss -> back.markUnverified(0, Reason.of(PlanObstacle.CHECK_EARLIER_LOSS, loss)));
             cancel();
             return back;
         } catch (IOException | RuntimeException e) {
@@ -279,7 +279,7 @@ public final class OperationRun implements AutoCloseable {
     }
 
     /** Marks a step as unverified. The event is written to disk with the next one. */
-    private void doubt(int step, Reason why) {
+    private void markUnverified(int step, Reason why) {
         OperationEvent doubt =
                 new OperationEvent.Verified(step, new Verification(Verification.Outcome.UNVERIFIED, why));
         journal.appendLater(doubt, System.currentTimeMillis());
@@ -312,12 +312,15 @@ public final class OperationRun implements AutoCloseable {
                 progress.attemptEnded();
                 runner = null;
             }
-            return state.phase() == OperationPhase.FAILED ? afterFailover(steps.now(), steps.capabilities()) : state;
+            return state.phase() == OperationPhase.FAILED
+                    ? resumeAfterFailover(steps.now(), steps.capabilities())
+                    : state;
         };
     }
 
     /** After a failure, waits for a failover of a master involved and then resumes. The new master has the slots, and both ends report each slot's state. */
-    private OperationState afterFailover(ClusterTopology now, ServerCapabilities capabilities) throws IOException {
+    private OperationState resumeAfterFailover(ClusterTopology now, ServerCapabilities capabilities)
+            throws IOException {
         SuccessorWatch watch =
                 new SuccessorWatch(context.gateway(), carriedOut, now, () -> stopWanted, progress::awaits);
         Optional<List<NodeView>> views = watch.await(state, capabilities);
@@ -376,7 +379,7 @@ public final class OperationRun implements AutoCloseable {
         UnfinishedWork work = unfinished(MergedView.of(views));
         Collection<AtomicMove> running = work.runningMoves();
         stillRunning = work.cancel(running);
-        // slots may have moved until then
+        // ask for new views: slots may have moved before the migrations ended
         return running.isEmpty() ? views : work.views();
     }
 

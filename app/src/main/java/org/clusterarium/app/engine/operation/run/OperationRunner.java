@@ -128,13 +128,13 @@ public final class OperationRunner {
     public OperationState run() throws IOException {
         if (context.capabilities().canRelay() && !state.copies()) {
             // a relay can leave copies of keys at a target, and a recovery must know that before the first one is made
-            note(new OperationEvent.Copying());
+            journalAndApply(new OperationEvent.Copying());
         }
         startReady();
         reportProgress();
         while (!running.isEmpty() || isWaitingForPace) {
-            work();
-            noteRequests();
+            handleRepliesAndSend();
+            applyPendingStop();
             startReady();
             // report after starting steps: one that waits for the user sends nothing, so no reply would trigger a
             // report later
@@ -167,7 +167,7 @@ public final class OperationRunner {
         slotsMovedEarlier = state.steps(StepStatus.DONE).stream()
                 .mapToInt(OperationRunner::slots)
                 .sum();
-        note(new OperationEvent.Resume());
+        journalAndApply(new OperationEvent.Resume());
         for (MoveCheck check : List.copyOf(openChecks.keySet())) {
             repeat(check, Objects.requireNonNull(openChecks.get(check)));
         }
@@ -181,9 +181,9 @@ public final class OperationRunner {
                 CompletableFuture.supplyAsync(() -> context.repeat(check, before), Thread::startVirtualThread);
         var unused = results.handle((found, failure) -> inbox.add(() -> {}));
         while (!results.isDone()) {
-            work();
+            handleRepliesAndSend();
         }
-        results.join().forEach(result -> verified(step, result));
+        results.join().forEach(result -> recordVerification(step, result));
         checkedAgain.add(step);
         if (!check.isWorthRepeating()) {
             openChecks.remove(check);
@@ -216,12 +216,12 @@ public final class OperationRunner {
             context.throttle().pace(pace, System.nanoTime());
             this.pace = pace;
             if (pace.keysPerSecond() != state.pace().keysPerSecond()) {
-                note(new OperationEvent.Paced(pace.keysPerSecond()));
+                journalAndApply(new OperationEvent.Paced(pace.keysPerSecond()));
             }
         });
     }
 
-    private void noteRequests() {
+    private void applyPendingStop() {
         OperationEvent wanted = pendingStop;
         if (wanted == null) {
             return;
@@ -230,7 +230,7 @@ public final class OperationRunner {
         boolean isCancelled = state.phase() == OperationPhase.CANCELLING || state.phase() == OperationPhase.CANCELLED;
         if (!(isCancelled && wanted instanceof OperationEvent.Pause)) {
             if (journalFailure == null) {
-                note(wanted);
+                journalAndApply(wanted);
             }
             stopRunning();
         }
@@ -238,7 +238,7 @@ public final class OperationRunner {
 
     private void stopRunning() {
         running.values().forEach(RunningStep::stop);
-        // wake this thread: a pipeline that waits for its pace has sent nothing, so no reply would
+        // wake this thread: a pipeline that waits for its pace has sent nothing, so no reply will wake it
         inbox.add(() -> {});
     }
 
@@ -249,18 +249,18 @@ public final class OperationRunner {
         while (again && journalFailure == null) {
             again = false;
             for (OperationStep step : state.ready(context.capabilities().concurrency())) {
-                if (step.move().isPresent() && !takeTurn(slots(step))) {
+                if (step.move().isPresent() && !tryAcquirePace(slots(step))) {
                     continue;
                 }
-                if (!note(new OperationEvent.Begun(step.number()))) {
+                if (!journalAndApply(new OperationEvent.Begun(step.number()))) {
                     return;
                 }
                 Optional<PlanStep> todo = remainingWork(step);
                 if (todo.isPresent()) {
                     start(step.number(), todo.get());
                 } else {
-                    verified(step.number(), foundDone(step));
-                    note(new OperationEvent.Done(step.number()));
+                    recordVerification(step.number(), verificationOfSkipped(step));
+                    journalAndApply(new OperationEvent.Done(step.number()));
                     again = true;
                 }
             }
@@ -269,7 +269,7 @@ public final class OperationRunner {
     }
 
     /** Whether a move may begin now. If not, this thread wakes up when it may. */
-    private boolean takeTurn(int slots) {
+    private boolean tryAcquirePace(int slots) {
         long now = context.servers().time().nanoTime();
         long waitNanos = TimeUnit.MILLISECONDS.toNanos(pace.millisFor(lastMoveSlots)) - (now - lastMoveNanos);
         if (pace.slotsPerSecond() == 0 || lastMoveSlots == 0 || waitNanos <= 0) {
@@ -286,7 +286,7 @@ public final class OperationRunner {
     }
 
     /** The verification of a step that recovery found done in the nodes' views. Views say nothing about keys, so a move passes only after a repeated check. */
-    private Verification foundDone(OperationStep step) {
+    private Verification verificationOfSkipped(OperationStep step) {
         return step.move().isPresent() && !checkedAgain.contains(step.number())
                 ? Verification.unverified(PlanObstacle.CHECK_FOUND_DONE)
                 : Verification.passed(PlanObstacle.CHECKED_VIEWS);
@@ -320,7 +320,8 @@ public final class OperationRunner {
         return known.isOpen() ? Optional.of(known.resumeAs()) : Optional.empty();
     }
 
-    private void work() throws IOException {
+    /** Waits for the next item of the inbox and handles all that have arrived. Then lets the running steps send, and finishes those that have ended. */
+    private void handleRepliesAndSend() throws IOException {
         try {
             context.servers().time().next(inbox).run();
         } catch (InterruptedException e) {
@@ -330,11 +331,11 @@ public final class OperationRunner {
         for (Runnable more = inbox.poll(); more != null; more = inbox.poll()) {
             more.run();
         }
-        // numbers, not entries: those of a TreeMap take over others' contents when one is removed
+        // iterate over a copy of the keys: removing from a TreeMap can change the contents of its other entries
         for (int number : new ArrayList<>(running.keySet())) {
             RunningStep step = Objects.requireNonNull(running.get(number));
             step.send();
-            step.progress().takeNotes().forEach(this::note);
+            step.progress().takeNotes().forEach(this::journalAndApply);
             if (step.isFinished()) {
                 running.remove(number);
                 finish(number, step);
@@ -350,24 +351,24 @@ public final class OperationRunner {
         movedKeys += done.movedKeys();
         foundKeys += done.foundKeys();
         done.openChecks().forEach(check -> openChecks.put(check, number));
-        done.verifications().forEach(result -> verified(number, result));
+        done.verifications().forEach(result -> recordVerification(number, result));
         Optional<Verification> readBack = Optional.ofNullable(readBacks.remove(number))
                 .filter(any -> step.isComplete())
                 .map(check -> check.check(done.movedKeys()));
         if (readBack.isPresent() && readBack.get().outcome() == Verification.Outcome.FAILED) {
-            note(new OperationEvent.Failed(number, readBack.get().what()));
+            journalAndApply(new OperationEvent.Failed(number, readBack.get().what()));
         } else if (step.isComplete()) {
-            readBack.ifPresent(result -> verified(number, result));
-            note(new OperationEvent.Done(number));
+            readBack.ifPresent(result -> recordVerification(number, result));
+            journalAndApply(new OperationEvent.Done(number));
         } else if (step.failure().isEmpty()) {
-            note(new OperationEvent.Stopped(number));
+            journalAndApply(new OperationEvent.Stopped(number));
         } else {
-            note(new OperationEvent.Failed(number, step.failure().orElseThrow()));
+            journalAndApply(new OperationEvent.Failed(number, step.failure().orElseThrow()));
         }
     }
 
     /** Records the verification of a step. It is written to disk together with the end of the step. */
-    private void verified(int number, Verification result) {
+    private void recordVerification(int number, Verification result) {
         OperationEvent event = new OperationEvent.Verified(number, result);
         journal.appendLater(event, System.currentTimeMillis());
         state = state.after(event);
@@ -414,7 +415,7 @@ public final class OperationRunner {
     }
 
     /** Journals and applies an event; returns false if the journal is unwritable. Then no step starts any more, and running ones stop at a safe point. */
-    private boolean note(OperationEvent event) {
+    private boolean journalAndApply(OperationEvent event) {
         OperationState after = state.after(event);
         if (journalFailure == null) {
             try {

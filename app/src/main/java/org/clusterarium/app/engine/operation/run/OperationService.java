@@ -48,7 +48,7 @@ public final class OperationService implements SessionWork {
     private final Object controlLock = new Object();
 
     private @Nullable OperationRun run;
-    private @Nullable Thread running;
+    private @Nullable Thread runnerThread;
     private boolean starting;
     private boolean closed;
 
@@ -94,10 +94,10 @@ public final class OperationService implements SessionWork {
         if (failed != null) {
             requireMayChange();
             Preflight.require(next, inspection.views());
-            endWaiting(failed);
+            stopWaitingForFailover(failed);
             synchronized (controlLock) {
                 failed.abandon(failed.settle(inspection.views()));
-                release(failed);
+                closeIfOver(failed);
             }
         }
         return next;
@@ -131,7 +131,8 @@ public final class OperationService implements SessionWork {
         OperationRun one;
         synchronized (this) {
             one = run;
-            if (one == null || one.isOver() || starting || running != null && !one.hasFailed()) {
+            // a failed operation may be resumed while its thread still waits for a failover
+            if (one == null || one.isOver() || starting || (runnerThread != null && !one.hasFailed())) {
                 return;
             }
             starting = true;
@@ -148,7 +149,7 @@ public final class OperationService implements SessionWork {
 
     private OperationProgress resumeRun(OperationRun one) throws IOException, InterruptedException {
         requireMayChange();
-        endWaiting(one);
+        stopWaitingForFailover(one);
         List<NodeView> views = inspection.views();
         synchronized (controlLock) {
             return one.isOver() ? one.progress() : launch(one, one.attempt(views));
@@ -156,10 +157,10 @@ public final class OperationService implements SessionWork {
     }
 
     /** Stops a failed operation from waiting for a failover, because the user has decided otherwise. */
-    private void endWaiting(OperationRun one) throws InterruptedException {
+    private void stopWaitingForFailover(OperationRun one) throws InterruptedException {
         Thread last;
         synchronized (this) {
-            last = running;
+            last = runnerThread;
         }
         if (last != null && one.hasFailed()) {
             one.pause();
@@ -171,10 +172,10 @@ public final class OperationService implements SessionWork {
     public void cancel() {
         currentRun()
                 .ifPresent(one -> tasks.submit(() -> {
-                            endWaiting(one);
+                            stopWaitingForFailover(one);
                             synchronized (controlLock) {
                                 one.cancel();
-                                release(one);
+                                closeIfOver(one);
                             }
                             return one.state();
                         })
@@ -259,7 +260,7 @@ public final class OperationService implements SessionWork {
 
     @Override
     public synchronized boolean isRunning() {
-        return running != null;
+        return runnerThread != null;
     }
 
     @Override
@@ -268,7 +269,7 @@ public final class OperationService implements SessionWork {
         OperationRun last;
         synchronized (this) {
             closed = true;
-            thread = running;
+            thread = runnerThread;
             last = run;
         }
         try {
@@ -295,11 +296,11 @@ public final class OperationService implements SessionWork {
                 LOG.warn("The operation {} stopped", one.journal().getFileName(), e);
                 one.problem(Optional.of(Reason.of(e)));
             } finally {
-                stopped(one);
+                onAttemptEnded(one);
             }
         });
         synchronized (this) {
-            if (closed || running != null) {
+            if (closed || runnerThread != null) {
                 one.closeQuietly();
                 throw new RefusedException(closed ? PlanObstacle.CONNECTION_CLOSED : PlanObstacle.UNDER_WAY);
             }
@@ -308,24 +309,24 @@ public final class OperationService implements SessionWork {
                 before.closeQuietly();
             }
             run = one;
-            running = thread;
+            runnerThread = thread;
         }
         one.problem(Optional.empty());
         thread.start();
         return one.progress();
     }
 
-    private void stopped(OperationRun one) {
+    private void onAttemptEnded(OperationRun one) {
         synchronized (this) {
-            running = null;
+            runnerThread = null;
         }
-        release(one);
+        closeIfOver(one);
         files.note(one.state());
         session.guide().stopped(one.state());
         session.guide().refresh();
     }
 
-    private void release(OperationRun one) {
+    private void closeIfOver(OperationRun one) {
         if (one.isOver()) {
             one.closeQuietly();
         }
@@ -337,7 +338,7 @@ public final class OperationService implements SessionWork {
             requireMayChange();
             synchronized (this) {
                 OperationRun last = run;
-                if (starting || running != null) {
+                if (starting || runnerThread != null) {
                     throw new RefusedException(PlanObstacle.UNDER_WAY);
                 }
                 if (last != null && !last.isOver()) {

@@ -14,8 +14,8 @@ import org.clusterarium.model.plan.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up the progress of an operation over its attempts. An attempt is the work of one runner.\n{@link #at} may be called from any thread, the other methods only
- * by the code that prepares or runs an attempt.
+ * Adds up the progress of an operation over its attempts. An attempt is the work of one runner. {@link #at} may be called from any thread, the other methods
+ * only by the code that prepares or runs an attempt.
  */
 final class RunProgress implements OperationListener {
     private static final double NANOS_PER_MILLI = 1e6;
@@ -27,9 +27,9 @@ final class RunProgress implements OperationListener {
     private @Nullable Progress earlier;
 
     /** The latest progress at the time when the current attempt started. */
-    private @Nullable Progress first;
+    private @Nullable Progress atAttemptStart;
 
-    private volatile boolean runs;
+    private volatile boolean isAttemptRunning;
     private volatile long runningSinceNanos;
     private volatile Past past = new Past(0, 0);
 
@@ -58,17 +58,17 @@ final class RunProgress implements OperationListener {
 
     /** An attempt begins. */
     void attemptStarted() {
-        first = latest;
+        atAttemptStart = latest;
         runningSinceNanos = System.nanoTime();
-        runs = true;
+        isAttemptRunning = true;
     }
 
     /** The attempt is over, and the operation has its new state. */
     void attemptEnded() {
         Progress last = latest;
-        long keys = last == null || last == first ? 0 : last.keys();
+        long keys = last == null || last == atAttemptStart ? 0 : last.keys();
         past = new Past(past.nanos() + System.nanoTime() - runningSinceNanos, past.keys() + keys);
-        runs = false;
+        isAttemptRunning = false;
     }
 
     @Override
@@ -97,7 +97,7 @@ final class RunProgress implements OperationListener {
      */
     OperationProgress at(OperationPace pace, Optional<Reason> problem) {
         Progress last = latest;
-        boolean isRunning = runs;
+        boolean isRunning = isAttemptRunning;
         // read after the running flag: a finished attempt has already stored its final state
         OperationState now = state.get();
         long runsForNanos = isRunning ? System.nanoTime() - runningSinceNanos : 0;

@@ -72,10 +72,10 @@ final class AgreementStep implements Step {
     private final Map<NodeId, NodeId> contacts = new TreeMap<>();
 
     /** Dead nodes whose slots may stay without a living owner. */
-    private final List<NodeId> givenUp;
+    private final List<NodeId> ignoredDeadNodes;
 
     /** Whether a new node that gets slots may still be banned after an earlier removal. */
-    private final boolean mayBeRefused;
+    private final boolean mayBeBanned;
 
     /** When the nodes were last introduced to each other, since the step began. */
     private long introducedMillis = -INTRODUCE_AGAIN_MILLIS;
@@ -96,13 +96,13 @@ final class AgreementStep implements Step {
                 owners.merge(move.target(), move.slots(), SlotSet::plus);
             }
         }
-        // a repair fixes what it can, and has already reported which nodes it leaves as they are
-        boolean givesUp = context.plan().kind() == PlanKind.FIX || contacts.isEmpty() && owners.isEmpty();
-        // removed nodes must vanish from all views, dead or not
-        givenUp = context.routes().dead().stream()
-                .filter(node -> givesUp && !departed.contains(node))
+        // ignore dead nodes if no node joins and no slot moves, and in a repair, which has already reported them
+        boolean ignoresDeadNodes = context.plan().kind() == PlanKind.FIX || contacts.isEmpty() && owners.isEmpty();
+        // never ignore removed nodes: they must vanish from all views, dead or not
+        ignoredDeadNodes = context.routes().dead().stream()
+                .filter(node -> ignoresDeadNodes && !departed.contains(node))
                 .toList();
-        mayBeRefused = !owners.isEmpty() && !fresh.containsAll(contacts.keySet());
+        mayBeBanned = !owners.isEmpty() && !fresh.containsAll(contacts.keySet());
     }
 
     @Override
@@ -113,16 +113,16 @@ final class AgreementStep implements Step {
     @Override
     public void run(StepIo io) {
         Deadline deadline = io.deadline(TIMEOUT);
-        Deadline stable = io.deadline(mayBeRefused ? STABLE_FOR : Duration.ZERO);
+        Deadline stable = io.deadline(mayBeBanned ? STABLE_FOR : Duration.ZERO);
         Duration pause = FIRST_PAUSE;
         while (true) {
             Poll poll = poll(io);
             if (!poll.agreement().strangers().isEmpty()
-                    && (mayBeRefused || io.elapsed().toSeconds() >= REFUSAL_SECONDS)) {
+                    && (mayBeBanned || io.elapsed().toSeconds() >= REFUSAL_SECONDS)) {
                 stable = io.deadline(STABLE_FOR);
             }
             if (poll.missing().isEmpty() && stable.isOver()) {
-                // accepted for good: the wait after the moves need not make sure of it again
+                // mark the new nodes as not banned, so that the agreement after the moves does not wait for a ban again
                 fresh.addAll(contacts.keySet());
                 io.askAll(correctionsOfReplicas(poll.views()));
                 return;
@@ -150,7 +150,7 @@ final class AgreementStep implements Step {
                 .toList());
         long seconds = io.elapsed().toSeconds();
         List<NodeView> views = ServerQuery.views(replies.subList(0, nodes.size())).stream()
-                .map(this::withoutGivenUp)
+                .map(this::withoutIgnoredDeadNodes)
                 .toList();
         Agreement agreement = Agreement.of(views, expected(views, seconds), departed);
         Optional<Reason> missing =
@@ -184,9 +184,9 @@ final class AgreementStep implements Step {
                 .toList();
     }
 
-    private NodeView withoutGivenUp(NodeView view) {
+    private NodeView withoutIgnoredDeadNodes(NodeView view) {
         List<ClusterNode> others = view.topology().nodes().stream()
-                .filter(node -> node.has(NodeFlag.MYSELF) || !givenUp.contains(node.id()))
+                .filter(node -> node.has(NodeFlag.MYSELF) || !ignoredDeadNodes.contains(node.id()))
                 .toList();
         return new NodeView(view.observer(), view.topology().with(others));
     }

@@ -90,14 +90,14 @@ final class AtomicSlotMigrationStep implements Step {
             List<ServerTask> tasks = tasks(io, deadline);
             Optional<String> running = move.findRunning(tasks).map(ServerTask::name);
             if (running.isPresent() || start(io, deadline)) {
-                follow(
+                pollUntilEnded(
                         io,
                         deadline,
                         running,
                         tasks.stream().map(ServerTask::name).collect(Collectors.toSet()));
             }
         }
-        // only now does the target show the keys that it was importing
+        // count the keys at the end: the target shows imported keys only when it owns their slots
         setMovedKeys(io, countKeys(io, whole.target()));
     }
 
@@ -125,8 +125,9 @@ final class AtomicSlotMigrationStep implements Step {
                 throw new RefusedException(
                         PlanObstacle.NO_MASTER_ANY_MORE, target.isMaster() ? source.id() : target.id());
             }
-            SlotSet disputed =
-                    whole.slots().and(target.slots()).and(source.slots()).plus(left.minus(source.slots()));
+            SlotSet claimedByBoth = whole.slots().and(target.slots()).and(source.slots());
+            SlotSet claimedByNeither = left.minus(source.slots());
+            SlotSet disputed = claimedByBoth.plus(claimedByNeither);
             if (disputed.isEmpty()) {
                 return left;
             }
@@ -173,7 +174,7 @@ final class AtomicSlotMigrationStep implements Step {
      * @param found its name if it was running already
      * @param earlier the names of the tasks before it was started
      */
-    private void follow(StepIo io, Deadline deadline, Optional<String> found, Set<String> earlier) {
+    private void pollUntilEnded(StepIo io, Deadline deadline, Optional<String> found, Set<String> earlier) {
         Optional<String> name = found;
         do {
             List<ServerTask> tasks = tasks(io, deadline);
@@ -212,7 +213,7 @@ final class AtomicSlotMigrationStep implements Step {
             io.sleepThroughStop(StepIo.POLL_INTERVAL);
         } else {
             deadline.restart();
-            estimate(io);
+            estimateProgress(io);
             io.sleepThroughStop(io.shortPause());
         }
     }
@@ -248,7 +249,7 @@ final class AtomicSlotMigrationStep implements Step {
     }
 
     /** Estimates the progress from the target's key count. INFO counts keys that CLUSTER MIGRATION is importing; MIGRATESLOTS hides them. */
-    private void estimate(StepIo io) {
+    private void estimateProgress(StepIo io) {
         if (driver == MoveDriver.CLUSTER_MIGRATION && movedKeys < keysToMove) {
             long keys = keys(io.askWithTimeout(io.questions(whole.target(), List.of(KEYSPACE)))
                     .getFirst());

@@ -36,7 +36,8 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
     public void run(StepIo io) {
         Deadline deadline = io.deadline(TIMEOUT);
         Deadline attempt = io.deadline(SYNC_ATTEMPT);
-        long wanted = -1;
+        // the master's offset when the link was first seen up; negative until then
+        long goalOffset = -1;
         while (true) {
             List<NodeReply> replies = io.askWithTimeout(List.of(info(step.replica()), info(step.master())));
             Optional<NodeInfo> replica = replies.get(0).text().map(NodeInfo::parse);
@@ -49,8 +50,8 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                         List.of(Verification.passed(PlanObstacle.CHECKED_MIGRATED, step.replica()));
                 return;
             }
-            wanted = isLinked && wanted < 0 ? master.orElseThrow().replicationOffset() : wanted;
-            if (!isLinked || replica.orElseThrow().replicationOffset() < wanted) {
+            goalOffset = isLinked && goalOffset < 0 ? master.orElseThrow().replicationOffset() : goalOffset;
+            if (!isLinked || replica.orElseThrow().replicationOffset() < goalOffset) {
                 PlanObstacle what =
                         isSyncing(replica, master, attempt) ? PlanObstacle.STILL_COPIES : PlanObstacle.NO_LINK;
                 if (what == PlanObstacle.STILL_COPIES) {

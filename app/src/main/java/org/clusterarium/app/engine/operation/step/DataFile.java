@@ -12,8 +12,8 @@ import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * The data file of a node that CLUSTER RESET has emptied. The file still holds the keys, and an append-only one on some servers the RESET as
- * well ({@link KnownDefect#RESET_REPEATED}): at the next start the node would have its old keys again, or leave the cluster that it has joined since.
+ * Rewrites the RDB or AOF file of a node that CLUSTER RESET has emptied. Otherwise the node would load its old keys at the next start.
+ * On some servers the AOF also holds the RESET ({@link KnownDefect#RESET_REPEATED}). The node would then leave the cluster that it has joined since.
  */
 final class DataFile {
     private static final NodeCommand REWRITE = NodeCommand.of("BGREWRITEAOF");
@@ -45,24 +45,24 @@ final class DataFile {
         while (true) {
             InfoReply state = info();
             boolean hasAof = state.number("aof_enabled").orElse(0) == 1;
-            boolean repeats = hasAof
+            boolean aofRepeatsReset = hasAof
                     && ReportedVersion.of(state)
                             .filter(KnownDefect.RESET_REPEATED::affects)
                             .isPresent();
             boolean isOutdated =
                     (hasAof || hadKeys(state)) && state.keysByDatabase().isEmpty();
-            if (!repeats && !isOutdated) {
+            if (!aofRepeatsReset && !isOutdated) {
                 return;
             }
             NodeReply reply = io.ask(node, hasAof ? REWRITE : SAVE);
             isWriting = reply.text().isPresent();
             if (isWriting || !isBusy(state)) {
-                if (!isWriting && isJoining && repeats) {
+                if (!isWriting && isJoining && aofRepeatsReset) {
                     throw new RefusedException(PlanObstacle.REFUSES, node, REWRITE.words(), Reason.fromReply(reply));
                 }
                 return;
             }
-            // the save or rewrite in progress may have started before the reset
+            // wait and ask again: the save or rewrite in progress may have started before the reset
             io.sleep(StepIo.POLL_INTERVAL);
         }
     }

@@ -17,8 +17,9 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 
 /**
- * {@link PlanStep.Failover}. A replica that took over within the last few node timeouts gets no votes again, and its master waits in vain for five seconds.
- * So an orderly failover that lasts more than a second is done without votes: writes are paused until the replica has caught up, then it takes over.
+ * {@link PlanStep.Failover}: promotes a replica by CLUSTER FAILOVER. If an orderly failover lasts more than a second, the step does it without votes.
+ * It pauses writes until the replica has caught up, and then sends TAKEOVER.
+ * The reason: a replica that took over within the last few node timeouts gets no votes, and its master waits in vain for five seconds.
  */
 record FailoverStep(StepContext context, PlanStep.Failover step) implements Step {
     private static final Duration TIMEOUT = Duration.ofSeconds(40);
@@ -74,8 +75,8 @@ record FailoverStep(StepContext context, PlanStep.Failover step) implements Step
     }
 
     /**
-     * Before 6.2, a replica takes its master's offset 0 for "not yet known", and never starts the election. A WAIT for more replicas than there are makes the
-     * master send them a few bytes: findings/first-planned-failover-of-an-idle-master-times-out.sh.
+     * Moves the replication offset above 0, by a WAIT that makes the master send its replicas a few bytes. Before 6.2, a replica takes offset 0 for
+     * "not yet known", and never starts the election: findings/first-planned-failover-of-an-idle-master-times-out.sh.
      */
     private void leaveOffsetZero(StepIo io) {
         io.info(step.replica())

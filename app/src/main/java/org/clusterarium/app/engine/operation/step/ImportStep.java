@@ -90,7 +90,7 @@ final class ImportStep implements Step {
         learnOwners(io);
         mayClash = !io.askEach(masters.stream().map(context::addressOf).toList(), StepIo.INFO).stream()
                 .allMatch(ImportStep::hasNoKeys);
-        checkOwners(io);
+        requireNoLoss(io);
         String cursor = "0";
         do {
             io.checkStop();
@@ -100,12 +100,12 @@ final class ImportStep implements Step {
             while (!left.isEmpty()) {
                 left = importKeys(io, left, true);
             }
-            checkOwners(io);
+            requireNoLoss(io);
         } while (!cursor.equals("0"));
     }
 
     /** Throws {@link RefusedException} if a master has evicted keys, or a replica has refused some. */
-    private void checkOwners(StepIo io) {
+    private void requireNoLoss(StepIo io) {
         List<NodeId> asked = masters;
         io.progress().verifications = io.inBackground(() -> context.targets.check(asked));
         Verification.firstFailure(io.progress().verifications).ifPresent(loss -> {
@@ -155,7 +155,7 @@ final class ImportStep implements Step {
         KeyClashes clashes = findClashes(io, keys);
         List<byte[]> unsent = migrate(io, clashes.missing(), false);
         if (!step.copy()) {
-            // the source keeps no key that the cluster has
+            // remove identical keys from the source by MIGRATE REPLACE, without counting them as moved
             long moved = io.progress().movedKeys;
             unsent.addAll(migrate(io, clashes.same(), true));
             io.progress().movedKeys = moved;
@@ -222,7 +222,7 @@ final class ImportStep implements Step {
         if (outcome != Outcome.KEY_EXISTS && !isTransient(trouble)) {
             throw new RefusedException(PlanObstacle.SOURCE_WITHHOLDS, Reason.fromReply(trouble));
         }
-        // clients write to the cluster meanwhile, or some of the keys have arrived
+        // check for existing keys from now on: clients write to the cluster, or some of the keys have arrived
         mayClash = true;
         size = outcome == Outcome.TIMED_OUT ? size.afterTimeout() : size;
         retry(io, Reason.fromReply(trouble));
@@ -262,7 +262,8 @@ final class ImportStep implements Step {
     }
 
     private void retry(StepIo io, Reason reason) {
-        if (++attempts == MAX_ATTEMPTS) {
+        attempts++;
+        if (attempts == MAX_ATTEMPTS) {
             throw new RefusedException(reason);
         }
         io.sleep(StepIo.POLL_INTERVAL);

@@ -45,9 +45,9 @@ final class MigrateQueue {
     private final Executor inbox;
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private BatchSize size = BatchSize.FIRST;
-    private int batches;
+    private int batchesInFlight;
     /** Completes when the last submitted batch has ended; true if the next batch may be sent. */
-    private CompletionStage<Boolean> before = CompletableFuture.completedStage(true);
+    private CompletionStage<Boolean> lastBatch = CompletableFuture.completedStage(true);
 
     private boolean hasTimer;
     /** Targets that timed out and have not replied since. */
@@ -84,8 +84,8 @@ final class MigrateQueue {
 
     /** Sends what may be sent now. */
     void send() {
-        withhold();
-        while (batches < MAX_BATCHES && !waiting.isEmpty()) {
+        withholdFromUnresponsive();
+        while (batchesInFlight < MAX_BATCHES && !waiting.isEmpty()) {
             long now = System.nanoTime();
             long pause = throttle.waitNanos(now);
             if (pause > 0) {
@@ -121,9 +121,9 @@ final class MigrateQueue {
     }
 
     private void send(List<Waiting> batch) {
-        batches++;
+        batchesInFlight++;
         List<Request> requests = batch.stream().map(Waiting::request).toList();
-        before = before.thenCompose(succeeded -> {
+        lastBatch = lastBatch.thenCompose(succeeded -> {
             if (!succeeded) {
                 return requeue(batch);
             }
@@ -143,8 +143,8 @@ final class MigrateQueue {
                     boolean succeeded =
                             answers.size() == batch.size() && answers.stream().allMatch(NodeReply::isOk);
                     inbox.execute(() -> {
-                        size = next(batch, answers, succeeded, took);
-                        arrived(batch, answers);
+                        size = nextBatchSize(batch, answers, succeeded, took);
+                        onBatchEnded(batch, answers);
                     });
                     return succeeded;
                 });
@@ -158,9 +158,9 @@ final class MigrateQueue {
                 .toList();
         return gateway.relay(new SlotRelay(
                         routes.addressOf(requests.getFirst().node()), routes.addressOf(target), target, loads))
-                .exceptionally(refused -> refused(requests, refused))
+                .exceptionally(refused -> errorReplies(requests, refused))
                 .thenApply(answers -> {
-                    inbox.execute(() -> arrived(batch, answers));
+                    inbox.execute(() -> onBatchEnded(batch, answers));
                     return answers.size() == batch.size();
                 });
     }
@@ -177,7 +177,7 @@ final class MigrateQueue {
                     }
                     return replies;
                 })
-                .exceptionally(refused -> refused(requests, refused));
+                .exceptionally(refused -> errorReplies(requests, refused));
     }
 
     /** If a command before the decisive one has failed, its error is the reply. */
@@ -190,17 +190,17 @@ final class MigrateQueue {
         return replies.get(request.decisive());
     }
 
-    private static List<NodeReply> refused(List<Request> requests, Throwable refused) {
+    private static List<NodeReply> errorReplies(List<Request> requests, Throwable refused) {
         return Collections.nCopies(requests.size(), new NodeReply.Error(Failures.message(refused)));
     }
 
     /** Puts a batch back into the queue unsent, because the previous batch failed and the runner must handle that first. */
     private CompletionStage<Boolean> requeue(List<Waiting> batch) {
-        inbox.execute(() -> arrived(batch, List.of()));
+        inbox.execute(() -> onBatchEnded(batch, List.of()));
         return CompletableFuture.completedStage(true);
     }
 
-    private BatchSize next(List<Waiting> batch, List<NodeReply> answers, boolean succeeded, long tookNanos) {
+    private BatchSize nextBatchSize(List<Waiting> batch, List<NodeReply> answers, boolean succeeded, long tookNanos) {
         if (answers.stream()
                 .anyMatch(answer -> MigrateCommand.Outcome.of(answer) == MigrateCommand.Outcome.TIMED_OUT)) {
             return size.afterTimeout();
@@ -210,8 +210,9 @@ final class MigrateQueue {
                 : size;
     }
 
-    private void arrived(List<Waiting> batch, List<NodeReply> answers) {
-        batches--;
+    /** Hands the replies to their requests, and puts the requests without a reply back at the head of the queue. */
+    private void onBatchEnded(List<Waiting> batch, List<NodeReply> answers) {
+        batchesInFlight--;
         for (int i = batch.size() - 1; i >= answers.size(); i--) {
             waiting.addFirst(batch.get(i));
         }
@@ -221,10 +222,10 @@ final class MigrateQueue {
             }
             batch.get(i).onReply().accept(answers.get(i));
         }
-        withhold();
+        withholdFromUnresponsive();
     }
 
-    private void withhold() {
+    private void withholdFromUnresponsive() {
         if (unresponsive.isEmpty()) {
             return;
         }

@@ -100,8 +100,8 @@ final class MigrateSlotsStep implements Step {
         ClusterTopology fromTarget = topology(views.get(1), move.target());
         ClusterNode source = StepIo.ownEntry(fromSource, move.source());
         ClusterNode target = StepIo.ownEntry(fromTarget, move.target());
-        // A master whose last slot has left may follow the new owner.
-        // One that was replaced has its slots with a third node.
+        // A source that is a replica now has failed over if the slots are not with the target.
+        // Otherwise it has given away its last slot, and follows the new owner.
         boolean isReplaced = !source.isMaster()
                 && !move.slots()
                         .and(fromTarget.assignedSlots().minus(target.slots()))
@@ -114,7 +114,7 @@ final class MigrateSlotsStep implements Step {
         move.slots().stream()
                 .forEach(slot -> situations.put(
                         slot, SlotSituation.of(slot, source, target, thirdOwner(slot, fromSource, fromTarget))));
-        io.ask(move.target(), lostOwners(target, fromTarget, fromSource));
+        io.ask(move.target(), ownerCorrections(target, fromTarget, fromSource));
         return true;
     }
 
@@ -150,7 +150,7 @@ final class MigrateSlotsStep implements Step {
      * Commands that tell the target who owns the slots it imports; it ignores gossip about them ({@code cluster.c}, clusterUpdateSlotsConfigWith).
      * After a failover of the source it would consider them unowned, and serve no slot at all.
      */
-    private static List<NodeCommand> lostOwners(
+    private static List<NodeCommand> ownerCorrections(
             ClusterNode target, ClusterTopology fromTarget, ClusterTopology fromSource) {
         SlotSet importing = SlotSet.ofSlots(target.openSlots().stream()
                 .filter(open -> open.direction() == OpenSlot.Direction.IMPORTING)

@@ -36,14 +36,14 @@ final class MisplacedKeys {
     private final NodeId node;
     private final NodeId owner;
     private final SlotSet slots;
-    private final Deque<SlotPlace> left;
+    private final Deque<SlotPlace> remainingPlaces;
     private final Deadline deadline;
-    private final StuckKeysDetector leaving = new StuckKeysDetector();
+    private final StuckKeysDetector stuckKeys = new StuckKeysDetector();
 
     /** Keys of the current slot that stay on the node. */
     private final Set<ByteBuffer> staying = new HashSet<>();
 
-    private long stayed;
+    private long keptKeys;
     private List<byte[]> listed = List.of();
 
     /** What the node and the owner answer to DUMP of one key. */
@@ -58,7 +58,8 @@ final class MisplacedKeys {
         this.node = node;
         this.owner = owner;
         this.slots = slots;
-        left = new ArrayDeque<>(SlotPlace.in(slots, io.context().capabilities().databases()));
+        remainingPlaces =
+                new ArrayDeque<>(SlotPlace.in(slots, io.context().capabilities().databases()));
         deadline = io.deadline(TIMEOUT);
     }
 
@@ -106,10 +107,10 @@ final class MisplacedKeys {
 
     /** Lists at most so many keys of one slot and database, without those that stay. Empty when all slots are done. */
     List<byte[]> next(int maxKeys) {
-        while (!left.isEmpty()) {
+        while (!remainingPlaces.isEmpty()) {
             io.awaitThrottle();
-            NodeReply reply =
-                    ask(List.of(left.element().list(maxKeys + staying.size()))).getFirst();
+            NodeReply reply = ask(List.of(remainingPlaces.element().list(maxKeys + staying.size())))
+                    .getFirst();
             if (!(reply instanceof NodeReply.Array)) {
                 throw new RefusedException(PlanObstacle.LISTS_NO_KEYS, node, Reason.fromReply(reply));
             }
@@ -118,7 +119,7 @@ final class MisplacedKeys {
                     .toList();
             if (listed.isEmpty()) {
                 nextSlot();
-            } else if (leaving.isStuck()) {
+            } else if (stuckKeys.isStuck()) {
                 throw new RefusedException(PlanObstacle.NOT_CHANGED, node);
             } else {
                 return listed;
@@ -128,17 +129,17 @@ final class MisplacedKeys {
     }
 
     private void nextSlot() {
-        left.remove();
+        remainingPlaces.remove();
         staying.clear();
         deadline.restart();
-        if (!left.isEmpty()) {
+        if (!remainingPlaces.isEmpty()) {
             io.checkStop();
         }
     }
 
     /** The database of the keys that were listed last. */
     int database() {
-        return left.element().database();
+        return remainingPlaces.element().database();
     }
 
     /** Sends commands to the node, in the database of the keys that were listed last. */
@@ -160,17 +161,17 @@ final class MisplacedKeys {
 
     /** Leaves a key on the node. A repair reports such keys itself. In a rollback, a client may have rewritten the key before the old one was moved back. */
     void keep(byte[] key) {
-        stayed += staying.add(ByteBuffer.wrap(key)) ? 1 : 0;
+        keptKeys += staying.add(ByteBuffer.wrap(key)) ? 1 : 0;
         if (io.context().plan().kind() == PlanKind.UNDO) {
             io.progress().verifications =
-                    List.of(Verification.unverified(PlanObstacle.CHECK_TWO_VALUES, stayed, node, owner));
+                    List.of(Verification.unverified(PlanObstacle.CHECK_TWO_VALUES, keptKeys, node, owner));
         }
     }
 
     /** Records that the node has accepted a command for the listed keys, and restarts the timeout. */
     void noteProgress() {
         io.clearWaitReason();
-        leaving.confirmed(listed);
+        stuckKeys.confirmed(listed);
         deadline.restart();
     }
 
@@ -181,6 +182,9 @@ final class MisplacedKeys {
 
     /** The failure reason that the keys of the current slot stay on the node. */
     Reason keysStay(Reason cause) {
-        return Reason.of(PlanObstacle.KEYS_STAY, Integer.toString(left.element().slot()), cause);
+        return Reason.of(
+                PlanObstacle.KEYS_STAY,
+                Integer.toString(remainingPlaces.element().slot()),
+                cause);
     }
 }

@@ -43,14 +43,14 @@ final class PromoteStep implements Step {
     private final List<NodeAddress> members;
 
     /** The replica's address as the master lists it. It may differ from the address that all others use. */
-    private NodeAddress listed;
+    private NodeAddress listedReplica;
 
     PromoteStep(StepContext context, PlanStep.Failover step) {
         this.context = context;
         this.step = step;
         master = context.addressOf(step.master());
         replica = context.addressOf(step.replica());
-        listed = replica;
+        listedReplica = replica;
         members = Stream.concat(Stream.of(master, replica), context.members().stream())
                 .distinct()
                 .toList();
@@ -78,8 +78,8 @@ final class PromoteStep implements Step {
 
     @Override
     public void needs(RequiredRights rights) {
-        boolean isAgreed = step.mode() == FailoverMode.ORDERLY;
-        rights.at(isAgreed ? master : replica, isAgreed ? "failover" : "replicaof");
+        boolean usesFailoverCommand = step.mode() == FailoverMode.ORDERLY;
+        rights.at(usesFailoverCommand ? master : replica, usesFailoverCommand ? "failover" : "replicaof");
         for (ClusterNode follower : context.now().replicasOf(step.master())) {
             if (follower.isUsable()) {
                 rights.at(follower.id(), "info");
@@ -141,24 +141,25 @@ final class PromoteStep implements Step {
             handOverWithoutFailover(io, old, candidate);
             return;
         }
-        if (old.follows(replica) || old.follows(listed)) {
-            // the old master steps down first, so for a moment there is no master
+        if (old.follows(replica) || old.follows(listedReplica)) {
+            // wait: FAILOVER is under way, and the old master steps down before the replica is promoted
             return;
         } else if (!old.isMaster()) {
             throw new RefusedException(PlanObstacle.NO_MASTER_ANY_MORE, step.master());
         }
-        listed = listedAddress(io, old, candidate);
+        listedReplica = listedAddress(io, old, candidate);
         NodeReply reply = io.ask(
                 step.master(),
                 NodeCommand.of(
                         "FAILOVER",
                         "TO",
-                        listed.host(),
-                        Integer.toString(listed.port()),
+                        listedReplica.host(),
+                        Integer.toString(listedReplica.port()),
                         "TIMEOUT",
                         Long.toString(FAILOVER_TIMEOUT_MILLIS)));
-        if (!(reply instanceof NodeReply.Error error
-                && TRANSIENT_ERRORS.stream().anyMatch(error.message()::contains))) {
+        boolean isTransientError = reply instanceof NodeReply.Error error
+                && TRANSIENT_ERRORS.stream().anyMatch(error.message()::contains);
+        if (!isTransientError) {
             requireAccepted(reply);
         }
     }
@@ -193,7 +194,7 @@ final class PromoteStep implements Step {
                 .toList();
         if (unknownAddresses.isEmpty()
                 || replicas.stream().anyMatch(one -> one.hostAndPort().equals(replica.hostAndPort()))) {
-            return listed;
+            return listedReplica;
         }
         return poll(io, unknownAddresses).stream()
                 .filter(one -> !one.runId().isEmpty() && one.runId().equals(candidate.runId()))
@@ -209,7 +210,7 @@ final class PromoteStep implements Step {
     /** Sends REPLICAOF to the servers that follow the old master, or the new one by another address. Returns whether there were any. */
     private boolean redirectReplicas(StepIo io, List<Server> servers) {
         List<Question> orders = servers.stream()
-                .filter(one -> one.follows(master) || one.follows(listed) && !one.follows(replica))
+                .filter(one -> one.follows(master) || one.follows(listedReplica) && !one.follows(replica))
                 .flatMap(
                         one -> ServerRole.follow(replica).stream().map(command -> new Question(one.address(), command)))
                 .toList();

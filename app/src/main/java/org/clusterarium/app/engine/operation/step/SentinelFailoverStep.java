@@ -51,7 +51,7 @@ final class SentinelFailoverStep implements Step {
             NodeCommand.of("CLIENT", "KILL", "TYPE", "pubsub", "SKIPME", "yes"));
 
     /** Sentinels find a replica that has just restarted with their next INFO, which they send every ten seconds. */
-    private static final long FINDING_SECONDS = 12;
+    private static final long REPLICA_DISCOVERY_SECONDS = 12;
 
     private final StepContext context;
     private final SentinelStep.FailOver step;
@@ -64,8 +64,8 @@ final class SentinelFailoverStep implements Step {
     /** The Sentinel that accepted SENTINEL FAILOVER. */
     private NodeAddress leader;
 
-    /** The master's {@code rdb_changes_since_last_save} when the replica had all its writes. */
-    private long pausedChanges = Long.MAX_VALUE;
+    /** The master's {@code rdb_changes_since_last_save} when the replica had all its writes; {@link Long#MAX_VALUE} while writes are not paused. */
+    private long changesAtPause = Long.MAX_VALUE;
 
     private boolean hasSteppedDown;
 
@@ -92,7 +92,7 @@ final class SentinelFailoverStep implements Step {
             FailoverPoll poll = first;
             while (!poll.isReplicaMaster() && !startFailover(io, pause, poll)) {
                 pause.close();
-                pausedChanges = Long.MAX_VALUE;
+                changesAtPause = Long.MAX_VALUE;
                 io.sleep(Duration.ofSeconds(1));
                 poll = requireUsable(poll(io, false));
             }
@@ -104,7 +104,7 @@ final class SentinelFailoverStep implements Step {
                 io.ask(master, ServerRole.CONFIG_REWRITE);
             }
         }
-        // the leader still redirects the other replicas, and begins no other failover until it has done so
+        // wait until the leader has redirected the other replicas: it begins no other failover before that
         while (isAnySentinelBusy(io) && io.elapsed().toSeconds() < TIMEOUT_SECONDS) {
             io.sleepThroughStop(io.shortPause());
         }
@@ -114,7 +114,7 @@ final class SentinelFailoverStep implements Step {
         FailoverPoll poll = poll(io, false);
         while (step.isOpen() && poll.thirdMaster().isPresent()) {
             master = AddressId.of(poll.thirdMaster().get());
-            requireTime(io);
+            requireTimeLeft(io);
             io.sleep(StepIo.POLL_INTERVAL);
             poll = poll(io, false);
         }
@@ -143,7 +143,7 @@ final class SentinelFailoverStep implements Step {
     }
 
     private boolean stepDownAndFailOver(StepIo io, FailoverPoll poll, InfoReply ofMaster) {
-        if (io.elapsed().toSeconds() > FINDING_SECONDS + CATCH_UP_SECONDS) {
+        if (io.elapsed().toSeconds() > REPLICA_DISCOVERY_SECONDS + CATCH_UP_SECONDS) {
             throw new RefusedException(PlanObstacle.NOT_CAUGHT_UP, step.replica());
         } else if (!poll.isMasterDemoted()
                 && poll.replicaInfo().filter(NodeInfo::masterLinkUp).isEmpty()) {
@@ -165,11 +165,11 @@ final class SentinelFailoverStep implements Step {
         }
     }
 
-    /** False if the Sentinels may only not have found the replica yet. Any other refusal ends the step. */
+    /** Returns true if the Sentinel accepted the failover, and false if it may not have discovered the replica yet. Throws on any other refusal. */
     private boolean hasBegun(StepIo io, NodeReply reply) {
         if (reply instanceof NodeReply.Error refused
                 && refused.code().equals("NOGOODSLAVE")
-                && io.elapsed().toSeconds() < FINDING_SECONDS) {
+                && io.elapsed().toSeconds() < REPLICA_DISCOVERY_SECONDS) {
             return false;
         }
         requireAccepted(reply);
@@ -220,7 +220,7 @@ final class SentinelFailoverStep implements Step {
         while (true) {
             io.sleepThroughStop(io.shortPause());
             FailoverPoll poll = requireUsable(poll(io, false));
-            pausedChanges = pause.isOpen() && !poll.isReplicaMaster() ? poll.changes() : pausedChanges;
+            changesAtPause = pause.isOpen() && !poll.isReplicaMaster() ? poll.changes() : changesAtPause;
             if (poll.isReplicaMaster() || poll.masterInfo().isEmpty()) {
                 return poll;
             } else if (!pause.isOpen()) {
@@ -240,21 +240,24 @@ final class SentinelFailoverStep implements Step {
 
     /** Polls until the replica is the master for all Sentinels. The old master gets REPLICAOF at once, so that later writes are refused instead of lost. */
     private FailoverPoll awaitPromotion(StepIo io, WritePause pause) {
-        Optional<Deadline> blocked = Optional.empty();
+        Optional<Deadline> abortDeadline = Optional.empty();
         while (true) {
             io.sleepThroughStop(io.shortPause());
             FailoverPoll poll = poll(io, true);
-            if (!poll.isPromoted() && poll.masterInfo().isPresent() && (pause.isOpen() || poll.isMasterFailingOver())) {
-                blocked = blocked.or(() -> Optional.of(io.deadline(Duration.ofSeconds(CATCH_UP_SECONDS))));
-                if (blocked.orElseThrow().isOver()) {
+            boolean areWritesWaiting = !poll.isPromoted()
+                    && poll.masterInfo().isPresent()
+                    && (pause.isOpen() || poll.isMasterFailingOver());
+            if (areWritesWaiting) {
+                abortDeadline = abortDeadline.or(() -> Optional.of(io.deadline(Duration.ofSeconds(CATCH_UP_SECONDS))));
+                if (abortDeadline.orElseThrow().isOver()) {
                     throw abort(io, pause);
                 }
             }
             if (poll.thirdMaster().isPresent()) {
                 replica = poll.thirdMaster().filter(any -> step.isOpen()).orElseThrow(() -> otherPromoted(poll));
             } else if (poll.isReplicaMaster() && !poll.reportedMasters().isEmpty()) {
-                // the offset is no proof of a pause, because pings move it
-                if (poll.changes() > pausedChanges) {
+                // detect writes during the pause by the change counter: pings move the replication offset too
+                if (poll.changes() > changesAtPause) {
                     markUnverified(io, PlanObstacle.CHECK_WRITES_IN_PAUSE);
                 }
                 if (!poll.isMasterDemoted()) {
@@ -263,7 +266,7 @@ final class SentinelFailoverStep implements Step {
                     return poll;
                 }
             }
-            requireTime(io);
+            requireTimeLeft(io);
         }
     }
 
@@ -309,7 +312,7 @@ final class SentinelFailoverStep implements Step {
                 PlanObstacle.OTHER_PROMOTED, poll.thirdMaster().orElseThrow().hostAndPort());
     }
 
-    private void requireTime(StepIo io) {
+    private void requireTimeLeft(StepIo io) {
         if (io.elapsed().toSeconds() >= TIMEOUT_SECONDS) {
             throw new RefusedException(PlanObstacle.NOT_PROMOTED, step.replica());
         }

@@ -132,13 +132,13 @@ public final class StepIo {
                 servers.stream().map(server -> new Question(server, command)).toList());
     }
 
-    /** Sends all commands at once, those of one server in this order. The replies have the order of the questions. */
+    /** Sends all commands at once, those of one server in this order. The replies have the same order. Retries with {@link OldNames} for Redis 4.0. */
     List<NodeReply> askAll(List<Question> questions) {
         List<NodeReply> replies = askAsGiven(questions);
         for (int i = 0; i < questions.size(); i++) {
             Question question = questions.get(i);
             if (OldNames.mayHelp(question.command(), replies.get(i))) {
-                // a CONFIG REWRITE that followed has saved the former state
+                // repeat a CONFIG REWRITE too: the first one has saved the state from before the retry
                 boolean rewrites = questions.contains(new Question(question.node(), ServerRole.CONFIG_REWRITE));
                 Stream<NodeCommand> again = Stream.concat(
                         Stream.of(OldNames.of(question.command())),
@@ -388,6 +388,7 @@ public final class StepIo {
 
     // ---- for the runner
 
+    /** Lets the machine of {@link #drive} send, and wakes the step when the machine has finished. */
     void pump() {
         driven.filter(work -> work.machine().send()).ifPresent(work -> {
             driven = Optional.empty();

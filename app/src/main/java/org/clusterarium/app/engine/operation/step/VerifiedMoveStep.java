@@ -67,7 +67,7 @@ final class VerifiedMoveStep implements Step {
         Route route = context.route(move);
         io.progress().verifications = results;
         try {
-            SlotSet rest = move.slots().minus(prove(io, route));
+            SlotSet rest = move.slots().minus(proveRoute(io, route));
             if (!rest.isEmpty()) {
                 moveAndCheck(io, rest);
             }
@@ -78,7 +78,7 @@ final class VerifiedMoveStep implements Step {
     }
 
     /** Moves the first keys of a route alone, while the other moves of the route wait. Returns the slots that it has moved. */
-    private SlotSet prove(StepIo io, Route route) {
+    private SlotSet proveRoute(StepIo io, Route route) {
         CompletableFuture<Void> earlier = route.turn;
         CompletableFuture<Void> own = new CompletableFuture<>();
         route.turn = own;
@@ -89,13 +89,13 @@ final class VerifiedMoveStep implements Step {
             }
             Optional<MoveCheck> withKeys = route.isProven
                     ? Optional.empty()
-                    : io.inBackground(() -> Optional.of(check(move.slots())).filter(MoveCheck::mayHaveKeys));
+                    : io.inBackground(() -> Optional.of(newCheck(move.slots())).filter(MoveCheck::mayHaveKeys));
             if (withKeys.isEmpty()) {
                 return SlotSet.EMPTY;
             }
-            // stays set if this move is stopped
+            // assume failure until the first keys arrive, so that the waiting moves also end if this one is stopped
             route.hasFailed = true;
-            requireNone(io.inBackground(this::probe));
+            throwIfFailed(io.inBackground(this::probeWithTestKey));
             SlotSet first = io.inBackground(withKeys.get()::firstPart);
             moveAndCheck(io, first);
             route.hasFailed = false;
@@ -106,7 +106,7 @@ final class VerifiedMoveStep implements Step {
         }
     }
 
-    private MoveCheck check(SlotSet slots) {
+    private MoveCheck newCheck(SlotSet slots) {
         return new MoveCheck(
                 reader,
                 new SlotMove(move.source(), move.target(), slots),
@@ -114,7 +114,7 @@ final class VerifiedMoveStep implements Step {
     }
 
     /** Returns why the target does not accept a test key; empty if it does. Blocks. */
-    private Optional<Reason> probe() {
+    private Optional<Reason> probeWithTestKey() {
         return context.capabilities()
                 .format(move.source())
                 .known()
@@ -133,18 +133,18 @@ final class VerifiedMoveStep implements Step {
     /** Moves the slots and verifies their keys, even if the move has stopped or failed. */
     private void moveAndCheck(StepIo io, SlotSet slots) {
         MoveCheck check = io.inBackground(() -> {
-            MoveCheck begun = check(slots);
+            MoveCheck begun = newCheck(slots);
             begun.begin(replicas(), context.behind);
             return begun;
         });
-        requireNone(Verification.firstFailure(note(io.inBackground(() -> evictions(check)))));
+        throwIfFailed(Verification.firstFailure(addResults(io.inBackground(() -> evictions(check)))));
         Optional<RuntimeException> unfinished = move(io, slots);
         List<Verification> found = io.inBackground(() -> check.after(unfinished.isEmpty()));
         io.progress().checks.add(check);
-        List<Verification> evicted = note(io.inBackground(() -> evictions(check)));
-        note(found);
+        List<Verification> evicted = addResults(io.inBackground(() -> evictions(check)));
+        addResults(found);
         // an eviction explains missing keys and a full memory, so it is named first
-        requireNone(Verification.firstFailure(evicted)
+        throwIfFailed(Verification.firstFailure(evicted)
                 .or(() -> unfinished
                         .filter(end -> !(end instanceof StepIo.Stopped))
                         .map(Reason::of))
@@ -180,12 +180,12 @@ final class VerifiedMoveStep implements Step {
                 .toList();
     }
 
-    private List<Verification> note(List<Verification> found) {
+    private List<Verification> addResults(List<Verification> found) {
         results.addAll(found);
         return found;
     }
 
-    private static void requireNone(Optional<Reason> failure) {
+    private static void throwIfFailed(Optional<Reason> failure) {
         if (failure.isPresent()) {
             throw new RefusedException(failure.get());
         }

@@ -98,14 +98,14 @@ public final class MoveCheck {
         prepare(() -> {
             refusals = new RefusedCommands(reader, move.target(), mayHaveKeys() ? replicas : List.of(), behind);
             if (!counts.isEmpty()) {
-                expiredBefore = expired();
+                expiredBefore = countExpiredKeys();
                 sample = takeSample();
             }
         });
     }
 
     /** Keys that have expired at both ends, in any slot. */
-    private long expired() {
+    private long countExpiredKeys() {
         return Stream.of(move.source(), move.target())
                 .map(node -> reader.info(reader.routes().addressOf(node)))
                 .mapToLong(info -> info.number("expired_keys").orElse(0))
@@ -116,7 +116,7 @@ public final class MoveCheck {
         NodeAddress source = reader.routes().addressOf(move.source());
         List<SlotPlace> filled = List.copyOf(counts.keySet());
         int taken = Math.min(filled.size(), SAMPLED_SLOTS);
-        // keys of an open slot may be at either end already
+        // leave out open slots: their keys may be at either end already
         SlotSet open = reader.itself(move.source()).markedSlots();
         List<KeySample.Key> keys = new ArrayList<>();
         IntStream.range(0, taken)
@@ -226,8 +226,9 @@ public final class MoveCheck {
         KeySample names = sample.in(arrived);
         List<KeySample.Key> missing =
                 names.missingAt(reader, reader.routes().addressOf(move.target()), KeySample.Key::database);
-        return names.judge(missing, now + missing.size() / 2 < before)
-                .orElseGet(() -> now >= before || now + expired() - expiredBefore >= before
+        boolean hasShrunk = now + missing.size() / 2 < before;
+        return names.judge(missing, hasShrunk)
+                .orElseGet(() -> now >= before || now + countExpiredKeys() - expiredBefore >= before
                         ? Verification.passed(PlanObstacle.CHECKED_KEYS, Math.min(now, before), (long)
                                 names.keys().size())
                         : Verification.unverified(PlanObstacle.CHECK_FEWER_KEYS, before, now));

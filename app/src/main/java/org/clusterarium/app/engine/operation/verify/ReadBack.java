@@ -38,7 +38,7 @@ public final class ReadBack {
     private final ClusterTopology before;
     private final PlanStep step;
     private final SentinelReadBack sentinels;
-    private Supplier<Verification> imported = () -> VIEWS;
+    private Supplier<Verification> importCheck = () -> VIEWS;
 
     /** @param before the deployment when the operation began, or was resumed */
     public ReadBack(ServerReader reader, ClusterTopology before, PlanStep step) {
@@ -49,9 +49,9 @@ public final class ReadBack {
         if (step instanceof PlanStep.ImportKeys keys) {
             try {
                 KeySample sample = sampleOfSource(keys);
-                imported = () -> imported(keys, sample);
+                importCheck = () -> checkImport(keys, sample);
             } catch (ServerReader.NoAnswer silence) {
-                imported = silence::result;
+                importCheck = silence::result;
             }
         }
     }
@@ -79,8 +79,8 @@ public final class ReadBack {
                     PlanStep.HandOver _ -> ROLES;
             case PlanStep.Shutdown _ -> Verification.passed(PlanObstacle.CHECKED_GONE);
             case PlanStep.SaveData _, PlanStep.SaveTopology _ -> Verification.passed(PlanObstacle.CHECKED_BACKUP);
-            case PlanStep.MoveKeys moved -> closed(moved.source(), moved.slots());
-            case PlanStep.DeleteCopies deleted -> closed(deleted.node(), deleted.slots());
+            case PlanStep.MoveKeys moved -> checkSlotsClosed(moved.source(), moved.slots());
+            case PlanStep.DeleteCopies deleted -> checkSlotsClosed(deleted.node(), deleted.slots());
             case PlanStep.DropCopies dropped ->
                 passIf(
                         info(dropped.node()).keys() == 0,
@@ -98,12 +98,12 @@ public final class ReadBack {
                                 .containsAll(functions(copy.source()).entrySet()),
                         copy.node(),
                         Verification.passed(PlanObstacle.CHECKED_FUNCTIONS));
-            case PlanStep.Configure set -> setting(set.node(), set.parameter(), set.value());
+            case PlanStep.Configure set -> checkSetting(set.node(), set.parameter(), set.value());
             case SentinelStep.Prefer prefer ->
-                setting(prefer.replica(), "replica-priority", Integer.toString(prefer.priority()));
+                checkSetting(prefer.replica(), "replica-priority", Integer.toString(prefer.priority()));
             case SentinelStep other -> sentinels.check(other);
-            case PlanStep.ImportKeys _ -> imported.get();
-            case PlanStep.RestoreData _ -> restored(sentKeys);
+            case PlanStep.ImportKeys _ -> importCheck.get();
+            case PlanStep.RestoreData _ -> checkRestore(sentKeys);
             case PlanStep.MoveSlots _ -> throw new IllegalArgumentException("A move needs a MoveCheck");
         });
     }
@@ -116,7 +116,7 @@ public final class ReadBack {
         return reader.info(reader.routes().addressOf(node));
     }
 
-    private Verification closed(NodeId node, SlotSet slots) {
+    private Verification checkSlotsClosed(NodeId node, SlotSet slots) {
         return passIf(
                 reader.itself(node).markedSlots().and(slots).isEmpty(),
                 node,
@@ -157,7 +157,7 @@ public final class ReadBack {
     }
 
     /** Reads a setting back. Servers normalize some values, so a different text gives an unverified result, not a failure. */
-    private Verification setting(NodeId node, String parameter, String value) {
+    private Verification checkSetting(NodeId node, String parameter, String value) {
         NodeCommand question = NodeCommand.of("CONFIG", "GET", parameter);
         NodeReply reply = reader.require(reader.routes().addressOf(node), question);
         if (OldNames.mayHelp(question, reply)) {
@@ -177,7 +177,7 @@ public final class ReadBack {
         return new KeySample(KeySample.describe(reader, step.source(), step.database(), names));
     }
 
-    private Verification imported(PlanStep.ImportKeys step, KeySample sample) {
+    private Verification checkImport(PlanStep.ImportKeys step, KeySample sample) {
         List<KeySample.Key> missing = before.owners().stream()
                 .flatMap(master -> sample
                         .in(master.slots())
@@ -188,7 +188,7 @@ public final class ReadBack {
                 sample.keys().size()));
     }
 
-    private Verification restored(long sentKeys) {
+    private Verification checkRestore(long sentKeys) {
         List<ClusterNode> masters = before.has(Capability.SLOTS) ? before.owners() : before.masters();
         long keys =
                 masters.stream().mapToLong(master -> info(master.id()).keys()).sum();

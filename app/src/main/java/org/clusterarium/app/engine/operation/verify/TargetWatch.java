@@ -76,7 +76,8 @@ public final class TargetWatch {
         if (now.isEmpty()) {
             return Optional.empty();
         }
-        long rise = now.getAsLong() - Objects.requireNonNullElse(evicted.put(master, now.getAsLong()), now.getAsLong());
+        long before = Objects.requireNonNullElse(evicted.put(master, now.getAsLong()), now.getAsLong());
+        long rise = now.getAsLong() - before;
         return rise > 0
                 ? Optional.of(Verification.failed(PlanObstacle.TARGET_EVICTED, master, rise))
                 : Optional.empty();
