@@ -129,7 +129,7 @@ final class LabLifecycle implements AutoCloseable {
             }
             isShown = true;
         }
-        window.refresh().set(session.cluster()::refresh);
+
         running.show(session.cluster(), this::end);
     }
 
@@ -168,9 +168,15 @@ final class LabLifecycle implements AutoCloseable {
     }
 
     private static void joinUninterruptibly(Thread thread) {
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
+        boolean wasInterrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                wasInterrupted = true;
+            }
+        }
+        if (wasInterrupted) {
             Thread.currentThread().interrupt();
         }
     }

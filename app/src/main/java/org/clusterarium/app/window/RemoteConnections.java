@@ -200,14 +200,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
             if (save) {
                 storeSecrets(settings.name(), secrets);
             }
-            window.onWindowThread(() -> {
-                Runnable others = window.refresh().get();
-                window.refresh().set(() -> {
-                    others.run();
-                    session.refresh();
-                });
-                show.accept(session);
-            });
+            window.onWindowThread(() -> show.accept(session));
         });
     }
 

@@ -21,7 +21,7 @@ public final class ExperimentText {
         long before = -1;
         for (TraceEvent event : timeline.events(0, now.timeMicros() + 1)) {
             if (event instanceof TraceEvent.Promoted
-                    && before >= 0
+                    && !lines.isEmpty()
                     && !lines.getLast().startsWith("until")) {
                 lines.add("until " + Condition.PROMOTED.text());
                 before = event.timeMicros();

@@ -2,6 +2,8 @@ package org.clusterarium.model.plan;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.clusterarium.model.text.KeyName;
 
@@ -425,11 +427,11 @@ public enum PlanObstacle {
 
     /** The English sentence with the facts in their places, ids of nodes in full. */
     public String with(Object... facts) {
-        String text = sentence;
-        for (int i = 0; i < facts.length; i++) {
-            text = text.replace("{" + i + "}", words(facts[i]));
-        }
-        return text;
+        // replace in one pass, because a fact can look like a placeholder: the key user:{1}
+        return Pattern.compile("\\{(\\d)}").matcher(sentence).replaceAll(place -> {
+            int index = Integer.parseInt(place.group(1));
+            return Matcher.quoteReplacement(index < facts.length ? words(facts[index]) : place.group());
+        });
     }
 
     /** Returns the last argument for messages about keys: an example key if one is known, otherwise an empty text. */

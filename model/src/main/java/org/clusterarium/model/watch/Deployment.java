@@ -31,6 +31,9 @@ public interface Deployment {
     /** Called on every frame with whether the user has been idle for a while. Metrics may then be some seconds old; events never are. */
     default void setUserIdle(boolean isUserIdle) {}
 
+    /** Polls the servers now instead of at the next interval. Does nothing in a recording. Never blocks. */
+    default void refresh() {}
+
     /** Everything that was recorded; grows while the deployment lives. */
     Timeline timeline();
 

@@ -60,4 +60,9 @@ class ReasonTest {
         assertThat(lines.word()).isEqualTo("why");
         return codec.read(lines);
     }
+
+    @Test
+    void aFactThatLooksLikeAPlaceholderStaysAsItIs() {
+        assertThat(PlanObstacle.SLOTS_FAILED.with("user:{1}", "$1")).contains("user:{1}", "$1");
+    }
 }

@@ -255,7 +255,7 @@ public final class VirtualLab implements Deployment, Lab {
         return watch.nodes();
     }
 
-    /** Asks the nodes at once instead of at the next interval. */
+    @Override
     public void refresh() {
         clock.betweenEvents(watch::ask);
     }

@@ -92,7 +92,12 @@ final class WindowActions {
         registry.add("speed.quarter", "Alt+1", this::needsPast, () -> play(0.25));
         registry.add("speed.normal", "Alt+2", this::needsPast, () -> play(1));
         registry.add("speed.double", "Alt+3", this::needsPast, () -> play(2));
-        registry.add("refresh", "F5", () -> window.refresh().get().run());
+        registry.add(
+                "refresh",
+                "F5",
+                () -> moment.deployment()
+                        .get()
+                        .ifPresent(shown -> shown.present().refresh()));
     }
 
     private void addRecordings() {

@@ -69,7 +69,7 @@ public final class WindowViewModel {
     private final IntegerProperty zoomPercent = new SimpleIntegerProperty();
 
     private final ObjectProperty<Runnable> onSettingsChanged = new SimpleObjectProperty<>(() -> {});
-    private final ObjectProperty<Runnable> refresh = new SimpleObjectProperty<>(() -> {});
+
     private final ObjectProperty<Optional<Labs>> labs = new SimpleObjectProperty<>(Optional.empty());
     private final Map<FileAction, ObjectProperty<Optional<Runnable>>> files = new EnumMap<>(FileAction.class);
     private final LessonViewModel lesson;
@@ -328,11 +328,6 @@ public final class WindowViewModel {
 
     private void zoomTo(int percent) {
         zoomPercent.set(Math.clamp(percent, 100, 200));
-    }
-
-    /** What F5 does; set by the application (poll now). Must not block. */
-    public ObjectProperty<Runnable> refresh() {
-        return refresh;
     }
 
     /** The handler of a file action, which lets the user choose the file; set by the application, empty while unavailable. Must not block. */

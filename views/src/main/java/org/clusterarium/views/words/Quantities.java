@@ -36,8 +36,10 @@ public final class Quantities {
         if (size < 1_000) {
             return Long.toString(value);
         }
-        double scaled = size < 1_000_000 ? value / 1e3 : value / 1e6;
-        return String.format(locale, Math.abs(scaled) < 10 ? "%.1f" : "%,.0f", scaled) + (size < 1_000_000 ? "k" : "M");
+        // from here on, thousands would be rounded to 1,000k
+        boolean isMillions = size >= 999_500;
+        double scaled = isMillions ? value / 1e6 : value / 1e3;
+        return String.format(locale, Math.abs(scaled) < 10 ? "%.1f" : "%,.0f", scaled) + (isMillions ? "M" : "k");
     }
 
     /** Formats a size in the largest fitting binary unit, e.g. {@code 1.4 MiB}. */

@@ -186,7 +186,7 @@ public final class MigrationRun implements Migration {
             throw new MigrationException(Kind.WRITES_NOT_STOPPED, from.side().name(), "PSYNC");
         } else if (wanted.tries > 0 && current.comparison.lastChanges() == 0) {
             return true;
-        } else if (wanted.tries++ == MAX_SCANS_WITH_CHANGES) {
+        } else if (wanted.tries++ >= MAX_SCANS_WITH_CHANGES) {
             throw new MigrationException(Kind.STILL_WRITTEN, from.side().name());
         }
         current.comparison.requestPass();

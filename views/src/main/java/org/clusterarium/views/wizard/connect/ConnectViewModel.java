@@ -29,6 +29,7 @@ import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.words.Messages;
@@ -200,11 +201,17 @@ public final class ConnectViewModel {
         busy.set(true);
         lines.set(List.of());
         foundEmptyServers.set(false);
-        connectionTest.await(connections.test(settings, secrets()), report -> {
-            busy.set(false);
-            show(report);
-            then.accept(report);
-        });
+        connectionTest.await(
+                connections.test(settings, secrets()),
+                report -> {
+                    busy.set(false);
+                    show(report);
+                    then.accept(report);
+                },
+                failure -> {
+                    busy.set(false);
+                    lines.set(List.of(new Line(false, Failures.message(failure))));
+                });
     }
 
     private void show(ConnectReport report) {

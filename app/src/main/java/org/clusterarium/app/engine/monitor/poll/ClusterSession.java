@@ -250,7 +250,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         return latest;
     }
 
-    /** Polls now instead of at the next interval. Never blocks. */
+    @Override
     public void refresh() {
         poller.refresh();
     }

@@ -258,7 +258,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         return cluster.countSlots();
     }
 
-    /** Polls now instead of at the next interval. Never blocks. */
+    @Override
     public void refresh() {
         cluster.refresh();
     }
