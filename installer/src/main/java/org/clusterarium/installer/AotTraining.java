@@ -56,7 +56,7 @@ final class AotTraining {
      */
     void cluster(Path folder, Path script, Path program, Path cache) throws IOException {
         Path log = log(Files.createDirectories(folder));
-        finish(
+        awaitExit(
                 new ProcessBuilder(script.toString(), program.toString(), cache.toString())
                         .redirectErrorStream(true)
                         .redirectOutput(log.toFile())
@@ -89,7 +89,7 @@ final class AotTraining {
                 .putAll(Map.of(
                         "CLUSTERARIUM_CONFIG_DIR", folder.resolve("config").toString(),
                         "CLUSTERARIUM_STATE_DIR", folder.resolve("state").toString()));
-        finish(process.start(), log);
+        awaitExit(process.start(), log);
         requireCache(cache, log);
     }
 
@@ -106,7 +106,7 @@ final class AotTraining {
                 : List.of();
     }
 
-    private static void finish(Process process, Path log) throws IOException {
+    private static void awaitExit(Process process, Path log) throws IOException {
         try {
             if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
                 throw new IOException("The training run did not end within " + TIMEOUT_MINUTES
@@ -116,7 +116,7 @@ final class AotTraining {
             Thread.currentThread().interrupt();
             throw new IOException("Interrupted in the training run", e);
         } finally {
-            // the virtual machine is a child of xvfb-run
+            // end the children too: under xvfb-run the JVM is one of them
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
         }

@@ -64,7 +64,7 @@ public final class InstallerMain {
             IconFiles icons = new IconFiles(sources.resolve("icon").resolve("clusterarium.svg"), work.resolve("icons"));
             icons.write();
             Path descriptors = work.resolve("descriptors");
-            describe(new Descriptors(sources, descriptors), icons);
+            writeDescriptors(new Descriptors(sources, descriptors), icons);
             log.println("Linking the runtime");
             Path runtime = work.resolve("runtime");
             Path libraries = work.resolve("libraries");
@@ -76,7 +76,7 @@ public final class InstallerMain {
                     version,
                     new JpackageOptions.Layout(runtime, icons.file(system.iconSuffix()), descriptors, output));
             new Tool("jpackage").run(options.image(program.launcherOptions()));
-            complete(program, work);
+            completeImage(program, work);
             String name = system.archiveName(version, System.getProperty("os.arch"));
             archive(version, output.resolve(name + ".zip"));
             for (String type : PackageTools.usable(system, System.getenv().getOrDefault("PATH", ""), log)) {
@@ -84,7 +84,7 @@ public final class InstallerMain {
                 new Tool("jpackage").run(options.installer(type));
             }
             if (system == TargetSystem.MACOS) {
-                // jpackage's name has the build number, and is the same for both kinds of Mac
+                // rename the .dmg: jpackage's name has the build number, and is the same for ARM and Intel
                 Files.move(
                         output.resolve(system.programName() + "-" + system.packageVersion(version) + ".dmg"),
                         output.resolve(name + ".dmg"));
@@ -92,7 +92,7 @@ public final class InstallerMain {
             Checksums.write(output, log);
         }
 
-        private void describe(Descriptors descriptors, IconFiles icons) throws IOException {
+        private void writeDescriptors(Descriptors descriptors, IconFiles icons) throws IOException {
             descriptors.write(system, icons);
             if (system == TargetSystem.WINDOWS) {
                 descriptors.writeWixSource();
@@ -110,7 +110,7 @@ public final class InstallerMain {
         }
 
         /** Adds what jpackage does not put into an image: options for {@code java}, notices, the AOT caches, and the launcher script. */
-        private void complete(ProgramFiles program, Path work) throws IOException {
+        private void completeImage(ProgramFiles program, Path work) throws IOException {
             Path image = output.resolve(system.image());
             Path appFolder = image.resolve(system.programFolder());
             program.copyDocuments(appFolder);

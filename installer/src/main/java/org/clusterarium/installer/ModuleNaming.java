@@ -44,7 +44,7 @@ final class ModuleNaming {
     Set<String> complete() throws IOException {
         for (ModuleReference module : ModuleFinder.of(modules).findAll()) {
             if (module.descriptor().isAutomatic()) {
-                describe(module.descriptor(), Path.of(module.location().orElseThrow()));
+                addDescriptor(module.descriptor(), Path.of(module.location().orElseThrow()));
             }
         }
         return ModuleFinder.of(modules).findAll().stream()
@@ -52,7 +52,7 @@ final class ModuleNaming {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private void describe(ModuleDescriptor automatic, Path jar) throws IOException {
+    private void addDescriptor(ModuleDescriptor automatic, Path jar) throws IOException {
         Set<String> required = required(jar);
         byte[] descriptor = ClassFile.of().buildModule(ModuleAttribute.of(ModuleDesc.of(automatic.name()), module -> {
             module.moduleFlags(ClassFile.ACC_OPEN);
@@ -60,7 +60,7 @@ final class ModuleNaming {
                     module.requires(ModuleDesc.of(name), name.equals("java.base") ? ClassFile.ACC_MANDATED : 0, null));
             automatic.packages().forEach(name -> module.exports(PackageDesc.of(name), 0));
             automatic.provides().stream()
-                    .filter(this::present)
+                    .filter(this::isServiceAvailable)
                     .forEach(service -> module.provides(
                             ClassDesc.of(service.service()),
                             service.providers().stream().map(ClassDesc::of).toArray(ClassDesc[]::new)));
@@ -110,7 +110,7 @@ final class ModuleNaming {
     }
 
     /** Whether the service's package is in one of our jars or in the JDK. Other services are left out. */
-    private boolean present(ModuleDescriptor.Provides service) {
+    private boolean isServiceAvailable(ModuleDescriptor.Provides service) {
         String type = service.service();
         String packageName = type.substring(0, type.lastIndexOf('.'));
         return Stream.of(ModuleFinder.of(modules), ModuleFinder.ofSystem())

@@ -61,7 +61,7 @@ record PackageManagers(String project, String tag, Map<String, Archive> archives
         return new PackageManagers(project, tag, archives);
     }
 
-    private Archive of(String system) {
+    private Archive archiveFor(String system) {
         return Objects.requireNonNull(archives.get(system));
     }
 
@@ -71,7 +71,7 @@ record PackageManagers(String project, String tag, Map<String, Archive> archives
 
     /** The manifest of a Scoop bucket. */
     String scoop() {
-        Archive archive = of(WINDOWS);
+        Archive archive = archiveFor(WINDOWS);
         return """
                 {
                     "version": "%s",
@@ -124,14 +124,14 @@ record PackageManagers(String project, String tag, Map<String, Archive> archives
                 """.formatted(
                         DESCRIPTION,
                         project,
-                        of(LINUX).version(),
+                        archiveFor(LINUX).version(),
                         download("arm", MAC_ARM),
                         download("intel", MAC_INTEL),
                         download("intel", LINUX));
     }
 
     private String download(String processor, String system) {
-        Archive archive = of(system);
+        Archive archive = archiveFor(system);
         return """
                     on_%s do
                       url "%s"

@@ -78,13 +78,13 @@ final class Film {
                     "failover", (seed, language) -> new PicturedLab(lab), 1280, 720, Theme.DARK, Locale.ENGLISH, 42))) {
                 Film film = new Film(lab, painter);
                 film.play();
-                Gif.write(film::picture, film.frames.size(), FRAME_CENTIS, LAST_CENTIS, folder.resolve(FILE_NAME));
+                Gif.write(film::decodeFrame, film.frames.size(), FRAME_CENTIS, LAST_CENTIS, folder.resolve(FILE_NAME));
             }
         }
     }
 
     private void play() {
-        until(() -> labelStartsWith("#health-state", "Healthy"));
+        recordUntil(() -> labelStartsWith("#health-state", "Healthy"));
         frames.clear();
         hold(12);
         moveTo(inPicture(picture -> picture.placeOf(4_700)));
@@ -95,13 +95,13 @@ final class Film {
         act(() -> mouse.mouseRelease(MouseButton.PRIMARY));
         hold(10);
         click("#operation-apply");
-        until(() -> labelStartsWith("#operation-phase", "DONE"));
+        recordUntil(() -> labelStartsWith("#operation-phase", "DONE"));
         click("#operation-close");
         click("#picture-kill-host02");
-        until(() -> lab.happened(TraceEvent.Promoted.class));
+        recordUntil(() -> lab.happened(TraceEvent.Promoted.class));
         hold(18);
         click("#heal-all");
-        until(() -> labelStartsWith("#health-state", "Healthy")
+        recordUntil(() -> labelStartsWith("#health-state", "Healthy")
                 && labelStartsWith("#operation-phase", "DONE")
                 && Completeness.isWhole(lab.latest()));
         click("#operation-close");
@@ -119,7 +119,7 @@ final class Film {
     }
 
     private void click(String selector) {
-        until(() -> painter.ask(view -> view.lookup(selector) instanceof Node button && !button.isDisabled()));
+        recordUntil(() -> painter.ask(view -> view.lookup(selector) instanceof Node button && !button.isDisabled()));
         moveTo(painter.ask(view -> {
             Bounds bounds =
                     view.lookup(selector).localToScreen(view.lookup(selector).getLayoutBounds());
@@ -141,20 +141,20 @@ final class Film {
             move.run();
             return view;
         });
-        frame();
+        recordFrame();
     }
 
     private void hold(int count) {
-        IntStream.range(0, count).forEach(any -> frame());
+        IntStream.range(0, count).forEach(any -> recordFrame());
     }
 
-    private void until(BooleanSupplier condition) {
+    private void recordUntil(BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
-            frame();
+            recordFrame();
         }
     }
 
-    private void frame() {
+    private void recordFrame() {
         if (frames.size() > MAX_FRAMES) {
             throw new IllegalStateException("The film waits for something that does not happen");
         }
@@ -176,7 +176,7 @@ final class Film {
         frames.add(png.toByteArray());
     }
 
-    private BufferedImage picture(int number) {
+    private BufferedImage decodeFrame(int number) {
         try {
             BufferedImage read = ImageIO.read(new ByteArrayInputStream(frames.get(number)));
             BufferedImage opaque = new BufferedImage(read.getWidth(), read.getHeight(), BufferedImage.TYPE_INT_RGB);

@@ -73,14 +73,15 @@ enum ShellCompletion {
     /**
      * Adds the fish completions of a command and its subcommands.
      *
-     * @param here fish condition under which the options and subcommands of this command are offered
-     * @param typed fish condition that this command was typed, used as prefix for its subcommands; empty for the program itself
+     * @param offerCondition fish condition under which the options and subcommands of this command are offered
+     * @param parentCondition fish condition that this command was typed, used as prefix for its subcommands; empty for the program itself
      */
-    private static void addFish(CommandLine command, String here, String typed, List<String> lines) {
+    private static void addFish(
+            CommandLine command, String offerCondition, String parentCondition, List<String> lines) {
         CommandSpec spec = command.getCommandSpec();
         for (OptionSpec option : spec.options()) {
             if (!option.hidden()) {
-                lines.add(fish(spec, here)
+                lines.add(completeCommand(spec, offerCondition)
                         + names(option)
                         + (option.arity().max() > 0 ? " -r" : "")
                         + description(option.description()));
@@ -90,19 +91,19 @@ enum ShellCompletion {
             if (one.getCommandSpec().usageMessage().hidden()) {
                 return;
             }
-            String oneTyped = typed + "__fish_seen_subcommand_from " + name;
-            boolean isLast = one.getSubcommands().isEmpty();
-            String oneHere = isLast
-                    ? oneTyped
-                    : oneTyped + "; and not __fish_seen_subcommand_from "
+            String typedCondition = parentCondition + "__fish_seen_subcommand_from " + name;
+            boolean isLeaf = one.getSubcommands().isEmpty();
+            String subcommandCondition = isLeaf
+                    ? typedCondition
+                    : typedCondition + "; and not __fish_seen_subcommand_from "
                             + String.join(" ", one.getSubcommands().keySet());
-            lines.add(fish(spec, here) + " -f -a " + name
+            lines.add(completeCommand(spec, offerCondition) + " -f -a " + name
                     + description(one.getCommandSpec().usageMessage().description()));
-            addFish(one, oneHere, oneTyped + "; and ", lines);
+            addFish(one, subcommandCondition, typedCondition + "; and ", lines);
         });
     }
 
-    private static String fish(CommandSpec command, String condition) {
+    private static String completeCommand(CommandSpec command, String condition) {
         return "complete -c " + command.root().name() + " -n '" + condition + "'";
     }
 

@@ -33,7 +33,7 @@ final class ShortUsage implements IParameterExceptionHandler {
         return command.getCommandSpec().exitCodeOnInvalidInput();
     }
 
-    /** Blames the first word for an unknown command. That word may be a server or file, so picocli would blame {@code check} in {@code clster check}. */
+    /** Reports the first word as the unknown command. picocli takes it for a server or file, so it would report {@code check} in {@code clster check}. */
     private static ParameterException blameFirstWord(ParameterException mistake, String... arguments) {
         boolean isFirst = mistake.getCommandLine().getParent() == null
                 && unknownCommand(mistake).isPresent()

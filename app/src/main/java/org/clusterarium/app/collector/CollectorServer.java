@@ -27,10 +27,10 @@ public final class CollectorServer implements AutoCloseable {
     private final HttpServer server;
 
     /** Each request has a thread of its own, so a client that stalls holds up no other. */
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService requestThreads = Executors.newVirtualThreadPerTaskExecutor();
 
-    /** SQLite would pin the carrier of a virtual thread. */
-    private final ExecutorService readers = Executors.newFixedThreadPool(
+    /** Reads the history on platform threads, because SQLite would pin the carrier of a virtual thread. */
+    private final ExecutorService historyThreads = Executors.newFixedThreadPool(
             4, Thread.ofPlatform().name("collector-history").daemon().factory());
 
     private final Supplier<String> metrics;
@@ -45,12 +45,12 @@ public final class CollectorServer implements AutoCloseable {
     public CollectorServer(InetSocketAddress address, Supplier<String> metrics, History history) throws IOException {
         this.metrics = metrics;
         this.history = history;
-        // in seconds; without them the JDK keeps the connection of a stalled client for ever
+        // set timeouts, in seconds: without them the JDK keeps the connection of a stalled client for ever
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "30");
         System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "120");
         server = HttpServer.create(address, 0);
         server.createContext("/", this::handle);
-        server.setExecutor(threads);
+        server.setExecutor(requestThreads);
         server.start();
     }
 
@@ -87,7 +87,8 @@ public final class CollectorServer implements AutoCloseable {
         int status = HttpURLConnection.HTTP_OK;
         String text;
         try {
-            text = readers.submit(() -> CollectorHistory.answer(question, history))
+            text = historyThreads
+                    .submit(() -> CollectorHistory.answer(question, history))
                     .get();
         } catch (ExecutionException e) {
             status = e.getCause() instanceof MalformedTextException
@@ -111,7 +112,7 @@ public final class CollectorServer implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
-        readers.shutdownNow();
+        requestThreads.shutdownNow();
+        historyThreads.shutdownNow();
     }
 }

@@ -34,7 +34,8 @@ public final class MetricsText {
                         .filter(one -> one.endMicros().isEmpty())
                         .count());
         DeploymentSnapshot now = status.snapshot();
-        // a node that came back with a new id shares its address with its old entry for a while
+        // keep one node per address, preferring one that answers: a node that came back with a new id is listed twice
+        // for a while
         Map<String, ClusterNode> nodes = new LinkedHashMap<>();
         now.topology()
                 .nodes()

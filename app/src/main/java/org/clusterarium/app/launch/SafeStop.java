@@ -41,8 +41,8 @@ public final class SafeStop implements AutoCloseable {
         try {
             if (!stopped.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 java.io.Console terminal = System.console();
-                boolean isInLine = terminal != null && terminal.isTerminal();
-                System.err.println((isInLine ? System.lineSeparator() : "") + "clusterarium: " + timeoutMessage);
+                boolean needsLineBreak = terminal != null && terminal.isTerminal();
+                System.err.println((needsLineBreak ? System.lineSeparator() : "") + "clusterarium: " + timeoutMessage);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -9,6 +9,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -53,7 +54,7 @@ public record LogFiles(List<LogFile> files, List<String> complaints) {
                 inside.filter(Files::isRegularFile).sorted().forEach(all::add);
             } catch (NoSuchFileException e) {
                 complaints.add(path + " does not exist.");
-            } catch (IOException e) {
+            } catch (IOException | UncheckedIOException e) {
                 complaints.add(path + " cannot be read: " + e.getMessage());
             }
         }

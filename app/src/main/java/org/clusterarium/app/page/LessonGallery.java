@@ -94,6 +94,7 @@ public record LessonGallery(List<LessonPage> lessons) {
         List<Locale> languages = List.of(Locale.ENGLISH, Locale.SIMPLIFIED_CHINESE);
         Set<String> taken = languages.stream().map(LessonGallery::file).collect(Collectors.toCollection(HashSet::new));
         for (LessonPage lesson : lessons) {
+            // throws if the lab is not possible
             lesson.scenario();
             if (!taken.add(lesson.file().toLowerCase(Locale.ROOT))) {
                 throw new IllegalArgumentException(

@@ -39,10 +39,10 @@ public record IncidentScenario(
 
     /** Whether anything happened that a simulation can repeat. */
     static boolean hasFailure(Incident incident) {
-        return incident.facts().stream().anyMatch(fact -> failed(fact).isPresent());
+        return incident.facts().stream().anyMatch(fact -> failedNode(fact).isPresent());
     }
 
-    private static Optional<NodeId> failed(IncidentFact fact) {
+    private static Optional<NodeId> failedNode(IncidentFact fact) {
         return switch (fact) {
             case IncidentFact.MasterFailed failed -> Optional.of(failed.master());
             case IncidentFact.ReplicaFailed failed -> Optional.of(failed.replica());
@@ -55,12 +55,12 @@ public record IncidentScenario(
     ReportFacts.Replay replay() {
         try {
             Scenario scenario = scenario();
-            boolean isKnown = !before.topology().has(Capability.SLOTS)
+            boolean isTimeoutKnown = !before.topology().has(Capability.SLOTS)
                     || settings.values().stream().anyMatch(one -> one.containsKey(Twin.NODE_TIMEOUT));
             return new ReportFacts.Replay.Simulated(
                     incident,
                     new String(WebPage.of(scenario, WebPage.Kind.WASM), StandardCharsets.UTF_8),
-                    isKnown
+                    isTimeoutKnown
                             ? OptionalLong.empty()
                             : OptionalLong.of(scenario.stage().timeoutMillis()));
         } catch (IOException | RuntimeException e) {
@@ -73,33 +73,35 @@ public record IncidentScenario(
         if (before.topology().nodes().isEmpty()) {
             throw new IllegalArgumentException("The state before the incident was not recorded.");
         }
-        // a browser is slow, and more writes show nothing more
-        Scenario calm = TwinMaker.of(before, settings, LongStream.empty()).withWrites(Scenario.DEFAULT_WRITES);
-        VirtualRun run = VirtualRun.of(calm);
+        // use the default write rate: a browser is slow, and more writes show nothing more
+        Scenario withoutFaults =
+                TwinMaker.of(before, settings, LongStream.empty()).withWrites(Scenario.DEFAULT_WRITES);
+        VirtualRun run = VirtualRun.of(withoutFaults);
         run.form();
-        long longestPause = calm.stage().timeoutMillis() * 1_000 + AFTER_TIMEOUT_MICROS;
-        long at = run.elapsedMicros() + BEFORE_FIRST_MICROS;
-        OptionalLong last = OptionalLong.empty();
+        long longestPause = withoutFaults.stage().timeoutMillis() * 1_000 + AFTER_TIMEOUT_MICROS;
+        long atMicros = run.elapsedMicros() + BEFORE_FIRST_MICROS;
+        OptionalLong previousFactMicros = OptionalLong.empty();
         Set<NodeId> dead = new HashSet<>();
         List<Scenario.Moment> moments = new ArrayList<>();
         for (IncidentFact fact : incident.facts()) {
+            // boot only a dead node, and kill only a running one; the filters also update the set of dead nodes
             Optional<Fault> fault = fact instanceof IncidentFact.Returned back
-                    ? twin(back.node(), run).filter(dead::remove).map(Fault.BootNode::new)
-                    : failed(fact)
-                            .flatMap(node -> twin(node, run))
+                    ? simulatedId(back.node(), run).filter(dead::remove).map(Fault.BootNode::new)
+                    : failedNode(fact)
+                            .flatMap(node -> simulatedId(node, run))
                             .filter(dead::add)
                             .map(Fault.KillNode::new);
             if (fault.isPresent()) {
-                at += Math.min(longestPause, fact.timeMicros() - last.orElse(fact.timeMicros()));
-                last = OptionalLong.of(fact.timeMicros());
-                moments.add(new Scenario.Moment(at, new Happening.Injected(fault.get())));
+                atMicros += Math.min(longestPause, fact.timeMicros() - previousFactMicros.orElse(fact.timeMicros()));
+                previousFactMicros = OptionalLong.of(fact.timeMicros());
+                moments.add(new Scenario.Moment(atMicros, new Happening.Injected(fault.get())));
             }
         }
-        return calm.with(moments);
+        return withoutFaults.with(moments);
     }
 
     /** The id of a real node in the simulation. Only simulated clusters keep the real ids; other servers are matched by address. */
-    private Optional<NodeId> twin(NodeId real, VirtualRun run) {
+    private Optional<NodeId> simulatedId(NodeId real, VirtualRun run) {
         return before.topology()
                 .node(real)
                 .flatMap(node -> before.topology().has(Capability.SLOTS)

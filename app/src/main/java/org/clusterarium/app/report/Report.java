@@ -44,7 +44,7 @@ import org.clusterarium.views.report.ReportFormat;
 public final class Report {
     private static final long TIMEOUT_SECONDS = 15;
     private static final List<Metric> FURTHER_CHARTS = List.of(Metric.MEMORY, Metric.CLIENTS, Metric.ERRORS);
-    /** Numbers and single words. Any other value of an option may name a host that this program does not know. */
+    /** Option values that need no masking: numbers and single words. Any other value may name a host that this program does not know. */
     private static final Pattern HARMLESS = Pattern.compile("[0-9 ]*|[A-Za-z$]*|(allkeys|volatile)-[a-z]+");
 
     /**
@@ -75,7 +75,7 @@ public final class Report {
         History history = about.history();
         Period period = about.period();
         Optional<Inspection> servers = about.live().flatMap(Deployment::inspection);
-        Optional<ClusterSurvey> survey = servers.flatMap(work -> answer(work.survey(Set.of())));
+        Optional<ClusterSurvey> survey = servers.flatMap(work -> awaitOrEmpty(work.survey(Set.of())));
         DeploymentSnapshot state = about.live().isPresent()
                 ? about.live().get().timeline().snapshotAt(nowMicros)
                 : history.snapshotAt(about.name(), nowMicros).orElse(DeploymentSnapshot.EMPTY);
@@ -97,7 +97,7 @@ public final class Report {
                 state,
                 health(about, state, survey),
                 survey.isPresent(),
-                servers.flatMap(work -> answer(work.investigate(Investigator::configuration)))
+                servers.flatMap(work -> awaitOrEmpty(work.investigate(Investigator::configuration)))
                         .flatMap(Report::differences));
         Optional<Incident> incident = review.chosenOrWorst(about.incident()).filter(IncidentScenario::hasFailure);
         Optional<DeploymentSnapshot> before = incident.isEmpty()
@@ -110,7 +110,7 @@ public final class Report {
                 incident.map(one -> new IncidentScenario(one, before.orElse(DeploymentSnapshot.EMPTY), settings))));
     }
 
-    private static <T> Optional<T> answer(CompletionStage<T> question) {
+    private static <T> Optional<T> awaitOrEmpty(CompletionStage<T> question) {
         return question.thenApply(Optional::of)
                 .exceptionally(silence -> Optional.empty())
                 .toCompletableFuture()

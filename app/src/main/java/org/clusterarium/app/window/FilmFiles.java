@@ -81,11 +81,11 @@ final class FilmFiles extends WindowFiles {
         moment.timeline().ifPresent(timeline -> {
             Span span = Span.of(timeline, moment.timeMicros().get());
             save(FileKind.FILM, "failover", file -> {
-                // the deployment goes on, and the film must not change with it
+                // draw from a recording, because the live deployment keeps changing
                 Deployment recording =
                         new RecordedDeployment(Recording.of("", timeline, timeline.startMicros(), span.endMicros()));
                 Frames frames = new Frames(span, painter.of(recording));
-                // an existing file stays until the new one is complete
+                // write a draft first, so that an existing file stays until the new one is complete
                 try (TempFolder folder = TempFolder.create()) {
                     Path draft = folder.path().resolve("film.gif");
                     Gif.write(frames, span.frames(), FRAME_CENTIS, LAST_CENTIS, draft);

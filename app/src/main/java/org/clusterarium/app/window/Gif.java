@@ -104,15 +104,15 @@ public final class Gif {
 
     /** Turns each frame of a film into what has changed since the frame before, in the colours of a palette. */
     static final class GifChanges {
-        private static final int REMEMBERED_BITS = 16;
-        private static final int SCATTER = 0x9E3779B1;
+        private static final int CACHE_BITS = 16;
+        private static final int HASH_MULTIPLIER = 0x9E3779B1;
 
         private final IndexColorModel palette;
         /** Caches the nearest palette index of each colour, because the search is slow. 0 marks an empty entry; no opaque pixel is 0. */
-        private final int[] colours = new int[1 << REMEMBERED_BITS];
+        private final int[] cachedColours = new int[1 << CACHE_BITS];
 
-        private final byte[] indexes = new byte[colours.length];
-        private int[] shown = new int[0];
+        private final byte[] cachedIndexes = new byte[cachedColours.length];
+        private int[] previousPixels = new int[0];
 
         /**
          * The changed rectangle of a frame.
@@ -129,7 +129,7 @@ public final class Gif {
         Change next(BufferedImage frame) {
             int width = frame.getWidth();
             int[] now = FramePng.pixels(frame);
-            boolean isFirst = shown.length == 0;
+            boolean isFirst = previousPixels.length == 0;
             Rectangle place = isFirst ? new Rectangle(width, frame.getHeight()) : changed(now, width);
             BufferedImage part = new BufferedImage(place.width, place.height, BufferedImage.TYPE_BYTE_INDEXED, palette);
             byte[] out = ((DataBufferByte) part.getRaster().getDataBuffer()).getData();
@@ -137,33 +137,33 @@ public final class Gif {
             for (int y = 0; y < place.height; y++) {
                 int row = (place.y + y) * width + place.x;
                 for (int x = 0; x < place.width; x++) {
-                    if (isFirst || now[row + x] != shown[row + x]) {
+                    if (isFirst || now[row + x] != previousPixels[row + x]) {
                         out[y * place.width + x] = index(now[row + x]);
                     }
                 }
             }
-            shown = now;
+            previousPixels = now;
             return new Change(place, part);
         }
 
         private byte index(int pixel) {
             int colour = pixel | 0xFF000000;
-            int at = colour * SCATTER >>> Integer.SIZE - REMEMBERED_BITS;
-            if (colours[at] != colour) {
-                colours[at] = colour;
-                indexes[at] = ((byte[]) palette.getDataElements(colour, null))[0];
+            int at = (colour * HASH_MULTIPLIER) >>> (Integer.SIZE - CACHE_BITS);
+            if (cachedColours[at] != colour) {
+                cachedColours[at] = colour;
+                cachedIndexes[at] = ((byte[]) palette.getDataElements(colour, null))[0];
             }
-            return indexes[at];
+            return cachedIndexes[at];
         }
 
         /** The smallest rectangle that holds every difference; one pixel if there is none. */
         private Rectangle changed(int[] now, int width) {
             Rectangle changed = new Rectangle(-1, -1);
             for (int row = 0; row < now.length; row += width) {
-                int first = Arrays.mismatch(shown, row, row + width, now, row, row + width);
+                int first = Arrays.mismatch(previousPixels, row, row + width, now, row, row + width);
                 if (first >= 0) {
                     int last = width - 1;
-                    while (shown[row + last] == now[row + last]) {
+                    while (previousPixels[row + last] == now[row + last]) {
                         last--;
                     }
                     changed = changed.union(new Rectangle(first, row / width, last - first + 1, 1));

@@ -32,7 +32,7 @@ final class GifPalette {
     }
 
     IndexColorModel model() {
-        List<Integer> byUse = byUse();
+        List<Integer> byUse = coloursByFrequency();
         List<Integer> taken = new ArrayList<>(byUse.subList(0, Math.min(SURFACES, byUse.size())));
         for (int distance = FIRST_DISTANCE; taken.size() < SIZE && distance > 0; distance /= 2) {
             for (int colour : byUse) {
@@ -49,12 +49,12 @@ final class GifPalette {
         return new IndexColorModel(8, colours.length, colours, 0, false, TRANSPARENT, DataBuffer.TYPE_BYTE);
     }
 
-    private List<Integer> byUse() {
+    private List<Integer> coloursByFrequency() {
         Map<Integer, Use> uses = new TreeMap<>();
         for (BufferedImage frame : frames) {
             int[] pixels = FramePng.pixels(frame);
             int start = 0;
-            // most pixels are like their neighbours
+            // count runs of equal pixels at once, because most pixels are like their neighbours
             for (int end = 1; end <= pixels.length; end++) {
                 int pixel = pixels[start];
                 if (end == pixels.length || pixels[end] != pixel) {

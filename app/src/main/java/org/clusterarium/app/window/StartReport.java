@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.engine.storage.Json;
 
 /**
- * Measures one start of the window and writes what it found to a file: how the installer's figures are taken, and how its AOT cache is
- * trained. Times count from the start of the process, so that the launcher and the start of the virtual machine are in them.
+ * Measures one start of the window, and writes the result to a file. The installer's build uses it for its figures, and to train its AOT cache.
+ * Times count from the start of the process, so they include the launcher and the start of the JVM.
  */
 final class StartReport {
     /** System property that names the report file. If it is set, the window closes automatically after the measurement. */

@@ -69,10 +69,10 @@ final class WindowHost {
         WindowSettings fitting = settings.fitting(screen.getWidth(), screen.getHeight());
         stage.setScene(new Scene(view, fitting.width(), fitting.height()));
         stage.setMaximized(settings.isMaximized());
-        // the size of a full screen is not the size to remember
-        Runnable fills = () -> view.viewModel().maximized().set(stage.isMaximized() || stage.isFullScreen());
-        stage.maximizedProperty().subscribe(any -> fills.run());
-        stage.fullScreenProperty().subscribe(fills);
+        // count full screen as maximized, so that its size is not remembered as the size of the window
+        Runnable saveMaximized = () -> view.viewModel().maximized().set(stage.isMaximized() || stage.isFullScreen());
+        stage.maximizedProperty().subscribe(any -> saveMaximized.run());
+        stage.fullScreenProperty().subscribe(saveMaximized);
         // Esc clears the selection and closes dialogs, so it must not end the full screen too
         stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
         view.viewModel().presenting().subscribe((before, isPresenting) -> stage.setFullScreen(isPresenting));
@@ -84,7 +84,7 @@ final class WindowHost {
 
     /**
      * Sets the application name, which taskbars would otherwise show as "java". JavaFX takes it from an Application subclass, which this program
-     * lacks.\n{@code jvm.options} permits the reflective access.
+     * lacks. {@code jvm.options} permits the reflective access.
      */
     private static void nameForTheDesktop() {
         try {
@@ -159,8 +159,8 @@ final class WindowHost {
     }
 
     /**
-     * Runs the task once a frame has been drawn. It waits for the second layout pulse, which comes only after the first frame;\nthat frame is on the display a few
-     * hundredths of a second later.
+     * Runs the task once a frame has been drawn. It waits for the second layout pulse, which comes only after the first frame.
+     * That frame is on the display a few hundredths of a second later.
      */
     private void onFirstPaint(Runnable painted) {
         Scene scene = stage.getScene();

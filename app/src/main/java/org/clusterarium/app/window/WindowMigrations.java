@@ -88,12 +88,12 @@ final class WindowMigrations implements Migrations, AutoCloseable {
     private final class SideConnection {
         private final ConnectionSettings settings;
         private final CompletableFuture<Secrets> secrets;
-        private final CompletableFuture<MigrationSide> held;
+        private final CompletableFuture<MigrationSide> connectedSide;
 
         SideConnection(End end) {
             settings = end.connection();
             secrets = connections.secretsInUse(settings).toCompletableFuture();
-            held = secrets.thenApplyAsync(
+            connectedSide = secrets.thenApplyAsync(
                     known -> {
                         try {
                             return MigrationSide.connect(
@@ -107,7 +107,8 @@ final class WindowMigrations implements Migrations, AutoCloseable {
 
         /** Waits for the connection, and returns the side. */
         Side side() {
-            return held.thenApply(MigrationSide::side)
+            return connectedSide
+                    .thenApply(MigrationSide::side)
                     .exceptionally(failure -> {
                         throw explained(failure);
                     })
@@ -164,13 +165,14 @@ final class WindowMigrations implements Migrations, AutoCloseable {
             }
         }
 
-        private synchronized <T> CompletableFuture<T> later(Supplier<T> task) {
+        /** Queues a task. After {@link #close}, the task does not run and its future never completes. */
+        private synchronized <T> CompletableFuture<T> enqueue(Supplier<T> task) {
             return work.isShutdown() ? new CompletableFuture<>() : CompletableFuture.supplyAsync(task, work);
         }
 
         @Override
         public CompletionStage<Outlook> inspect() {
-            return later(() -> {
+            return enqueue(() -> {
                 MigrationService service = service();
                 return new Outlook(service.preview(), service.earlier());
             });
@@ -179,9 +181,9 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         @Override
         public CompletionStage<Migration> start(Set<Notice.Kind> accepted, long keysPerSecond) {
             wasStarted = true;
-            return later(() -> {
+            return enqueue(() -> {
                 requireOperating();
-                stop();
+                stopAndWait();
                 MigrationService service = service();
                 Migration migration = service.start(service.preview(), accepted, keysPerSecond, this::requireOperating);
                 running = Optional.of(migration);
@@ -195,15 +197,15 @@ final class WindowMigrations implements Migrations, AutoCloseable {
         @Override
         public CompletionStage<List<Notice>> finish(boolean reopens) {
             wasStarted = true;
-            return later(() -> {
+            return enqueue(() -> {
                 requireOperating();
-                stop();
+                stopAndWait();
                 return service().finish(reopens);
             });
         }
 
         /** Stops the running migration and waits for it. A failure is not thrown, because the migration's status shows it. */
-        private void stop() {
+        private void stopAndWait() {
             running.ifPresent(migration -> {
                 migration.stop();
                 migration
@@ -221,9 +223,9 @@ final class WindowMigrations implements Migrations, AutoCloseable {
             }
             running.ifPresent(Migration::stop);
             work.execute(() -> {
-                stop();
-                source.held.thenAccept(MigrationSide::close);
-                target.held.thenAccept(MigrationSide::close);
+                stopAndWait();
+                source.connectedSide.thenAccept(MigrationSide::close);
+                target.connectedSide.thenAccept(MigrationSide::close);
                 open.remove(this);
                 closed.complete(null);
             });

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The multi-part AOF on disk: {@code appendonlydir/appendonly.aof.1.base.rdb}, {@code .1.incr.aof}, {@code .manifest} (aof.c of 7.0). A base is complete before the
  * manifest lists it, and old files are deleted only after the manifest has replaced them. So the manifest always lists a complete AOF.
+ * The base is a snapshot of the dataset; an increment is a file with the commands that came after it.
  */
 final class AofFiles implements Closeable {
     private final NodeConfig config;
@@ -30,7 +31,7 @@ final class AofFiles implements Closeable {
     private AofManifest manifest = AofManifest.EMPTY;
     private @Nullable FileChannel increment;
     /** The increment mode that {@link #begin} received for the running rewrite. */
-    private AofIncrement rewriting = AofIncrement.NONE;
+    private AofIncrement rewriteMode = AofIncrement.NONE;
 
     private boolean unsynced;
     private long lastSyncMicros;
@@ -116,7 +117,7 @@ final class AofFiles implements Closeable {
             closeIncrement();
             increment = Durable.create(temporaryIncrement());
         }
-        rewriting = wanted;
+        rewriteMode = wanted;
         return temporaryBase();
     }
 
@@ -151,14 +152,14 @@ final class AofFiles implements Closeable {
         long number = manifest.highest('b') + 1;
         String file = name() + "." + number + ".base." + (asRdb ? "rdb" : "aof");
         Durable.rename(base, folder().resolve(file), true);
-        AofManifest.Entry kept = rewriting == AofIncrement.CONTINUED ? manifest.lastIncrement() : null;
-        if (rewriting == AofIncrement.AFTERWARDS) {
+        AofManifest.Entry kept = rewriteMode == AofIncrement.CONTINUED ? manifest.lastIncrement() : null;
+        if (rewriteMode == AofIncrement.AFTERWARDS) {
             kept = publishTemporaryIncrement();
-        } else if (rewriting == AofIncrement.NONE) {
+        } else if (rewriteMode == AofIncrement.NONE) {
             closeIncrement();
         }
         save(manifest.rewritten(new AofManifest.Entry(file, number, 'b'), kept));
-        rewriting = AofIncrement.NONE;
+        rewriteMode = AofIncrement.NONE;
         deleteHistory();
     }
 
@@ -185,7 +186,7 @@ final class AofFiles implements Closeable {
 
     /** Cancels the rewrite; the AOF stays as the manifest lists it. */
     void abandon() {
-        if (rewriting == AofIncrement.AFTERWARDS) {
+        if (rewriteMode == AofIncrement.AFTERWARDS) {
             unwritten.reset();
             try {
                 closeIncrement();
@@ -194,7 +195,7 @@ final class AofFiles implements Closeable {
                 backgroundFailure = e;
             }
         }
-        rewriting = AofIncrement.NONE;
+        rewriteMode = AofIncrement.NONE;
     }
 
     private void closeIncrement() throws IOException {

@@ -25,13 +25,13 @@ final class BaseLibrary {
     static void addTo(Table globals, Table environment) {
         globals.with("_G", globals)
                 .with("_VERSION", Values.string("Lua 5.1"))
-                .with("assert", BaseLibrary::require)
+                .with("assert", BaseLibrary::assertTrue)
                 .with("collectgarbage", BaseLibrary::collectGarbage)
                 .with("error", BaseLibrary::error)
                 .with("gcinfo", args -> LuaValue.valueOf((int) (args.lua.meter.measure() / 1024)))
                 .with("getmetatable", BaseLibrary::getMetatable)
                 .with("ipairs", args -> LuaValue.varargsOf(NEXT_ITEM, args.table(1), LuaValue.ZERO))
-                .with("load", args -> load(args, read(args), args.text(2, "=(load)"), environment))
+                .with("load", args -> load(args, readChunk(args), args.text(2, "=(load)"), environment))
                 .with("loadstring", args -> load(args, args.string(1), args.text(2, args.text(1)), environment))
                 .with("next", NEXT)
                 .with("pairs", args -> LuaValue.varargsOf(NEXT, args.table(1), Values.NIL))
@@ -64,7 +64,7 @@ final class BaseLibrary {
         return lua.string(value.typename() + ": " + address);
     }
 
-    private static Varargs require(Args args) {
+    private static Varargs assertTrue(Args args) {
         if (!args.any(1).toboolean()) {
             throw args.error(args.text(2, "assertion failed!"));
         }
@@ -177,7 +177,7 @@ final class BaseLibrary {
         return table;
     }
 
-    private static LuaString read(Args args) {
+    private static LuaString readChunk(Args args) {
         Text code = new Text(args.lua);
         while (args.lua.call(args.function(1)).arg1() instanceof LuaString piece && piece.m_length > 0) {
             code.add(piece);

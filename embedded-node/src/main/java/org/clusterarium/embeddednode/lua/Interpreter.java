@@ -38,7 +38,7 @@ final class Interpreter {
     @Nullable
     Coroutine coroutine;
 
-    private int numbered;
+    private int lastNumber;
 
     Interpreter(long maxBytes) {
         meter = new Meter(maxBytes, this);
@@ -46,7 +46,7 @@ final class Interpreter {
 
     /** A new identity number, used in place of a value's address. */
     int nextNumber() {
-        return ++numbered;
+        return ++lastNumber;
     }
 
     Table table() {
@@ -169,7 +169,7 @@ final class Interpreter {
         }
     }
 
-    private void callFrom(Frame caller, int register, LuaValue[] given, boolean replaces) {
+    private void callFrom(Frame caller, int register, LuaValue[] given, boolean isTailCall) {
         LuaValue function = caller.registers[register];
         LuaValue[] args = given;
         if (function.type() != LuaValue.TFUNCTION) {
@@ -178,7 +178,7 @@ final class Interpreter {
         }
         if (function instanceof Builtin builtin) {
             caller.receive(invoke(builtin, args, true));
-        } else if (replaces) {
+        } else if (isTailCall) {
             caller.close(0);
             enter((Closure) function, args, caller.caller, caller.returnsToJava);
         } else {
@@ -186,7 +186,7 @@ final class Interpreter {
         }
     }
 
-    /** Runs instructions until a call or return instruction, and returns that instruction. */
+    /** Runs instructions until a call or return instruction, and returns that instruction. A, B and C are the operands, as in lopcodes.h. */
     private int runToCall(Frame f) {
         LuaValue[] r = f.registers;
         Closure.Cell[] cells = f.closure.cells;
@@ -217,7 +217,7 @@ final class Interpreter {
                 case Lua.OP_LT -> skipUnless(f, operators.less(f.operand(b), f.operand(c), false), a);
                 case Lua.OP_LE -> skipUnless(f, operators.less(f.operand(b), f.operand(c), true), a);
                 case Lua.OP_TEST -> skipUnless(f, r[a].toboolean(), c);
-                case Lua.OP_FORLOOP -> count(f, a, Lua.GETARG_sBx(i));
+                case Lua.OP_FORLOOP -> stepForLoop(f, a, Lua.GETARG_sBx(i));
                 case Lua.OP_CALL, Lua.OP_TAILCALL, Lua.OP_RETURN -> {
                     return i;
                 }
@@ -253,13 +253,15 @@ final class Interpreter {
                 r[a] = r[a + 1];
                 f.pc += r[a].isnil() ? 0 : Lua.GETARG_sBx(i);
             }
-            case Lua.OP_SETLIST -> fill((Table) r[a], c == 0 ? f.code[f.pc++] : c, f.values(a + 1, b == 0 ? -1 : b));
+            case Lua.OP_SETLIST ->
+                setListItems((Table) r[a], c == 0 ? f.code[f.pc++] : c, f.values(a + 1, b == 0 ? -1 : b));
             case Lua.OP_CLOSURE -> r[a] = closure(f, f.closure.code.p[Lua.GETARG_Bx(i)]);
             case Lua.OP_VARARG -> f.store(a, b - 1, LuaValue.varargsOf(f.varargs));
             default -> throw error("function or expression too complex");
         }
     }
 
+    /** Skips the next instruction unless the result of a test equals {@code wanted}, where 0 means false. */
     private static void skipUnless(Frame f, boolean found, int wanted) {
         if (found != (wanted != 0)) {
             f.pc++;
@@ -290,7 +292,7 @@ final class Interpreter {
         return number.todouble();
     }
 
-    private static void count(Frame f, int a, int distance) {
+    private static void stepForLoop(Frame f, int a, int distance) {
         LuaValue[] r = f.registers;
         double step = r[a + 2].todouble();
         double next = r[a].todouble() + step;
@@ -302,7 +304,7 @@ final class Interpreter {
     }
 
     /** Stores one block of the items of a constructor; blocks count from 1. */
-    private void fill(Table table, int block, LuaValue[] items) {
+    private void setListItems(Table table, int block, LuaValue[] items) {
         int before = (block - 1) * Lua.LFIELDS_PER_FLUSH;
         meter.grow((long) Table.ENTRY_BYTES * items.length);
         for (int i = 0; i < items.length; i++) {

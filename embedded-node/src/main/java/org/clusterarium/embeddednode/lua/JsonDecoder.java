@@ -35,7 +35,9 @@ final class JsonDecoder {
         T_ERROR
     }
 
-    private static final String SIGNS = "{}[]:,";
+    /** The one-character tokens, in the order of the first constants of {@link Token}. */
+    private static final String PUNCTUATION = "{}[]:,";
+
     private static final List<Token> TOKENS = List.of(Token.values());
 
     private final Args args;
@@ -44,7 +46,9 @@ final class JsonDecoder {
     private final boolean acceptsInvalidNumbers;
     private int at;
     private int tokenAt;
+    /** The value of the last string, number, boolean or null token. */
     private LuaValue scalar = Values.NIL;
+    /** What is wrong with the last {@code T_ERROR} token. */
     private String problem = "";
 
     JsonDecoder(Args args, int maxDepth, boolean acceptsInvalidNumbers) {
@@ -79,6 +83,7 @@ final class JsonDecoder {
         }
         Table table = args.lua.table();
         Token token = next();
+        // only the first token may close the table here: after a comma an element must follow
         for (int index = 1; index > 1 || token != end; index++) {
             LuaValue key = LuaValue.valueOf(index);
             if (end == Token.T_OBJ_END) {
@@ -120,20 +125,22 @@ final class JsonDecoder {
         }
         tokenAt = at;
         char first = letter(at);
-        if (SIGNS.indexOf(first) >= 0) {
+        if (PUNCTUATION.indexOf(first) >= 0) {
             at++;
-            return TOKENS.get(SIGNS.indexOf(first));
+            return TOKENS.get(PUNCTUATION.indexOf(first));
         } else if (first == 0) {
             return Token.T_END;
         } else if (first == '"') {
             return string();
-        } else if (word("true", LuaValue.TRUE) || word("false", LuaValue.FALSE)) {
+        } else if (consumeLiteral("true", LuaValue.TRUE) || consumeLiteral("false", LuaValue.FALSE)) {
             return Token.T_BOOLEAN;
         }
-        return word("null", JsonLibrary.NULL) ? Token.T_NULL : number(first == '-' || Character.isDigit(first));
+        return consumeLiteral("null", JsonLibrary.NULL)
+                ? Token.T_NULL
+                : number(first == '-' || Character.isDigit(first));
     }
 
-    private boolean word(String word, LuaValue value) {
+    private boolean consumeLiteral(String word, LuaValue value) {
         boolean found = json.startsWith(word, at);
         if (found) {
             at += word.length();

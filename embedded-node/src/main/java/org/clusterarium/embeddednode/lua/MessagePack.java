@@ -46,7 +46,7 @@ final class MessagePack {
             if (length >= 32 && length <= 0xff) {
                 out.add(0xd9).add(length);
             } else {
-                head(out, length, 32, 0xa0, 0xda);
+                writeHeader(out, length, 32, 0xa0, 0xda);
             }
             out.add(string);
         } else if (value instanceof LuaNumber) {
@@ -59,7 +59,7 @@ final class MessagePack {
     }
 
     /** Writes a type and size header. A size below {@code small} goes into the type byte; the 32-bit type is {@code type16 + 1}. */
-    private static void head(Text out, int size, int small, int smallType, int type16) {
+    private static void writeHeader(Text out, int size, int small, int smallType, int type16) {
         if (size < small) {
             out.add(smallType | size);
         } else {
@@ -79,20 +79,20 @@ final class MessagePack {
             out.add((int) whole);
         } else {
             int bits = 64 - Long.numberOfLeadingZeros(whole < 0 ? ~whole : whole) + (whole < 0 ? 1 : 0);
-            int order = bits <= 8 ? 0 : bits <= 16 ? 1 : bits <= 32 ? 2 : 3;
-            out.add((whole < 0 ? 0xd0 : 0xcc) + order).addNumber(whole, 1 << order, true);
+            int log2Bytes = bits <= 8 ? 0 : bits <= 16 ? 1 : bits <= 32 ? 2 : 3;
+            out.add((whole < 0 ? 0xd0 : 0xcc) + log2Bytes).addNumber(whole, 1 << log2Bytes, true);
         }
     }
 
     private static void writeTable(Text out, Table table, int depth) {
         TableShape shape = TableShape.of(table);
         if (shape.highest() == shape.entries()) {
-            head(out, shape.entries(), 16, 0x90, 0xdc);
+            writeHeader(out, shape.entries(), 16, 0x90, 0xdc);
             for (int i = 1; i <= shape.entries(); i++) {
                 write(out, table.rawget(i), depth);
             }
         } else {
-            head(out, shape.entries(), 16, 0x80, 0xde);
+            writeHeader(out, shape.entries(), 16, 0x80, 0xde);
             table.forEach((key, value) -> {
                 write(out, key, depth);
                 write(out, value, depth);
@@ -132,12 +132,15 @@ final class MessagePack {
             throw args.error("stack overflow (in function mp_decode_to_lua_type)");
         }
         int type = (int) number(1);
-        if (type < 0x80 || type >= 0xe0) {
+        boolean isFixInt = type < 0x80 || type >= 0xe0;
+        if (isFixInt) {
             return LuaValue.valueOf((byte) type);
         } else if (type < 0xc0) {
+            // fixmap (0x80), fixarray (0x90) and fixstr (0xa0) have their size in the type byte
             return type >= 0xa0 ? string(type & 31) : table(type & 15, type < 0x90, depth);
         }
         int size = 1 << (type & 3);
+        // in this order: nil, boolean, float 32, float 64, uint and int, str, array and map
         return switch (type) {
             case 0xc0 -> Values.NIL;
             case 0xc2, 0xc3 -> LuaValue.valueOf(type == 0xc3);

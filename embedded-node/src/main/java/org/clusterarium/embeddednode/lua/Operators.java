@@ -110,7 +110,7 @@ final class Operators {
         if (x != null && y != null) {
             return LuaValue.valueOf(calculate(operation, x.todouble(), y.todouble()));
         }
-        LuaValue handler = either(left, right, event(operation));
+        LuaValue handler = eitherMetamethod(left, right, event(operation));
         if (handler.isnil()) {
             throw wrongType("perform arithmetic on", x == null ? left : right, x == null ? leftPlace : rightPlace);
         }
@@ -141,13 +141,13 @@ final class Operators {
         };
     }
 
-    private LuaValue either(LuaValue left, LuaValue right, LuaString event) {
+    private LuaValue eitherMetamethod(LuaValue left, LuaValue right, LuaString event) {
         LuaValue handler = metamethod(left, event);
         return handler.isnil() ? metamethod(right, event) : handler;
     }
 
     /** The metamethod that both have, otherwise nil. */
-    private LuaValue common(LuaValue left, LuaValue right, LuaString event) {
+    private LuaValue sharedMetamethod(LuaValue left, LuaValue right, LuaString event) {
         LuaValue handler = metamethod(left, event);
         return handler.raweq(metamethod(right, event)) ? handler : Values.NIL;
     }
@@ -170,7 +170,7 @@ final class Operators {
         if (left.raweq(right)) {
             return true;
         }
-        LuaValue handler = left instanceof Table ? common(left, right, LuaValue.EQ) : Values.NIL;
+        LuaValue handler = left instanceof Table ? sharedMetamethod(left, right, LuaValue.EQ) : Values.NIL;
         return !handler.isnil() && apply(handler, left, right).toboolean();
     }
 
@@ -187,7 +187,7 @@ final class Operators {
         if (left.type() != right.type()) {
             throw lua.error("attempt to compare " + left.typename() + " with " + right.typename());
         }
-        LuaValue handler = common(left, right, orEqual ? LuaValue.LE : LuaValue.LT);
+        LuaValue handler = sharedMetamethod(left, right, orEqual ? LuaValue.LE : LuaValue.LT);
         if (!handler.isnil()) {
             return apply(handler, left, right).toboolean();
         } else if (orEqual) {
@@ -220,7 +220,7 @@ final class Operators {
     }
 
     private LuaValue concatByHandler(LuaValue left, LuaValue right, int leftPlace) {
-        LuaValue handler = either(left, right, LuaValue.CONCAT);
+        LuaValue handler = eitherMetamethod(left, right, LuaValue.CONCAT);
         if (handler.isnil()) {
             throw wrongType("concatenate", isText(left) ? right : left, isText(left) ? leftPlace + 1 : leftPlace);
         }

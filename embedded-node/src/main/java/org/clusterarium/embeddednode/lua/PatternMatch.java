@@ -3,7 +3,10 @@ package org.clusterarium.embeddednode.lua;
 import org.luaj.vm2.LuaString;
 import org.luaj.vm2.LuaValue;
 
-/** Matches a pattern of Lua 5.1 against one string. Backtracking counts as steps, so SCRIPT KILL ends it. Indexes count from 0; -1 is for no match. */
+/**
+ * Matches a pattern of Lua 5.1 against one string (lstrlib.c). Backtracking counts as steps, so SCRIPT KILL ends it.
+ * {@code s} is an index in the subject and {@code p} one in the pattern, both from 0. The matching methods return where the match ends, or -1 for no match.
+ */
 final class PatternMatch {
     private static final int MAX_CAPTURES = 32;
     private static final int MAX_DEPTH = 200;
@@ -14,8 +17,10 @@ final class PatternMatch {
     private final LuaString subject;
     private final LuaString pattern;
     private final int[] starts = new int[MAX_CAPTURES];
+    /** The length of each capture; {@link #UNFINISHED} while it is open, {@link #POSITION} for the position capture {@code ()}. */
     private final int[] lengths = new int[MAX_CAPTURES];
-    private int count;
+
+    private int captureCount;
     private int depth;
 
     PatternMatch(Args args, LuaString subject, LuaString pattern) {
@@ -30,14 +35,14 @@ final class PatternMatch {
 
     /** Tries a match at {@code start}. Returns where it ends, or -1. */
     int at(int start, int patternStart) {
-        count = 0;
+        captureCount = 0;
         depth = 0;
         return match(start, patternStart);
     }
 
     LuaValue[] captures() {
-        LuaValue[] captures = new LuaValue[count];
-        for (int i = 0; i < count; i++) {
+        LuaValue[] captures = new LuaValue[captureCount];
+        for (int i = 0; i < captureCount; i++) {
             if (lengths[i] == UNFINISHED) {
                 throw args.error("unfinished capture");
             }
@@ -50,7 +55,7 @@ final class PatternMatch {
 
     /** The captures, or the whole match if the pattern has none. */
     LuaValue[] capturesOrAll(int start, int end) {
-        return count == 0 ? new LuaValue[] {args.lua.substring(subject, start, end)} : captures();
+        return captureCount == 0 ? new LuaValue[] {args.lua.substring(subject, start, end)} : captures();
     }
 
     /** The pattern byte at the index; 0 beyond the end. In Lua 5.1 a pattern ends at its first zero byte. */
@@ -74,9 +79,9 @@ final class PatternMatch {
             args.lua.meter.work(1);
             int next = letter(p + 1);
             if (letter(p) == '(') {
-                return next == ')' ? open(s, p + 2, POSITION) : open(s, p + 1, UNFINISHED);
+                return next == ')' ? startCapture(s, p + 2, POSITION) : startCapture(s, p + 1, UNFINISHED);
             } else if (letter(p) == ')') {
-                return close(s, p + 1);
+                return endCapture(s, p + 1);
             } else if (letter(p) == '$' && next == 0) {
                 return s == subject.m_length ? s : -1;
             } else if (letter(p) == '%' && next == 'b') {
@@ -91,27 +96,27 @@ final class PatternMatch {
             } else {
                 int end = classEnd(p);
                 if ("?*+-".indexOf(letter(end)) >= 0) {
-                    return repeated(s, p, end);
+                    return matchRepetition(s, p, end);
                 }
-                s = single(s, p, end) ? s + 1 : -1;
+                s = matchesOne(s, p, end) ? s + 1 : -1;
                 p = end;
             }
         }
         return s;
     }
 
-    private int repeated(int s, int p, int end) {
+    private int matchRepetition(int s, int p, int end) {
         if (letter(end) == '-') {
             int at = s;
             int found = match(at, end + 1);
-            while (found < 0 && single(at, p, end)) {
+            while (found < 0 && matchesOne(at, p, end)) {
                 found = match(++at, end + 1);
             }
             return found;
         }
         int maxTimes = letter(end) == '?' ? 1 : Integer.MAX_VALUE;
         int times = 0;
-        while (times < maxTimes && single(s + times, p, end)) {
+        while (times < maxTimes && matchesOne(s + times, p, end)) {
             times++;
         }
         int found = -1;
@@ -121,19 +126,19 @@ final class PatternMatch {
         return found;
     }
 
-    private int open(int s, int p, int kind) {
-        if (count == MAX_CAPTURES) {
+    private int startCapture(int s, int p, int kind) {
+        if (captureCount == MAX_CAPTURES) {
             throw args.error("too many captures");
         }
-        starts[count] = s;
-        lengths[count++] = kind;
+        starts[captureCount] = s;
+        lengths[captureCount++] = kind;
         int end = match(s, p);
-        count -= end < 0 ? 1 : 0;
+        captureCount -= end < 0 ? 1 : 0;
         return end;
     }
 
-    private int close(int s, int p) {
-        int capture = count - 1;
+    private int endCapture(int s, int p) {
+        int capture = captureCount - 1;
         while (capture >= 0 && lengths[capture] != UNFINISHED) {
             capture--;
         }
@@ -149,7 +154,7 @@ final class PatternMatch {
     }
 
     private int backReference(int s, int capture) {
-        if (capture < 0 || capture >= count || lengths[capture] == UNFINISHED) {
+        if (capture < 0 || capture >= captureCount || lengths[capture] == UNFINISHED) {
             throw args.error("invalid capture index");
         }
         int length = lengths[capture];
@@ -180,6 +185,7 @@ final class PatternMatch {
         return !inSet(before, p, last) && inSet(s < subject.m_length ? subject.luaByte(s) : 0, p, last) ? s : -1;
     }
 
+    /** The index after the character class at {@code p}: a single character, an escape such as {@code %d}, or a set in brackets. */
     private int classEnd(int p) {
         if (letter(p) == '%' && letter(p + 1) == 0) {
             throw args.error("malformed pattern (ends with '%')");
@@ -196,7 +202,7 @@ final class PatternMatch {
         return at + 1;
     }
 
-    private boolean single(int s, int p, int end) {
+    private boolean matchesOne(int s, int p, int end) {
         args.lua.meter.work(end - p);
         if (s >= subject.m_length) {
             return false;
@@ -229,6 +235,7 @@ final class PatternMatch {
         return found != negated;
     }
 
+    /** Whether the character is in a class such as {@code %d}. An upper-case name negates the class; any other name stands for itself. */
     private static boolean inClass(int c, int name) {
         boolean negated = name >= 'A' && name <= 'Z';
         boolean digit = c >= '0' && c <= '9';

@@ -13,10 +13,10 @@ import org.luaj.vm2.LuaValue;
  */
 record Results(Meter meter, ReplyWriter reply, int protocol) {
     private static final int MAX_DEPTH = 200;
-    private static final int HEAD_BYTES = 16;
+    private static final int BYTES_PER_VALUE = 16;
 
     void write(LuaValue value, int depth) {
-        meter.allocate(HEAD_BYTES);
+        meter.allocate(BYTES_PER_VALUE);
         if (depth > MAX_DEPTH) {
             reply.error("ERR reached lua stack limit");
         } else if (value instanceof LuaString string) {

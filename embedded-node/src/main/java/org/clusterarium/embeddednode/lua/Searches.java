@@ -46,6 +46,7 @@ final class Searches {
         return Values.NIL;
     }
 
+    /** {@code gmatch}: returns an iterator over the matches. */
     static Varargs matches(Args args) {
         LuaString subject = args.string(1);
         LuaString pattern = args.string(2);
@@ -68,6 +69,7 @@ final class Searches {
                 pattern);
     }
 
+    /** {@code gsub}. */
     static Varargs substitute(Args args) {
         LuaString subject = args.string(1);
         PatternMatch match = new PatternMatch(args, subject, args.string(2));
@@ -121,6 +123,7 @@ final class Searches {
         }
     }
 
+    /** Appends a replacement string, with the whole match for {@code %0} and the captures for {@code %1} to {@code %9}. */
     private static void expand(Args args, LuaString template, LuaValue[] captures, int start, int end, Text result) {
         args.lua.meter.work(template.m_length);
         int at = 0;

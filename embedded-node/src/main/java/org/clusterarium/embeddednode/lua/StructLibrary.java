@@ -57,7 +57,7 @@ final class StructLibrary {
             if (option == '<' || option == '>') {
                 bigEndian = option == '>';
             } else if (option == '!') {
-                alignment = number(8);
+                alignment = readCount(8);
                 if (Integer.bitCount(alignment) != 1) {
                     throw args.error("alignment " + alignment + " is not a power of 2");
                 }
@@ -75,8 +75,8 @@ final class StructLibrary {
             case 'h', 'H' -> 2;
             case 'f' -> 4;
             case 'l', 'L', 'T', 'd' -> 8;
-            case 'i', 'I' -> number(4);
-            case 'c' -> number(1);
+            case 'i', 'I' -> readCount(4);
+            case 'c' -> readCount(1);
             case 's' -> 0;
             default -> throw args.badArgument(1, "invalid format option '" + option + "'");
         };
@@ -86,7 +86,7 @@ final class StructLibrary {
         return bytes;
     }
 
-    private int number(int absent) {
+    private int readCount(int defaultCount) {
         int first = at;
         long number = 0;
         while (at < format.length() && Character.isDigit(format.charAt(at))) {
@@ -95,7 +95,7 @@ final class StructLibrary {
                 throw args.error("integral size overflow");
             }
         }
-        return at == first ? absent : (int) number;
+        return at == first ? defaultCount : (int) number;
     }
 
     private int padding(long length) {

@@ -110,10 +110,11 @@ final class Table extends Numbered {
 
     /** Moves a full array part that is mostly nil, such as a queue's, into the hash table instead of growing it. Returns whether it did. */
     private boolean migrateSparseArray() {
-        if (size < items.length
-                || size < 64
-                || !items[0].isnil()
-                || Arrays.stream(items).filter(item -> !item.isnil()).count() > size / 4) {
+        boolean isFullAndMostlyNil = size >= items.length
+                && size >= 64
+                && items[0].isnil()
+                && Arrays.stream(items).filter(item -> !item.isnil()).count() <= size / 4;
+        if (!isFullAndMostlyNil) {
             return false;
         }
         for (int i = 0; i < size; i++) {

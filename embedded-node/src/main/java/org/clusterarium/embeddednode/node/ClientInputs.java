@@ -52,10 +52,10 @@ final class ClientInputs {
         client.connectedMillis = server.nowMillis();
         client.lastCommandMillis = server.nowMillis();
         client.reply().shortestDoubles(server.config().get(Directives.ANSWER_AS).isNewerThanRedis7());
-        boolean open = server.access().isOpen();
+        boolean needsNoPassword = server.access().isOpen();
         if (server.clients().size() >= server.config().get(Directives.MAXCLIENTS)) {
             rejectConnection(client, "ERR max number of clients reached");
-        } else if (open
+        } else if (needsNoPassword
                 && server.config().get(Directives.PROTECTED_MODE)
                 && !Client.isLoopback(opened.remoteAddress())) {
             rejectConnection(client, PROTECTED);

@@ -29,18 +29,18 @@ final class Dispatcher implements CommandRunner {
     private final Gate gate;
     private final Transactions transactions;
     private final Execution execution;
-    private final Execution queued;
+    private final Execution inTransaction;
 
     /** Executes the commands of other clients in the middle of a slow script. */
     private final Execution duringSlowScript;
     /** When the previous command ended. It serves as the next one's start time, so each command needs only one clock reading. */
-    private long doneNanos;
+    private long lastCommandEndNanos;
 
     Dispatcher(Kernel kernel, CommandTable table, Transactions transactions) {
         this.kernel = kernel;
         this.table = table;
         this.execution = new Execution(kernel, false);
-        this.queued = new Execution(kernel, true);
+        this.inTransaction = new Execution(kernel, true);
         this.duringSlowScript = new Execution(kernel, false);
         this.transactions = transactions;
         this.gate = new Gate(kernel, this::find);
@@ -73,7 +73,7 @@ final class Dispatcher implements CommandRunner {
 
     /** Reads the clock at the start of a step, for timing its first command. */
     void begin() {
-        doneNanos = kernel.host().nanoTime();
+        lastCommandEndNanos = kernel.host().nanoTime();
     }
 
     /** The command or sub-command of that call, null when there is none. */
@@ -83,7 +83,7 @@ final class Dispatcher implements CommandRunner {
     }
 
     /** Looks up a client's command and records its name for CLIENT LIST, even if it is then refused. */
-    private @Nullable Command findNext(Client client, byte[][] args) {
+    private @Nullable Command findAndRecord(Client client, byte[][] args) {
         Command command = find(args);
         client.lastCommand =
                 command == null ? Client.NO_COMMAND : command.spec().name();
@@ -103,9 +103,9 @@ final class Dispatcher implements CommandRunner {
 
     @Override
     public boolean dispatch(Client client, byte[][] args) {
-        Command command = findNext(client, args);
+        Command command = findAndRecord(client, args);
         if (command == null) {
-            unknown(client, args);
+            rejectUnknown(client, args);
             return true;
         }
         kernel.memory.evict();
@@ -114,7 +114,7 @@ final class Dispatcher implements CommandRunner {
         if (refusal == null && gate.mustWait(client, effectiveCommand)) {
             return false;
         }
-        boolean asked = client.asking;
+        boolean wasAsking = client.asking;
         Transaction transaction = client.transaction;
         if (refusal != null) {
             command.countRejected();
@@ -129,12 +129,13 @@ final class Dispatcher implements CommandRunner {
         if (!kernel.blocked.isEmpty() && !kernel.scripts.isRunning()) {
             kernel.blocked.serve();
         }
+        // CLIENT CACHING and ASKING apply only to the next command, or to the next whole transaction
         if (client.tracking != null
                 && client.transaction == null
                 && !command.spec().name().startsWith("client|")) {
             client.tracking.exception = false;
         }
-        if (asked && client.transaction == null) {
+        if (wasAsking && client.transaction == null) {
             client.asking = "asking".equals(command.spec().name());
         }
         return true;
@@ -167,9 +168,9 @@ final class Dispatcher implements CommandRunner {
 
     /** Checks only that the command exists and has the right number of arguments. */
     private void executeUnchecked(Client client, byte[][] args) {
-        Command command = findNext(client, args);
+        Command command = findAndRecord(client, args);
         if (command == null) {
-            unknown(client, args);
+            rejectUnknown(client, args);
         } else if (!command.acceptsCount(args.length)) {
             reject(client, CommandError.arity(command.spec().name()).text());
         } else {
@@ -212,7 +213,7 @@ final class Dispatcher implements CommandRunner {
             client.reply().error(refusal);
             kernel.stats().error("NOPERM");
         } else if (command != null) {
-            call(queued, client, command, args);
+            call(inTransaction, client, command, args);
         }
     }
 
@@ -230,10 +231,10 @@ final class Dispatcher implements CommandRunner {
         if (command.isWrite && kernel.keyspace().hasSnapshot()) {
             kernel.keyspace().beforeChange(db, command.keys(args));
         }
-        long began = doneNanos;
+        long began = lastCommandEndNanos;
         call.run(client, command, args);
-        doneNanos = kernel.host().nanoTime();
-        long nanos = doneNanos - began + call.sleptNanos;
+        lastCommandEndNanos = kernel.host().nanoTime();
+        long nanos = lastCommandEndNanos - began + call.sleptNanos;
         String error = reply.errorCodeAt(mark);
         command.countCall(error != null, nanos);
         if (kernel.usage() != null && client.scriptCaller == null) {
@@ -323,7 +324,7 @@ final class Dispatcher implements CommandRunner {
         suppressIfAsked(client, mark);
     }
 
-    private void unknown(Client client, byte[][] args) {
+    private void rejectUnknown(Client client, byte[][] args) {
 
         byte[] error = UnknownCommand.answer(kernel, table, client, args);
         if (error != null) {

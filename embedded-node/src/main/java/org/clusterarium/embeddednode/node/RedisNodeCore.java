@@ -49,7 +49,7 @@ public final class RedisNodeCore implements NodeCore {
             if (!clientInputs.handles(input)) {
                 route(input);
             }
-            dropForeignChannels();
+            unsubscribeFromLostSlots();
         }
         if (!kernel.scripts.isRunning()) {
             clientInputs.runReady();
@@ -70,7 +70,7 @@ public final class RedisNodeCore implements NodeCore {
                 || input instanceof Input.ClientClosed;
     }
 
-    private void dropForeignChannels() {
+    private void unsubscribeFromLostSlots() {
         ClusterService cluster = kernel.cluster();
         if (cluster != null) {
             kernel.pubsub().dropForeignSlots(cluster::servesSlot);
@@ -82,7 +82,7 @@ public final class RedisNodeCore implements NodeCore {
             tick(input);
 
         } else if (isBusInput(input)) {
-            clusterHandles(input);
+            passToCluster(input);
         } else if (isMasterLinkInput(input)) {
             if (input instanceof Input.MasterLinkReceived received) {
                 kernel.stats().replicationInput.add(received.bytes().length);
@@ -90,7 +90,7 @@ public final class RedisNodeCore implements NodeCore {
             kernel.replication().handle(input);
         } else if (isPeerLinkInput(input)) {
             migrate.handle(input);
-            clusterHandles(input);
+            passToCluster(input);
         } else if (input instanceof Input.AclFileRead || input instanceof Input.AclFileSaved) {
             aclFiles.handle(input);
         } else {
@@ -117,7 +117,7 @@ public final class RedisNodeCore implements NodeCore {
                 || input instanceof Input.PeerLinkClosed;
     }
 
-    private void clusterHandles(Input input) {
+    private void passToCluster(Input input) {
         ClusterService cluster = kernel.cluster();
         if (cluster != null) {
             cluster.handle(input);
@@ -141,7 +141,7 @@ public final class RedisNodeCore implements NodeCore {
         kernel.stats().add(Count.EXPIRED_TIME_CAP_REACHED_COUNT, reachedLimit ? 1 : 0);
         kernel.memory.evict();
         kernel.blocked.tick();
-        clusterHandles(tick);
+        passToCluster(tick);
         kernel.replication().handle(tick);
         migrate.handle(tick);
         kernel.persistence().handle(tick);

@@ -34,9 +34,10 @@ final class ScriptRun extends ScriptWatchdog implements ScriptServer {
 
     private final Execution execution = new Execution(kernel, true);
     private boolean written;
-    private boolean busy;
+    private boolean isReportedSlow;
     private boolean killed;
     private long heldBytes;
+    /** The one slot that a script with flags may use in a cluster: that of its first declared key, or else of the first key it uses. -1 until known. */
     private int slot = -1;
 
     ScriptRun(Kernel kernel, ScriptHost host, CommandCall call, Script script, boolean readOnlyCommand) {
@@ -48,6 +49,7 @@ final class ScriptRun extends ScriptWatchdog implements ScriptServer {
         this.overMemoryLimit = !caller.isMasterLink && kernel.memory.isOverLimit();
         client = caller.forScript();
         client.reply().shortestDoubles(kernel.config().get(Directives.ANSWER_AS).isNewerThanRedis7());
+        // EVAL and FCALL have the number of keys at index 2, followed by the keys
         if (kernel.cluster() != null && Decimal.toLong(command[2]) > 0) {
             slot = HashSlot.of(command[3]);
         }
@@ -99,8 +101,8 @@ final class ScriptRun extends ScriptWatchdog implements ScriptServer {
         if (threshold == 0 || millis < threshold) {
             return;
         }
-        if (!busy) {
-            busy = true;
+        if (!isReportedSlow) {
+            isReportedSlow = true;
             log(
                     LogLevel.WARNING,
                     "Slow script detected: still in execution after " + millis
@@ -175,7 +177,7 @@ final class ScriptRun extends ScriptWatchdog implements ScriptServer {
         if (refusal == null && called.mayReplicate && (readOnlyCommand || script.has(ScriptFlag.NO_WRITES))) {
             refusal = "ERR Write commands are not allowed from read-only scripts.";
         }
-        // after its first write a script must be able to finish
+        // check only before the first write: a script that has written must be able to finish
         if (refusal == null && called.isWrite && !written) {
             refusal = writeRefusal();
         }

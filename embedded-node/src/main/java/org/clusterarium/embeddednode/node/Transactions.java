@@ -27,7 +27,7 @@ final class Transactions {
     private final Kernel kernel;
     private final WatchedKeys watched;
     /** The transaction suspended by a MIGRATE or CONFIG REWRITE. There is at most one, since no other client runs a command meanwhile. */
-    private @Nullable Rest waiting;
+    private @Nullable Rest suspended;
 
     Transactions(Kernel kernel) {
         this.kernel = kernel;
@@ -100,7 +100,7 @@ final class Transactions {
             return;
         }
         call.reply().array(transaction.commands().size());
-        proceed(new Rest(client, transaction, 0));
+        runRemaining(new Rest(client, transaction, 0));
     }
 
     /** What is left of a transaction: the commands from {@code next} on. */
@@ -110,7 +110,7 @@ final class Transactions {
      * Runs the queued commands until one blocks on another server or the disk. The rest of the transaction and all other clients then wait.
      * The completed part is propagated to replicas and the AOF as a separate block.
      */
-    private void proceed(Rest from) {
+    private void runRemaining(Rest from) {
         Client client = from.client();
         List<byte[][]> commands = from.transaction().commands();
         int next = from.next();
@@ -124,7 +124,7 @@ final class Transactions {
             kernel.propagation.end();
             client.mayNotBlock = false;
         }
-        waiting = client.blocked ? new Rest(client, from.transaction(), next) : null;
+        suspended = client.blocked ? new Rest(client, from.transaction(), next) : null;
         if (from.transaction().writes) {
             client.lastWriteOffset = kernel.replication().offset();
         }
@@ -132,24 +132,24 @@ final class Transactions {
 
     /** Continues a client's suspended transaction, even if the client has disconnected. Returns true if the transaction blocks again. */
     boolean resume(Client client) {
-        Rest rest = waiting;
+        Rest rest = suspended;
         if (rest == null || rest.client() != client) {
             return false;
         }
         client.blocked = false;
         if (rest.transaction().writes && kernel.replication().isReplica()) {
-            waiting = null;
+            suspended = null;
             for (int left = rest.transaction().commands().size() - rest.next(); left > 0; left--) {
                 client.reply().error("READONLY You can't write against a read only replica.");
             }
             return false;
         }
         kernel.keyspace().mode(ExpiryMode.DELETE);
-        proceed(rest);
+        runRemaining(rest);
         if (!kernel.blocked.isEmpty()) {
             kernel.blocked.serve();
         }
-        return waiting != null;
+        return suspended != null;
     }
 
     /** Ends transaction and watches of a client: DISCARD, RESET, or the connection is gone. */

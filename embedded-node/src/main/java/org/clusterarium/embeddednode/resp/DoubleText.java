@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 public final class DoubleText {
     private static final int DIGITS = 17;
     private static final MathContext PRECISION = new MathContext(DIGITS, RoundingMode.HALF_EVEN);
-    private static final MathContext ONE_LESS = new MathContext(DIGITS - 1, RoundingMode.HALF_EVEN);
-    private static final double PLAIN_INTEGERS = 1e17;
-    private static final double FULL_INTEGERS = 0x1p62;
+    private static final MathContext ONE_DIGIT_LESS = new MathContext(DIGITS - 1, RoundingMode.HALF_EVEN);
+    private static final double PLAIN_INTEGER_LIMIT = 1e17;
+    private static final double SHORTEST_INTEGER_LIMIT = 0x1p62;
     private static final int MAX_ZEROS = 7;
     private static final int SMALLEST_PLAIN_EXPONENT = -4;
     private static final int EXACT_DIGITS = 15;
@@ -29,7 +29,7 @@ public final class DoubleText {
 
     /** Seventeen significant digits without zeros at the end; {@code inf} and {@code -inf}. Never NaN. */
     public static String of(double value) {
-        if (Math.abs(value) < PLAIN_INTEGERS && value == (long) value) {
+        if (Math.abs(value) < PLAIN_INTEGER_LIMIT && value == (long) value) {
             return integer(value);
         }
         if (Double.isInfinite(value)) {
@@ -49,7 +49,7 @@ public final class DoubleText {
 
     /** The shortest text that reads back as the same double, as servers since redis 7.2 print it (d2string, fpconv_dtoa). Not for NaN. */
     public static String shortest(double value) {
-        if (Math.abs(value) <= FULL_INTEGERS && value == (long) value) {
+        if (Math.abs(value) <= SHORTEST_INTEGER_LIMIT && value == (long) value) {
             return integer(value);
         }
         if (Double.isInfinite(value)) {
@@ -57,8 +57,8 @@ public final class DoubleText {
         }
         BigDecimal number = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         if (number.precision() == DIGITS) {
-            // Java 17 gives some numbers a digit too many.
-            BigDecimal shorter = new BigDecimal(value).round(ONE_LESS);
+            // Try one digit less: Java 17 gives some numbers a digit too many.
+            BigDecimal shorter = new BigDecimal(value).round(ONE_DIGIT_LESS);
             number = shorter.doubleValue() == value ? shorter.stripTrailingZeros() : number;
         }
         int exponent = number.precision() - number.scale() - 1;

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits a client's byte stream into inline and multibulk commands, with redis-server's limits and error texts\n(readQueryFromClient, processInlineBuffer and
- * processMultibulkBuffer of networking.c, 7.0).
+ * Splits a client's byte stream into inline and multibulk commands, with redis-server's limits and error texts
+ * (readQueryFromClient, processInlineBuffer and processMultibulkBuffer of networking.c, 7.0).
  * Bytes may arrive in chunks of any size. Memory is allocated only for bytes that have arrived, never for an announced length.
  *
  * <p>Call {@link #feed}, then {@link #drain} until it returns no command, then check {@link #error}.
@@ -41,7 +41,9 @@ public final class RequestDecoder {
     private boolean authenticated;
 
     private byte[] buffer = NOTHING;
+    /** The unread bytes of the buffer are those from {@code start} up to {@code end}. */
     private int start;
+
     private int end;
 
     private byte[][] arguments = NO_ARGUMENTS;
@@ -49,9 +51,10 @@ public final class RequestDecoder {
     /** Arguments of the command being read that have not come yet; 0 between commands. */
     private int argumentsLeft;
 
-    /** The name of the last command: the next one is often the same. */
-    private byte[] name = NOTHING;
+    /** Reused for the next command if it has the same name, which saves a copy. */
+    private byte[] lastCommandName = NOTHING;
 
+    /** The announced length of the argument being read; {@link #NONE} until its header has been read. */
     private int bulkLength = NONE;
     /** The received part of a big argument, or null. */
     private byte @Nullable [] big;
@@ -117,7 +120,7 @@ public final class RequestDecoder {
     public List<byte[][]> drain() {
         byte[][] command = next();
         if (command == null) {
-            release();
+            resetBufferIfEmpty();
             return List.of();
         }
         List<byte[][]> commands = new ArrayList<>();
@@ -128,7 +131,7 @@ public final class RequestDecoder {
         return commands;
     }
 
-    private void release() {
+    private void resetBufferIfEmpty() {
         if (start == end) {
             start = 0;
             end = 0;
@@ -209,9 +212,9 @@ public final class RequestDecoder {
             fail("invalid " + what);
             return UNREADABLE;
         }
-        long any = Decimal.toLong(buffer, start + 1, lineEnd);
+        long parsed = Decimal.toLong(buffer, start + 1, lineEnd);
         start = lineEnd + 2;
-        return any;
+        return parsed;
     }
 
     /** Fast path for the usual header line: complete, at most {@link #SHORT_NUMBER} digits, no leading zero. Returns 0 for any other line. */
@@ -256,7 +259,7 @@ public final class RequestDecoder {
         if (start == end) {
             return false;
         }
-        if (buffer[start] != '$' && isLineThere()) {
+        if (buffer[start] != '$' && hasCompleteLine()) {
             return fail("expected '$', got '" + (char) (buffer[start] & 0xff) + "'");
         }
         long length = header("bulk length", "too big bulk count string");
@@ -286,10 +289,10 @@ public final class RequestDecoder {
         if (argumentCount > 0) {
             return Arrays.copyOfRange(buffer, from, from + bulkLength);
         }
-        if (!Arrays.equals(name, 0, name.length, buffer, from, from + bulkLength)) {
-            name = Arrays.copyOfRange(buffer, from, from + bulkLength);
+        if (!Arrays.equals(lastCommandName, 0, lastCommandName.length, buffer, from, from + bulkLength)) {
+            lastCommandName = Arrays.copyOfRange(buffer, from, from + bulkLength);
         }
-        return name;
+        return lastCommandName;
     }
 
     private byte @Nullable [] readBig() {
@@ -320,7 +323,7 @@ public final class RequestDecoder {
         return command;
     }
 
-    private boolean isLineThere() {
+    private boolean hasCompleteLine() {
         int lineEnd = indexOf((byte) '\r', start);
         return lineEnd >= 0 && lineEnd + 1 < end;
     }

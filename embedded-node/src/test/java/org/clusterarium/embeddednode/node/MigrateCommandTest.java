@@ -172,4 +172,19 @@ class MigrateCommandTest {
         assertThat(node.ask("DUMP q")).isEqualTo("$-1\r\n");
         assertThat(node.ask("FUNCTION RESTORE bad")).isEqualTo("-ERR DUMP payload version or checksum are wrong\r\n");
     }
+
+    @Test
+    void aKeyThatExpiresWhileTheConnectionOpensDoesNotShiftTheReplies() {
+        node.ask("SET gone 1 PX 10");
+        node.ask("SET refused 2");
+        node.ask("SET moved 3");
+        node.ask(MIGRATE + "KEYS gone refused moved");
+        node.nowMicros += 20_000;
+        node.step(new Input.PeerLinkConnected(opened().link(), "127.0.0.1"));
+
+        assertThat(answer("+OK\r\n-BUSYKEY Target key name already exists.\r\n+OK\r\n"))
+                .contains("BUSYKEY");
+        assertThat(node.ask("EXISTS refused")).isEqualTo(":1\r\n");
+        assertThat(node.ask("EXISTS moved")).isEqualTo(":0\r\n");
+    }
 }

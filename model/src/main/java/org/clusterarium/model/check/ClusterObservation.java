@@ -15,6 +15,7 @@ import org.clusterarium.model.topology.NodeId;
 
 /**
  * The results of polling the nodes of a cluster once: the input of the health checks. Only the views are required; missing data is not checked.
+ * A survey is an observation that also has the configuration and the probes. Figures are the numbers of each poll, such as keys, memory and offsets.
  *
  * @param views each reachable node's own CLUSTER NODES; at least one
  * @param hosts the failure domain of each node; the default is the host of its announced address

@@ -60,11 +60,11 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
                         Stream.of(circumstances.isUnsure() ? HealthState.UNKNOWN : HealthState.HEALTHY))
                 .min(Comparator.naturalOrder())
                 .orElse(HealthState.HEALTHY);
-        boolean isWorkedOn = findings.stream()
+        boolean isOperationRunning = findings.stream()
                 .anyMatch(finding -> finding instanceof ServiceFinding.OperationUnfinished open && open.isUnderWay());
-        boolean isExpected = worst == HealthState.AT_RISK && (circumstances.inMaintenance() || isWorkedOn);
+        boolean isPlannedRisk = worst == HealthState.AT_RISK && (circumstances.inMaintenance() || isOperationRunning);
         return new Health(
-                isExpected ? HealthState.MAINTENANCE : worst,
+                isPlannedRisk ? HealthState.MAINTENANCE : worst,
                 sorted.stream()
                         .filter(finding -> !circumstances.accepts(finding))
                         .toList(),

@@ -35,7 +35,7 @@ public final class MergedView {
         for (NodeView view : views) {
             view.topology().node(view.observer()).ifPresent(self -> merged.put(self.id(), self));
         }
-        merged.replaceAll((id, node) -> judged(node, views));
+        merged.replaceAll((id, node) -> withMergedFlagsAndAddress(node, views));
         return new ClusterTopology(shape(views), List.copyOf(merged.values()));
     }
 
@@ -43,20 +43,20 @@ public final class MergedView {
         return Shape.together(views.stream().map(view -> view.topology().shape()));
     }
 
-    private static ClusterNode judged(ClusterNode node, List<NodeView> views) {
+    private static ClusterNode withMergedFlagsAndAddress(ClusterNode node, List<NodeView> views) {
         int failed = 0;
         int suspected = 0;
         int others = 0;
-        boolean wasAsked = false;
-        boolean isLocated = false;
+        boolean hasOwnView = false;
+        boolean hasAddressInSomeView = false;
         NodeAddress address = node.address();
         for (NodeView view : views) {
             ClusterNode described = view.topology().node(node.id()).orElse(null);
             if (view.observer().equals(node.id())) {
-                wasAsked = true;
+                hasOwnView = true;
             } else if (described != null) {
                 others++;
-                isLocated |= !described.has(NodeFlag.NOADDR);
+                hasAddressInSomeView |= !described.has(NodeFlag.NOADDR);
                 failed += described.has(NodeFlag.FAIL) ? 1 : 0;
                 suspected += described.has(NodeFlag.PFAIL) ? 1 : 0;
                 address = address.host().isEmpty() ? described.address() : address;
@@ -65,12 +65,13 @@ public final class MergedView {
         Set<NodeFlag> flags = EnumSet.noneOf(NodeFlag.class);
         flags.addAll(node.flags());
         flags.removeAll(EnumSet.of(NodeFlag.MYSELF, NodeFlag.FAIL, NodeFlag.PFAIL));
-        if (isLocated) {
+        if (hasAddressInSomeView) {
             flags.remove(NodeFlag.NOADDR);
         }
-        if (failed > (wasAsked ? others / 2 : 0)) {
+        int toleratedFailReports = hasOwnView ? others / 2 : 0;
+        if (failed > toleratedFailReports) {
             flags.add(NodeFlag.FAIL);
-        } else if (suspected > 0 && !wasAsked) {
+        } else if (suspected > 0 && !hasOwnView) {
             flags.add(NodeFlag.PFAIL);
         }
         return node.at(address).withFlags(flags);

@@ -16,7 +16,7 @@ public final class Progress {
         OptionalLong remaining = remaining(finding);
         return finding.remedy() == Remedy.WAIT
                 && remaining.isPresent()
-                && before(finding, earlier)
+                && findEarlier(finding, earlier)
                         .map(Progress::remaining)
                         .filter(then -> then.isPresent() && then.getAsLong() > remaining.getAsLong())
                         .isPresent();
@@ -42,15 +42,15 @@ public final class Progress {
             Finding finding, NodeId replica, NodeId master, ClusterObservation earlier, ClusterObservation now) {
         SyncStatistics before = earlier.factsOf(master).syncStatistics();
         SyncStatistics after = now.factsOf(master).syncStatistics();
-        boolean copied = earlier.factsOf(replica).isSyncing();
-        // the first full sync of a new replica may just have begun
-        int usual = copied ? 0 : 1;
-        return before.started() > 0 && after.started() - before.started() > usual
+        boolean wasSyncing = earlier.factsOf(replica).isSyncing();
+        // allow one new full sync if the replica was not syncing before: it can be the first sync of a new replica
+        int expectedNewSyncs = wasSyncing ? 0 : 1;
+        return before.started() > 0 && after.started() - before.started() > expectedNewSyncs
                 ? ReplicationFinding.CopyRepeats.of(replica, master, now)
                 : finding;
     }
 
-    private static Optional<Finding> before(Finding finding, List<Finding> earlier) {
+    private static Optional<Finding> findEarlier(Finding finding, List<Finding> earlier) {
         return earlier.stream()
                 .filter(then -> then.getClass() == finding.getClass() && isAboutTheSame(then, finding))
                 .findFirst();

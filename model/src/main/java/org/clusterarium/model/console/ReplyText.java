@@ -72,7 +72,8 @@ public final class ReplyText {
             case NodeReply.Text value -> jsonText(AnnouncedHost.maskSecrets(value.exact()));
             case NodeReply.Int number -> Long.toString(number.value());
             case NodeReply.Nil nothing -> "null";
-            case NodeReply.Error failure -> "{\"error\": " + jsonText(failure.message()) + "}";
+            case NodeReply.Error failure ->
+                "{\"error\": " + jsonText(AnnouncedHost.maskSecrets(failure.message())) + "}";
             case NodeReply.Unreachable lost -> "{\"error\": " + jsonText(lost.reason()) + "}";
             case NodeReply.Array sequence when sequence.items().isEmpty() -> "[]";
             case NodeReply.Array sequence -> {
@@ -92,12 +93,12 @@ public final class ReplyText {
 
     /** Whether an item of CLUSTER SLOTS or CLUSTER SHARDS stands in place of a host but is a secret that must not be shown. */
     private static boolean isHidden(List<NodeReply> items, int at) {
-        boolean isHost = at + 1 < items.size() && items.get(at + 1) instanceof NodeReply.Int
-                || at > 0
-                        && items.get(at - 1)
-                                .text()
-                                .filter(HOST_FIELDS::contains)
-                                .isPresent();
+        boolean isBeforePort = at + 1 < items.size() && items.get(at + 1) instanceof NodeReply.Int;
+        boolean isHost = isBeforePort || followsHostField(items, at);
         return isHost && items.get(at).text().filter(AnnouncedHost::isSecret).isPresent();
+    }
+
+    private static boolean followsHostField(List<NodeReply> items, int at) {
+        return at > 0 && items.get(at - 1).text().filter(HOST_FIELDS::contains).isPresent();
     }
 }

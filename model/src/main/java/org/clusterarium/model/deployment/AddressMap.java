@@ -26,6 +26,7 @@ public record AddressMap(List<Entry> entries) {
      * @param reachable the address that works from this machine
      */
     public record Entry(Optional<NodeId> node, NodeAddress announced, NodeAddress reachable) {
+        /** Whether both entries have the same node id or the same announced address. */
         boolean isFor(Entry other) {
             return node.isPresent() && node.equals(other.node)
                     || announced.hostAndPort().equals(other.announced.hostAndPort());
@@ -45,10 +46,10 @@ public record AddressMap(List<Entry> entries) {
     public static AddressMap of(List<NodeRoute> routes) {
         return new AddressMap(routes.stream()
                 .filter(NodeRoute::isMapped)
-                .map(way -> new Entry(
-                        Optional.of(way.node()),
-                        way.announced(),
-                        way.reachable().orElseThrow()))
+                .map(route -> new Entry(
+                        Optional.of(route.node()),
+                        route.announced(),
+                        route.reachable().orElseThrow()))
                 .toList());
     }
 

@@ -112,8 +112,8 @@ public interface ClusterGateway extends AutoCloseable {
     /**
      * Moves slots by passing their keys through this process. Otherwise like {@link #sendAll}.
      *
-     * @return the result for each slot, in order: {@link SlotRelay#DONE}, {@link SlotRelay#KEYS_LEFT} or {@link SlotRelay#DECLINED}.\n"No answer" means that the
-     *     slot may be released, or that copies may be at the target. Slots without a result were not started.
+     * @return the result for each slot, in order: {@link SlotRelay#DONE}, {@link SlotRelay#KEYS_LEFT} or {@link SlotRelay#DECLINED}.
+     *     "No answer" means that the slot may be released, or that copies may be at the target. Slots without a result were not started.
      */
     default CompletionStage<List<NodeReply>> relay(SlotRelay relay) {
         return CompletableFuture.completedStage(
@@ -181,12 +181,12 @@ public interface ClusterGateway extends AutoCloseable {
                 "CLUSTER MIGRATION");
 
         private final Map<String, AtomicLong> answered = new ConcurrentHashMap<>();
-        private final AtomicLong begun = new AtomicLong();
-        private final AtomicLong ended = new AtomicLong();
+        private final AtomicLong movesBegun = new AtomicLong();
+        private final AtomicLong movesEnded = new AtomicLong();
 
         public void sending(List<NodeCommand> commands) {
             if (isMoving(commands)) {
-                begun.incrementAndGet();
+                movesBegun.incrementAndGet();
             }
         }
 
@@ -194,15 +194,15 @@ public interface ClusterGateway extends AutoCloseable {
             answered.computeIfAbsent(node.hostAndPort(), first -> new AtomicLong())
                     .addAndGet(replies);
             if (isMoving(commands)) {
-                ended.incrementAndGet();
+                movesEnded.incrementAndGet();
             }
         }
 
         public OwnCommands of(NodeAddress node) {
             AtomicLong count = answered.get(node.hostAndPort());
-            // read ended first, so that a move that ends between the two reads still counts as running
-            long over = ended.get();
-            return new OwnCommands(count == null ? 0 : count.get(), begun.get(), over);
+            // read the ended moves first, so that a move that ends between the two reads still counts as running
+            long endedSoFar = movesEnded.get();
+            return new OwnCommands(count == null ? 0 : count.get(), movesBegun.get(), endedSoFar);
         }
 
         private static boolean isMoving(List<NodeCommand> commands) {

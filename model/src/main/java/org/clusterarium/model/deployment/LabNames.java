@@ -61,6 +61,7 @@ public final class LabNames {
         of(former).ifPresent(name -> names.putIfAbsent(now, name));
     }
 
+    /** Gives a node without a name the first free candidate, counting up from {@code first}. */
     private void add(NodeId node, int first, IntFunction<String> candidates) {
         for (int number = first; !names.containsKey(node); number++) {
             String name = candidates.apply(number);
@@ -74,6 +75,7 @@ public final class LabNames {
         return (number < LETTERS ? "" : letters(number / LETTERS - 1)) + (char) ('A' + number % LETTERS);
     }
 
+    /** Returns the name without its trailing digits: A for A2. */
     private static String shard(String name) {
         int end = name.length();
         while (end > 0 && Character.isDigit(name.charAt(end - 1))) {

@@ -40,15 +40,15 @@ public record Figures(
                 now.nodes().values().stream().filter(NodeStatus::reachable).toList();
         long limit = 0;
         long free = 0;
-        boolean isLimited = !masters.isEmpty();
+        boolean areAllLimitsKnown = !masters.isEmpty();
         for (ClusterNode master : masters) {
             long maxMemory = servers.map(known -> known.facts()
                             .getOrDefault(master.id(), ServerState.UNKNOWN)
                             .maxMemoryBytes())
                     .orElse(0L);
             NodeStatus status = now.nodes().get(master.id());
-            isLimited &= maxMemory > 0 && status != null && status.reachable();
-            if (isLimited && status != null) {
+            areAllLimitsKnown &= maxMemory > 0 && status != null && status.reachable();
+            if (areAllLimitsKnown && status != null) {
                 limit += maxMemory;
                 free += Math.max(0, maxMemory - status.usedMemoryBytes());
             }
@@ -62,8 +62,8 @@ public record Figures(
         return new Figures(
                 answering.size(),
                 now.nodes().size(),
-                isLimited ? OptionalLong.of(free) : OptionalLong.empty(),
-                isLimited ? OptionalLong.of(limit) : OptionalLong.empty(),
+                areAllLimitsKnown ? OptionalLong.of(free) : OptionalLong.empty(),
+                areAllLimitsKnown ? OptionalLong.of(limit) : OptionalLong.empty(),
                 rates.length == 0
                         ? OptionalDouble.empty()
                         : OptionalDouble.of(Arrays.stream(rates).sum()),

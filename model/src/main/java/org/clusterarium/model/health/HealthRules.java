@@ -86,7 +86,7 @@ public final class HealthRules {
         return findings;
     }
 
-    /** The polls remember a replica that they have seen, and report its death themselves. */
+    /** Whether the polled topology has a node at this address. The polls then report its failure, so it must not also count as missing. */
     private static boolean isPolled(String address, HealthEvidence evidence) {
         return evidence.polled.stream()
                 .flatMap(polled -> polled.now().topology().nodes().stream())
@@ -126,10 +126,13 @@ public final class HealthRules {
     private static void applyLabPartition(List<Finding> findings, DeploymentSnapshot now, Timeline timeline) {
         Set<String> hosts = LastingFaults.at(timeline, now.timeMicros()).cutOff();
         if (!hosts.isEmpty()) {
-            findings.removeIf(finding -> finding instanceof MembershipFinding.NodeFailed down
-                            && now.answers(down.node())
-                    || finding instanceof MembershipFinding.NodeSuspected suspected && now.answers(suspected.node()));
+            findings.removeIf(finding -> isFailureOfAnsweringNode(finding, now));
             findings.addFirst(new MembershipFinding.NetworkCut(String.join(", ", new TreeSet<>(hosts))));
         }
+    }
+
+    private static boolean isFailureOfAnsweringNode(Finding finding, DeploymentSnapshot now) {
+        return finding instanceof MembershipFinding.NodeFailed down && now.answers(down.node())
+                || finding instanceof MembershipFinding.NodeSuspected suspected && now.answers(suspected.node());
     }
 }

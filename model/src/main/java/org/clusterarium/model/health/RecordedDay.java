@@ -23,9 +23,9 @@ public record RecordedDay(List<DayLog.Slice> slices, List<Incident> incidents, M
 
     /** Reads the last day from the history. Do not call it on the UI thread. */
     public static RecordedDay read(History history, String name, DeploymentSnapshot now) throws IOException {
-        long to = end(now.timeMicros());
+        long to = windowEnd(now.timeMicros());
         List<Incident> incidents = history.incidents(name, 0, now.timeMicros());
-        Map<NodeId, List<Point>> commands = history.points(name, Metric.COMMANDS, start(to), to);
+        Map<NodeId, List<Point>> commands = history.points(name, Metric.COMMANDS, windowStart(to), to);
         Map<String, RecordedDay> masters = new HashMap<>();
         for (MasterScope scope : MasterScope.of(now)) {
             masters.put(scope.name(), of(scope.narrow(now), commands, scope.narrow(incidents), Map.of()));
@@ -35,10 +35,11 @@ public record RecordedDay(List<DayLog.Slice> slices, List<Incident> incidents, M
 
     /** Reads the last day before any server has answered, so the slices include the commands of replicas. Do not call it on the UI thread. */
     public static RecordedDay read(History history, String name, long nowMicros) throws IOException {
-        long to = end(nowMicros);
+        long to = windowEnd(nowMicros);
         return of(
                 to,
-                List.copyOf(history.points(name, Metric.COMMANDS, start(to), to).values()),
+                List.copyOf(history.points(name, Metric.COMMANDS, windowStart(to), to)
+                        .values()),
                 history.incidents(name, 0, nowMicros),
                 Map.of());
     }
@@ -48,34 +49,40 @@ public record RecordedDay(List<DayLog.Slice> slices, List<Incident> incidents, M
             Map<NodeId, List<Point>> commands,
             List<Incident> incidents,
             Map<String, RecordedDay> masters) {
-        List<List<Point>> served = now.topology().masters().stream()
+        List<List<Point>> commandsByServer = now.topology().masters().stream()
                 .map(master -> commands.getOrDefault(master.id(), List.of()))
                 .toList();
-        return of(end(now.timeMicros()), served, incidents, masters);
+        return of(windowEnd(now.timeMicros()), commandsByServer, incidents, masters);
     }
 
     private static RecordedDay of(
-            long to, List<List<Point>> served, List<Incident> incidents, Map<String, RecordedDay> masters) {
+            long to, List<List<Point>> commandsByServer, List<Incident> incidents, Map<String, RecordedDay> masters) {
         return new RecordedDay(
-                DayLog.recorded(start(to), Point.sum(served, start(to), to, DayLog.SLICES), incidents),
+                DayLog.recorded(
+                        windowStart(to), Point.sum(commandsByServer, windowStart(to), to, DayLog.SLICES), incidents),
                 recent(incidents, to),
                 masters);
     }
 
-    /** @param incidents the newest first */
+    /**
+     * Returns the incidents of the last day, the oldest first. The newest incident is always included.
+     *
+     * @param incidents the newest first
+     */
     private static List<Incident> recent(List<Incident> incidents, long toMicros) {
         return incidents.reversed().stream()
-                .filter(one -> one.endMicros().orElse(toMicros) >= start(toMicros) || one.equals(incidents.getFirst()))
-                // this program detects ongoing incidents itself
+                .filter(one ->
+                        one.endMicros().orElse(toMicros) >= windowStart(toMicros) || one.equals(incidents.getFirst()))
+                // end an open incident at its last fact, because this program detects ongoing incidents itself
                 .map(one -> one.endMicros().isEmpty() ? one.interrupted(0) : one)
                 .toList();
     }
 
-    private static long end(long nowMicros) {
+    private static long windowEnd(long nowMicros) {
         return nowMicros - nowMicros % DayLog.SLICE_MICROS;
     }
 
-    private static long start(long endMicros) {
+    private static long windowStart(long endMicros) {
         return endMicros - DayLog.SLICES * DayLog.SLICE_MICROS;
     }
 }

@@ -19,7 +19,7 @@ final class SlotHoles {
     private SlotHoles() {}
 
     /**
-     * Those of these slots that a single view shows without an owner, or that no node has claimed in two separate rounds of answers.
+     * Returns the unclaimed slots that really have no owner: a single view shows them without one, or no node has claimed them in two rounds of answers.
      *
      * @param surveyed the views on which the finding rests; they may come from a survey, and be newer than the snapshot
      */
@@ -31,9 +31,9 @@ final class SlotHoles {
         List<NodeView> views = new ArrayList<>(surveyed);
         now.views().forEach((observer, view) -> views.add(new NodeView(observer, view)));
         for (NodeView view : views) {
-            // a node that has just joined knows no slots yet
-            if (!now.topology().slotsOf(view.observer()).isEmpty()
-                    || now.topology().assignedSlots().isEmpty()) {
+            // Use only the views of slot owners, if there are any. A node that has just joined knows no slots yet.
+            boolean ownsSlots = !now.topology().slotsOf(view.observer()).isEmpty();
+            if (ownsSlots || now.topology().assignedSlots().isEmpty()) {
                 certain = certain.plus(unclaimed.minus(view.topology().assignedSlots()));
             }
         }
@@ -44,10 +44,10 @@ final class SlotHoles {
                 .orElse(now.timeMicros());
         DeploymentSnapshot earlier = timeline.snapshotAt(oldestAnswer - VIEW_AGE_MICROS);
         return certain.plus(unclaimed.minus(now.topology().assignedSlots()))
-                .plus(unclaimed.minus(claimed(now)).minus(claimed(earlier)));
+                .plus(unclaimed.minus(claimedInOwnViews(now)).minus(claimedInOwnViews(earlier)));
     }
 
-    private static SlotSet claimed(DeploymentSnapshot snapshot) {
+    private static SlotSet claimedInOwnViews(DeploymentSnapshot snapshot) {
         return snapshot.topology().nodes().stream()
                 .map(node -> snapshot.views()
                         .getOrDefault(node.id(), snapshot.topology())

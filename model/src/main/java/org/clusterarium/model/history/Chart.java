@@ -74,6 +74,7 @@ public record Chart(Period period, Metric metric, List<Line> lines) {
                     node.filter(ClusterNode::isMaster).isPresent(),
                     Series.of(server.getValue(), columnMicros(period, points.size()))));
         }
+        // compare shard numbers as unsigned, so that ShardNumbering.NONE (-1) comes last
         lines.sort(Comparator.<Line>comparingLong(line -> Integer.toUnsignedLong(line.shard()))
                 .thenComparing(line -> !line.isMaster())
                 .thenComparing(Line::name));

@@ -89,18 +89,18 @@ public sealed interface MemoryForecast {
                     .<MemoryForecast>map(fastest -> new Unlimited(fastest.id(), fastest.bytesPerDay(), fastest.days()))
                     .orElse(new Steady(days));
         }
-        MemoryTrend first = first(filling, 1);
-        double kept = masters.size() / (masters.size() + 1.0);
+        MemoryTrend first = firstToFill(filling, 1);
+        double shareKept = masters.size() / (masters.size() + 1.0);
         return new Filling(
                 first.id(),
                 first.limitBytes(),
                 first.bytesPerDay(),
                 first.days(),
                 first.left(1),
-                canAddMaster ? Optional.of(first(filling, kept).left(kept)) : Optional.empty());
+                canAddMaster ? Optional.of(firstToFill(filling, shareKept).left(shareKept)) : Optional.empty());
     }
 
-    private static MemoryTrend first(List<MemoryTrend> filling, double share) {
+    private static MemoryTrend firstToFill(List<MemoryTrend> filling, double share) {
         return Collections.min(
                 filling, Comparator.comparingDouble(trend -> trend.left(share).likely()));
     }

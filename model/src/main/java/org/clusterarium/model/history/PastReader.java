@@ -75,7 +75,8 @@ public final class PastReader {
     private void readFigures(long from, long to) throws IOException {
         for (Metric metric : SHOWN) {
             Map<NodeId, Series> servers = new HashMap<>();
-            // after a week only hourly points remain, and a series needs neighbouring points to recognize them
+            // Read beyond both ends. After a week only hourly points remain, and a series needs their neighbours to
+            // recognize them.
             history.points(deployment, metric, from - 2 * Period.HOUR, to + Period.HOUR)
                     .forEach((node, points) -> servers.put(node, Series.of(points, 1)));
             figures.put(metric, servers);
@@ -106,20 +107,20 @@ public final class PastReader {
         }
         times.add(to);
         List<DeploymentSnapshot> snapshots = times.stream()
-                .map(time -> at(time, states.floorEntry(time).getValue()))
+                .map(time -> snapshotAt(time, states.floorEntry(time).getValue()))
                 .toList();
         return new Recording(deployment, from, to, snapshots, events, List.of());
     }
 
     /** Returns the stored state with the metrics of the given time. Its own metrics date from when it was stored, perhaps months ago. */
-    private DeploymentSnapshot at(long time, DeploymentSnapshot state) {
+    private DeploymentSnapshot snapshotAt(long time, DeploymentSnapshot state) {
         if (time == state.timeMicros()) {
             return state;
         }
         Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>();
         state.nodes()
                 .forEach((id, status) ->
-                        nodes.put(id, status.reachable() ? at(time, status, state.timeMicros()) : status));
+                        nodes.put(id, status.reachable() ? statusAt(time, status, state.timeMicros()) : status));
         return new DeploymentSnapshot(
                 time,
                 state.topology(),
@@ -132,7 +133,8 @@ public final class PastReader {
                 state.sentinels());
     }
 
-    private NodeStatus at(long time, NodeStatus status, long storedMicros) {
+    /** Returns the status with the metrics of the given time. Returns it unchanged if these are missing, or at least a minute older than the status. */
+    private NodeStatus statusAt(long time, NodeStatus status, long storedMicros) {
         Optional<Point> memory = figure(Metric.MEMORY, status.id(), time)
                 .filter(point -> point.timeMicros() + Period.MINUTE > storedMicros);
         if (memory.isEmpty()) {

@@ -20,7 +20,7 @@ public record ClientSample(long own, Map<String, CommandStatistics> commands, Li
     public static final List<NodeCommand> QUESTIONS =
             List.of(NodeCommand.of("CLIENT", "ID"), CommandStatistics.QUESTION, NodeCommand.of("CLIENT", "LIST"));
 
-    private static final String COMMANDS = "tot-cmds";
+    private static final String TOTAL_COMMANDS_FIELD = "tot-cmds";
 
     /** @param replies to {@link #QUESTIONS} */
     public static ClientSample parse(NodeAddress node, List<NodeReply> replies) {
@@ -49,27 +49,28 @@ public record ClientSample(long own, Map<String, CommandStatistics> commands, Li
                 .collect(Collectors.toMap(client -> client.number("id"), Function.identity(), (one, same) -> one));
         List<ClientConnection> others =
                 clients.stream().filter(client -> client.number("id") != own).toList();
-        Map<String, Long> sharing = others.stream()
+        Map<String, Long> busyClientsByCommand = others.stream()
                 .filter(ClientConnection::isBusy)
                 .collect(Collectors.groupingBy(client -> client.text("cmd"), Collectors.counting()));
         return others.stream()
                 .map(client -> {
                     ClientConnection then = before.get(client.number("id"));
-                    boolean isCounted = client.fields().containsKey(COMMANDS);
-                    double sent = client.number(COMMANDS) - (then == null ? 0 : then.number(COMMANDS));
+                    boolean countsPerClient = client.fields().containsKey(TOTAL_COMMANDS_FIELD);
+                    double sent = client.number(TOTAL_COMMANDS_FIELD)
+                            - (then == null ? 0 : then.number(TOTAL_COMMANDS_FIELD));
                     if (client.isBusy()) {
                         String command = client.text("cmd");
-                        long calls = sent(command, !isCounted) - earlier.sent(command, !isCounted);
-                        sent += (double) calls / sharing.getOrDefault(command, 1L);
+                        long calls = callsOf(command, !countsPerClient) - earlier.callsOf(command, !countsPerClient);
+                        sent += (double) calls / busyClientsByCommand.getOrDefault(command, 1L);
                     }
                     return client.withRate(Math.max(0, sent) / seconds);
                 })
                 .toList();
     }
 
-    /** @param all true to count all calls, false to count only rejected ones */
-    private long sent(String command, boolean all) {
+    /** Counts the rejected calls of a command, and optionally the executed ones too. */
+    private long callsOf(String command, boolean includesExecuted) {
         CommandStatistics statistics = commands.get(command);
-        return statistics == null ? 0 : statistics.refused() + (all ? statistics.calls() : 0);
+        return statistics == null ? 0 : statistics.refused() + (includesExecuted ? statistics.calls() : 0);
     }
 }

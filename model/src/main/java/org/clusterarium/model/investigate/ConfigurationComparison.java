@@ -33,7 +33,7 @@ public record ConfigurationComparison(List<Option> options) {
             new Column("meaning", Unit.TEXT));
 
     /** Options that identify or locate a server, and are therefore expected to differ. */
-    private static final Set<String> OWN = Set.of(
+    private static final Set<String> PER_SERVER_OPTIONS = Set.of(
             "aclfile",
             "appenddirname",
             "appendfilename",
@@ -54,7 +54,7 @@ public record ConfigurationComparison(List<Option> options) {
             "tls-port",
             "unixsocket");
 
-    private static final String ANNOUNCED = "cluster-announce-";
+    private static final String ANNOUNCE_PREFIX = "cluster-announce-";
     private static final String OLD_NAME = "slave";
 
     /** How the values of an option compare. */
@@ -77,11 +77,12 @@ public record ConfigurationComparison(List<Option> options) {
             if (SecretParameters.isSecret(name) && !nodes.containsKey("")) {
                 return State.HIDDEN;
             }
-            return nodes.size() == 1
-                    ? State.SAME
-                    : OWN.contains(name.replace(OLD_NAME, "replica")) || name.startsWith(ANNOUNCED)
-                            ? State.OWN
-                            : State.DIFFERS;
+            if (nodes.size() == 1) {
+                return State.SAME;
+            }
+            boolean isPerServer =
+                    PER_SERVER_OPTIONS.contains(name.replace(OLD_NAME, "replica")) || name.startsWith(ANNOUNCE_PREFIX);
+            return isPerServer ? State.OWN : State.DIFFERS;
         }
     }
 
@@ -90,7 +91,7 @@ public record ConfigurationComparison(List<Option> options) {
         Map<String, Map<String, List<NodeAddress>>> nodes = new TreeMap<>();
         reported.forEach((node, values) -> values.forEach((name, value) -> {
             String current = name.replace(OLD_NAME, "replica");
-            // servers list options that have two names twice
+            // skip the "slave" name of an option if the server also lists it under its "replica" name
             if (current.equals(name) || !values.containsKey(current)) {
                 nodes.computeIfAbsent(name, first -> new LinkedHashMap<>())
                         .computeIfAbsent(value, first -> new ArrayList<>())

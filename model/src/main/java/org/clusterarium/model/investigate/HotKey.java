@@ -24,23 +24,24 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
     static final Comparator<HotKey> BY_LOAD =
             Comparator.comparingLong(HotKey::load).reversed().thenComparing(HotKey::name);
 
-    private static final ClientList UNKNOWN = new ClientList(List.of());
+    private static final ClientList NO_CLIENTS = new ClientList(List.of());
     private static final double MIN_SECONDS = 0.001;
 
     /** Reads HOTKEYS GET; empty if nothing was counted. */
     public static List<HotKey> parse(NodeAddress node, NodeReply reply) {
-        // a map in a list
+        // flatten the reply, which is a list that holds one map
         List<NodeReply> fields =
                 reply.items().stream().flatMap(map -> map.items().stream()).toList();
         Map<String, Long> micros = new LinkedHashMap<>();
         Map<String, Long> bytes = new LinkedHashMap<>();
-        long all = 0;
+        long totalMicros = 0;
         for (int i = 0; i + 1 < fields.size(); i += 2) {
             NodeReply value = fields.get(i + 1);
             switch (fields.get(i).name().orElse("")) {
                 case "by-cpu-time-us" -> micros.putAll(numbers(value));
                 case "by-net-bytes" -> bytes.putAll(numbers(value));
-                case "all-commands-all-slots-us" -> all = value instanceof NodeReply.Int whole ? whole.value() : 0;
+                case "all-commands-all-slots-us" ->
+                    totalMicros = value instanceof NodeReply.Int whole ? whole.value() : 0;
                 default -> {
                     // other fields are not needed
                 }
@@ -50,10 +51,15 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
         for (String name : micros.keySet()) {
             long load = micros.get(name);
             keys.add(new HotKey(
-                    node, name, load, 100.0 * load / Math.max(load, all), bytes.getOrDefault(name, 0L), UNKNOWN));
+                    node,
+                    name,
+                    load,
+                    100.0 * load / Math.max(load, totalMicros),
+                    bytes.getOrDefault(name, 0L),
+                    NO_CLIENTS));
         }
         bytes.keySet().removeAll(micros.keySet());
-        bytes.forEach((name, count) -> keys.add(new HotKey(node, name, 0, 0, count, UNKNOWN)));
+        bytes.forEach((name, count) -> keys.add(new HotKey(node, name, 0, 0, count, NO_CLIENTS)));
         return keys;
     }
 
@@ -102,7 +108,7 @@ public record HotKey(NodeAddress node, String name, long load, double percent, l
 
     /** @param frequency as OBJECT FREQ returns it */
     public static HotKey of(NodeAddress node, String name, long frequency) {
-        return new HotKey(node, name, frequency, 0, 0, UNKNOWN);
+        return new HotKey(node, name, frequency, 0, 0, NO_CLIENTS);
     }
 
     /** Returns a copy without network bytes, for a server that has counted more bytes than it has sent. */

@@ -65,7 +65,13 @@ public record HotKeys(Method way, List<HotKey> keys) {
         String node = key.node().hostAndPort();
         return switch (way) {
             case HOTKEYS ->
-                List.of(key.name(), key.percent(), known(key.load()), known(key.networkBytes()), slot, node);
+                List.of(
+                        key.name(),
+                        key.percent(),
+                        unknownIfZero(key.load()),
+                        unknownIfZero(key.networkBytes()),
+                        slot,
+                        node);
             case FREQUENCY -> List.of(key.name(), key.load(), slot, node);
             case MONITOR -> {
                 Optional<ClientList.Flood> client = key.clients().busiest();
@@ -81,7 +87,7 @@ public record HotKeys(Method way, List<HotKey> keys) {
         };
     }
 
-    private static Object known(long number) {
+    private static Object unknownIfZero(long number) {
         return number == 0 ? Table.UNKNOWN : number;
     }
 }

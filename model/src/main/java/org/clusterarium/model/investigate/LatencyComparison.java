@@ -96,13 +96,13 @@ public record LatencyComparison(List<CommandStatistics> commands, List<Event> ev
                                                 command.calls(),
                                                 command.micros(),
                                                 Math.round(command.meanMicros())),
-                                        percentiles.stream()
-                                                .map(name ->
-                                                        command.percentiles().containsKey(name)
-                                                                ? (Object) command.percentiles()
-                                                                        .get(name)
-                                                                : Table.UNKNOWN))
+                                        percentiles.stream().map(name -> percentileCell(command, name)))
                                 .toList())
                         .toList());
+    }
+
+    private static Object percentileCell(CommandStatistics command, String name) {
+        Double micros = command.percentiles().get(name);
+        return micros != null ? (Object) micros : Table.UNKNOWN;
     }
 }

@@ -73,19 +73,19 @@ public record SlowCommand(
         return keys.in(command(), words).stream().findFirst().map(words::get);
     }
 
-    /** The command with those arguments that may be seen. */
+    /** Returns the command line for display. Each run of hidden arguments becomes one {@link #HIDDEN}. */
     public String text(Arguments shown, KeyPositions keys) {
         NodeCommand command = asCommand();
-        int first = command.subcommand().isEmpty() ? 1 : 2;
-        Set<Integer> places = shown == Arguments.KEYS ? keys.in(command.words(), words) : Set.of();
+        int firstArgument = command.subcommand().isEmpty() ? 1 : 2;
+        Set<Integer> keyPositions = shown == Arguments.KEYS ? keys.in(command.words(), words) : Set.of();
         StringBuilder text = new StringBuilder(command.words());
         boolean wasHidden = false;
-        for (int i = first; i < words.size(); i++) {
-            boolean isSeen = shown == Arguments.VALUES || places.contains(i);
-            if (isSeen || !wasHidden) {
-                text.append(' ').append(isSeen ? words.get(i) : HIDDEN);
+        for (int i = firstArgument; i < words.size(); i++) {
+            boolean isShown = shown == Arguments.VALUES || keyPositions.contains(i);
+            if (isShown || !wasHidden) {
+                text.append(' ').append(isShown ? words.get(i) : HIDDEN);
             }
-            wasHidden = !isSeen;
+            wasHidden = !isShown;
         }
         return text.toString();
     }

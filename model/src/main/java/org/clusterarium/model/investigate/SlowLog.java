@@ -138,6 +138,8 @@ public record SlowLog(List<SlowCommand> entries) {
     }
 
     private Optional<Culprit> culprit(Cause cause, KeyPositions keys) {
+        // A client without a name is identified by its host. The address "?:0" gives an empty name, so that entry is
+        // left out.
         Function<SlowCommand, String> name = entry -> switch (cause) {
             case KEY -> entry.key(keys).orElse("");
             case CLIENT -> entry.name().isEmpty() ? entry.client().replaceFirst("^\\?:0$|:\\d+$", "") : entry.name();
@@ -149,8 +151,8 @@ public record SlowLog(List<SlowCommand> entries) {
         if (named.isEmpty()) {
             return Optional.empty();
         }
-        List<SlowCommand> own = largest(named, name);
-        SlowCommand worst = worst(largest(own, SlowCommand::command));
+        List<SlowCommand> own = groupWithMostTime(named, name);
+        SlowCommand worst = worst(groupWithMostTime(own, SlowCommand::command));
         long percent = 100 * micros(own) / Math.max(1, micros());
         return Optional.of(new Culprit(cause, name.apply(worst), percent, new SlowLog(own), worst));
     }
@@ -159,7 +161,7 @@ public record SlowLog(List<SlowCommand> entries) {
         return all.stream().collect(Collectors.groupingBy(by, LinkedHashMap::new, Collectors.toList()));
     }
 
-    private static <K> List<SlowCommand> largest(List<SlowCommand> all, Function<SlowCommand, K> by) {
+    private static <K> List<SlowCommand> groupWithMostTime(List<SlowCommand> all, Function<SlowCommand, K> by) {
         return groups(all, by).values().stream()
                 .max(Comparator.comparingLong(SlowLog::micros))
                 .orElseThrow();

@@ -16,9 +16,9 @@ public final class ArraySize {
     private static final int SPARSE_BYTES = 112;
 
     private final ValueSize size;
-    private long first;
-    private long last;
-    private long inSlice;
+    private long firstIndexInSlice;
+    private long lastIndex;
+    private long elementsInSlice;
 
     /** @param size gets the parts of the array */
     public ArraySize(ValueSize size) {
@@ -32,13 +32,14 @@ public final class ArraySize {
      * @param textBytes 0 for a number
      */
     public void element(long index, long textBytes) {
-        if (inSlice > 0 && index >>> SLICE_BITS != first >>> SLICE_BITS) {
+        if (elementsInSlice > 0 && index >>> SLICE_BITS != firstIndexInSlice >>> SLICE_BITS) {
             endSlice();
         }
-        if (inSlice++ == 0) {
-            first = index;
+        if (elementsInSlice == 0) {
+            firstIndexInSlice = index;
         }
-        last = index;
+        elementsInSlice++;
+        lastIndex = index;
         if (textBytes > MAX_INLINE_BYTES) {
             size.pack(Allocation.text(textBytes), 0);
         }
@@ -47,16 +48,18 @@ public final class ArraySize {
     /** Call it after the last element. */
     public void end() {
         endSlice();
-        size.pack(pointers(Math.min(MAX_DIRECTORY_SLICES, (last >>> SLICE_BITS) + 1)), 0);
+        size.pack(pointerTableBytes(Math.min(MAX_DIRECTORY_SLICES, (lastIndex >>> SLICE_BITS) + 1)), 0);
     }
 
     private void endSlice() {
-        size.pack(inSlice > MAX_SPARSE ? pointers(last - first + 1) : SPARSE_BYTES, inSlice);
-        inSlice = 0;
+        size.pack(
+                elementsInSlice > MAX_SPARSE ? pointerTableBytes(lastIndex - firstIndexInSlice + 1) : SPARSE_BYTES,
+                elementsInSlice);
+        elementsInSlice = 0;
     }
 
     /** Returns the bytes of a pointer table for this many entries. The server doubles the table when it is full. */
-    private static long pointers(long count) {
+    private static long pointerTableBytes(long count) {
         return HEADER_BYTES + Long.BYTES * Long.highestOneBit(2 * count - 1);
     }
 }

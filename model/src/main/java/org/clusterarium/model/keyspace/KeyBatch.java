@@ -5,7 +5,7 @@ import java.util.Arrays;
 /** A batch of keys from a file, stored in primitive arrays because there are millions. One thread fills it, and another sums it up. Not thread-safe. */
 public final class KeyBatch {
     private static final int MAX_KEYS = 4096;
-    private static final int TYPICAL_NAMES = 128 << 10;
+    private static final int INITIAL_NAME_BYTES = 128 << 10;
     /** No more keys are added after so many bytes of names. */
     private static final int MAX_NAME_BYTES = 4 << 20;
 
@@ -15,12 +15,17 @@ public final class KeyBatch {
 
     static final long FOREVER = Long.MAX_VALUE;
 
-    byte[] names = new byte[TYPICAL_NAMES];
+    byte[] names = new byte[INITIAL_NAME_BYTES];
+    /** The offset in {@link #names} at which the name of each key ends. */
     final int[] ends = new int[MAX_KEYS];
+    /** The type of each key in the lowest {@link #TYPE_BITS} bits, and its database above them. */
     final int[] kinds = new int[MAX_KEYS];
+
     final long[] bytes = new long[MAX_KEYS];
     final long[] elements = new long[MAX_KEYS];
+    /** Milliseconds until each key expires, or {@link #FOREVER}. */
     final long[] lifetimes = new long[MAX_KEYS];
+
     int keys;
 
     /** Forgets all keys. */

@@ -50,7 +50,7 @@ public record PrefixNode(String name, long keys, long bytes, List<PrefixNode> ch
         return name.equals(parent.name);
     }
 
-    /** A prefix while the tree is made. */
+    /** A mutable node, used while the tree is built. Its keys and bytes do not include those of longer prefixes. */
     private static final class Branch {
         private final String name;
         private final List<Branch> longer = new ArrayList<>();
@@ -62,7 +62,8 @@ public record PrefixNode(String name, long keys, long bytes, List<PrefixNode> ch
         }
 
         PrefixNode node() {
-            if (keys == 0 && longer.size() == 1 && !name.isEmpty()) {
+            boolean onlyLeadsToOneChild = keys == 0 && longer.size() == 1 && !name.isEmpty();
+            if (onlyLeadsToOneChild) {
                 return longer.getFirst().node();
             }
             if (longer.isEmpty()) {

@@ -5,7 +5,7 @@ public final class ValueSize {
     /** Maximum bytes of a hash field and its value that share one allocation. */
     private static final int MAX_JOINT = 128;
 
-    private static final int NODE = 32;
+    private static final int SORTED_SET_NODE_BYTES = 32;
     private static final long NONE = -1;
 
     /** The length of a string in bytes. */
@@ -15,15 +15,18 @@ public final class ValueSize {
     boolean isNumber;
 
     long elements;
-    /** Bytes of the strings of an unpacked value, with only long ones rounded to allocation sizes. The next two fields round all strings, and field-value pairs. */
+    /** Bytes of the strings of an unpacked value, with only long ones rounded to allocation sizes. */
     long textBytes;
 
+    /** Bytes of these strings, each rounded to its allocation size. */
     long textMemory;
+    /** Allocated bytes of the fields and values of a hash, if short pairs share one allocation. */
     long pairMemory;
     /** The memory of the nodes that hold the elements of a sorted set, without higher levels. */
     long nodeMemory;
 
-    private long field = NONE;
+    /** The length of the hash field whose value comes next; {@link #NONE} if a field comes next. */
+    private long pendingFieldBytes = NONE;
 
     /** Packed parts: listpacks, and what older versions had. */
     long packs;
@@ -45,7 +48,7 @@ public final class ValueSize {
         textMemory = 0;
         pairMemory = 0;
         nodeMemory = 0;
-        field = NONE;
+        pendingFieldBytes = NONE;
         packs = 0;
         packBytes = 0;
         packMemory = 0;
@@ -65,22 +68,23 @@ public final class ValueSize {
     public void element(long bytes) {
         elements++;
         text(bytes);
-        nodeMemory += Allocation.of(NODE + Allocation.text(bytes));
+        nodeMemory += Allocation.of(SORTED_SET_NODE_BYTES + Allocation.text(bytes));
     }
 
     /** Records a hash field or its value; calls alternate between the two. */
     public void fieldOrValue(long bytes) {
         text(bytes);
-        if (field == NONE) {
-            field = bytes;
+        if (pendingFieldBytes == NONE) {
+            pendingFieldBytes = bytes;
             elements++;
             return;
         }
-        long both = Allocation.text(field) + Allocation.value(bytes);
+        long both = Allocation.text(pendingFieldBytes) + Allocation.value(bytes);
         pairMemory += both <= MAX_JOINT
                 ? Allocation.of(both)
-                : Allocation.of(Allocation.text(field) + Long.BYTES) + Allocation.of(Allocation.text(bytes));
-        field = NONE;
+                : Allocation.of(Allocation.text(pendingFieldBytes) + Long.BYTES)
+                        + Allocation.of(Allocation.text(bytes));
+        pendingFieldBytes = NONE;
     }
 
     private void text(long bytes) {

@@ -77,8 +77,8 @@ public record Challenge(OptionalInt moves, List<String> allowed, List<Check> che
         for (String line : text.lines().map(String::strip).toList()) {
             String rest = line.replaceFirst("^\\S+\\s*", "").toLowerCase(Locale.ROOT);
             switch (line.split("\\s", -1)[0].toLowerCase(Locale.ROOT)) {
-                case "moves" -> moves = OptionalInt.of(count(rest, number));
-                case "allow" -> allowed.add(beginning(rest, number));
+                case "moves" -> moves = OptionalInt.of(parseMoveCount(rest, number));
+                case "allow" -> allowed.add(parseAllowedPrefix(rest, number));
                 case "expect" -> {
                     checks.add(new Check(new Experiment(steps), new Experiment.StepReader(line, number).condition()));
                     steps.clear();
@@ -93,14 +93,14 @@ public record Challenge(OptionalInt moves, List<String> allowed, List<Check> che
         return new Challenge(moves, allowed, checks);
     }
 
-    private static int count(String word, int line) {
+    private static int parseMoveCount(String word, int line) {
         if (!word.matches("[0-9]{1,2}")) {
             throw new ExperimentProblem(line, "'" + word + "' is no number from 0 to 99");
         }
         return Integer.parseInt(word);
     }
 
-    private static String beginning(String words, int line) {
+    private static String parseAllowedPrefix(String words, int line) {
         String verb = words.split("\\s", -1)[0];
         if (!verb.equals(REPLICATE) && FaultLines.verbs().noneMatch(verb::equals)) {
             throw new ExperimentProblem(line, "'" + verb + "' is no move. Write a line such as 'allow kill'");

@@ -127,8 +127,8 @@ public record Experiment(List<Step> steps) {
                 return new Experiment.Type(line);
             }
             return switch (verb) {
-                case "start" -> new Experiment.Start(one());
-                case "wait" -> new Experiment.Wait(TimeUnit.SECONDS.toMicros(seconds(one())));
+                case "start" -> new Experiment.Start(onlyArgument());
+                case "wait" -> new Experiment.Wait(TimeUnit.SECONDS.toMicros(seconds(onlyArgument())));
                 case "until" -> new Experiment.Until(condition());
                 default -> fault();
             };
@@ -158,7 +158,7 @@ public record Experiment(List<Step> steps) {
                     .orElseThrow(() -> problem("Nobody can wait for '" + wanted + "'. Known are: " + Condition.all()));
         }
 
-        private String one() {
+        private String onlyArgument() {
             if (words.size() != 1) {
                 throw problem("One word is expected here, not " + words.size());
             }

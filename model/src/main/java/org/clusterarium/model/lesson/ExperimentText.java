@@ -18,20 +18,21 @@ public final class ExperimentText {
     /** Returns a script that repeats the faults injected into a lab so far, with the waits between them. Empty if there were none. */
     public static String of(Timeline timeline, DeploymentSnapshot now) {
         List<String> lines = new ArrayList<>();
-        long before = -1;
+        long lastStepMicros = -1;
         for (TraceEvent event : timeline.events(0, now.timeMicros() + 1)) {
+            boolean hasBegun = lastStepMicros >= 0;
             if (event instanceof TraceEvent.Promoted
                     && !lines.isEmpty()
                     && !lines.getLast().startsWith("until")) {
                 lines.add("until " + Condition.PROMOTED.text());
-                before = event.timeMicros();
+                lastStepMicros = event.timeMicros();
             } else if (event instanceof TraceEvent.FaultInjected injected) {
-                long seconds = TimeUnit.MICROSECONDS.toSeconds(event.timeMicros() - before);
-                if (before >= 0 && seconds > 0) {
+                long seconds = TimeUnit.MICROSECONDS.toSeconds(event.timeMicros() - lastStepMicros);
+                if (hasBegun && seconds > 0) {
                     lines.add("wait " + seconds);
                 }
                 line(injected.fault(), now.hosts()).ifPresent(lines::add);
-                before = event.timeMicros();
+                lastStepMicros = event.timeMicros();
             }
         }
         return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";

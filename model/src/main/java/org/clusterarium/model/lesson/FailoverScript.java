@@ -12,7 +12,8 @@ public final class FailoverScript {
     public static final String VICTIM = "host02";
 
     private final ExperimentDriver driver;
-    private Optional<Experiment.Step> due = Optional.empty();
+    /** A step that the driver has handed out and counts as done, but that has not run yet. It waits here if it lies beyond the goal. */
+    private Optional<Experiment.Step> heldStep = Optional.empty();
 
     /** A stage of the demo, with the experiment lines that lead to it from the previous stage. */
     public enum Moment {
@@ -72,15 +73,15 @@ public final class FailoverScript {
 
     /** Advances the script towards a moment, but not beyond it; returns whether it was reached. Call it again whenever the lab's state changes. */
     public boolean reaches(Moment goal) {
-        if (due.isEmpty()) {
-            due = driver.due();
+        if (heldStep.isEmpty()) {
+            heldStep = driver.due();
         }
-        int done = driver.run().done() - (due.isPresent() ? 1 : 0);
+        int done = driver.run().done() - (heldStep.isPresent() ? 1 : 0);
         if (done >= goal.steps()) {
             return true;
         }
-        due.ifPresent(driver::carryOut);
-        due = Optional.empty();
+        heldStep.ifPresent(driver::carryOut);
+        heldStep = Optional.empty();
         return false;
     }
 }

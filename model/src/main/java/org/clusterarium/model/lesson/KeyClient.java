@@ -60,7 +60,10 @@ public final class KeyClient {
                         .ifPresent(typed -> new TypedCommand(typed, follower::send).send()));
     }
 
-    /** A new client does not know the slots yet. So it begins with a master that does not own the key, and the user sees MOVED. */
+    /**
+     * Chooses the master to ask first, among those that answer if possible. The client stays with the node that it asked last.
+     * Otherwise it prefers a master that does not own the key, so that the user sees MOVED, as with any new client.
+     */
     private static Optional<NodeAddress> firstNode(Deployment lab, byte[] key) {
         DeploymentSnapshot now = ExperimentDriver.latest(lab);
         Optional<NodeId> last = KeyTrail.at(lab.timeline(), lab.timeline().endMicros())

@@ -21,8 +21,8 @@ import org.clusterarium.model.topology.NodeId;
  */
 public final class ProviderReplicas {
     private final ClusterGateway gateway;
-    private final Set<NodeId> answered = ConcurrentHashMap.newKeySet();
-    private final Set<NodeAddress> found = ConcurrentHashMap.newKeySet();
+    private final Set<NodeId> everAnswered = ConcurrentHashMap.newKeySet();
+    private final Set<NodeAddress> hiddenReplicas = ConcurrentHashMap.newKeySet();
     private final Map<NodeAddress, CompletableFuture<Boolean>> lacksConfig = new ConcurrentHashMap<>();
 
     public ProviderReplicas(ClusterGateway gateway) {
@@ -36,25 +36,25 @@ public final class ProviderReplicas {
      * @return completes when {@link #all} has the result of this round
      */
     public CompletableFuture<Void> update(Collection<NodeObservation> answers, Predicate<NodeAddress> hasFailed) {
-        answers.forEach(answer -> answer.id().ifPresent(answered::add));
-        found.removeIf(replica -> answered.contains(AddressId.of(replica)));
+        answers.forEach(answer -> answer.id().ifPresent(everAnswered::add));
+        hiddenReplicas.removeIf(replica -> everAnswered.contains(AddressId.of(replica)));
         List<CompletableFuture<Void>> questions = new ArrayList<>();
         for (NodeObservation master : answers) {
             List<NodeAddress> silent = master.info().replicas().stream()
                     .filter(replica -> !master.shape().has(Capability.BUS)
-                            && !answered.contains(AddressId.of(replica))
+                            && !everAnswered.contains(AddressId.of(replica))
                             && hasFailed.test(replica))
                     .toList();
             if (!silent.isEmpty()) {
                 questions.add(lacksConfig
-                        .computeIfAbsent(master.address(), this::ask)
-                        .thenAccept(isManaged -> found.addAll(isManaged ? silent : List.of())));
+                        .computeIfAbsent(master.address(), this::askIfConfigIsUnknown)
+                        .thenAccept(isManaged -> hiddenReplicas.addAll(isManaged ? silent : List.of())));
             }
         }
         return CompletableFuture.allOf(questions.toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletableFuture<Boolean> ask(NodeAddress master) {
+    private CompletableFuture<Boolean> askIfConfigIsUnknown(NodeAddress master) {
         return gateway.send(master, NodeCommand.of("CONFIG", "GET", "port"))
                 .handle((reply, failure) -> reply != null && reply.isUnknownCommand())
                 .toCompletableFuture();
@@ -62,6 +62,6 @@ public final class ProviderReplicas {
 
     /** Returns the announced addresses of the replicas that were found. */
     public List<NodeAddress> all() {
-        return List.copyOf(found);
+        return List.copyOf(hiddenReplicas);
     }
 }

@@ -47,10 +47,10 @@ public final class SentinelViews {
     private static List<ClusterNode> nodes(List<MasterReport> masters) {
         Map<NodeId, ClusterNode> nodes = new LinkedHashMap<>();
         for (MasterReport master : masters) {
-            ClusterNode first = node(master.instance(), NodeFlag.MASTER, Optional.empty());
-            nodes.put(first.id(), first);
+            ClusterNode masterNode = node(master.instance(), NodeFlag.MASTER, Optional.empty());
+            nodes.put(masterNode.id(), masterNode);
             master.replicas().forEach(replica -> {
-                ClusterNode node = node(replica.instance(), NodeFlag.REPLICA, Optional.of(first.id()));
+                ClusterNode node = node(replica.instance(), NodeFlag.REPLICA, Optional.of(masterNode.id()));
                 nodes.putIfAbsent(node.id(), node);
             });
         }
@@ -69,17 +69,17 @@ public final class SentinelViews {
         }
         ClusterTopology topology = snapshot.topology();
         List<ClusterNode> nodes = topology.nodes().stream()
-                .map(node -> isSilent(snapshot, node) ? asKnown(node, sentinels) : node)
+                .map(node -> isUnreachableMaster(snapshot, node) ? withRoleFromSentinels(node, sentinels) : node)
                 .toList();
         return (nodes.equals(topology.nodes()) ? snapshot : snapshot.with(topology.with(nodes))).with(sentinels);
     }
 
-    private static boolean isSilent(DeploymentSnapshot snapshot, ClusterNode node) {
+    private static boolean isUnreachableMaster(DeploymentSnapshot snapshot, ClusterNode node) {
         NodeStatus status = snapshot.nodes().get(node.id());
         return node.isMaster() && (status == null || !status.reachable());
     }
 
-    private static ClusterNode asKnown(ClusterNode node, SentinelReports sentinels) {
+    private static ClusterNode withRoleFromSentinels(ClusterNode node, SentinelReports sentinels) {
         return sentinels
                 .nameOf(node.address())
                 .flatMap(sentinels::leading)

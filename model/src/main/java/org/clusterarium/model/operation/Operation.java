@@ -35,7 +35,9 @@ public record Operation(String id, Plan plan, ClusterTopology before, int slotsP
         boolean afterMove = false;
         for (PlanStep step : plan.steps()) {
             boolean isMove = step instanceof PlanStep.MoveSlots;
-            stage += isMove && afterMove || steps.isEmpty() ? 0 : 1;
+            // consecutive slot moves share a stage, so that they can run in parallel
+            boolean staysInStage = isMove && afterMove || steps.isEmpty();
+            stage += staysInStage ? 0 : 1;
             afterMove = isMove;
             for (PlanStep part : parts(step, slotsPerStep)) {
                 steps.add(new OperationStep(steps.size(), stage, part));

@@ -54,16 +54,17 @@ public record ServerTask(
         String operation = fields.getOrDefault("operation", "");
         boolean isOutgoing = operation.equals("migrate") || operation.equals("EXPORT");
         return new ServerTask(
-                first(fields, "id", "name"),
-                slots(first(fields, "slots", "slot_ranges")),
-                first(fields, "dest", "target_node"),
+                eitherField(fields, "id", "name"),
+                slots(eitherField(fields, "slots", "slot_ranges")),
+                eitherField(fields, "dest", "target_node"),
                 isOutgoing,
                 state(fields.getOrDefault("state", ""), operation.equals("import")),
-                first(fields, "last_error", "message"),
+                eitherField(fields, "last_error", "message"),
                 number(fields.getOrDefault("retries", "")));
     }
 
-    private static String first(Map<String, String> fields, String ofMigration, String ofMigrateSlots) {
+    /** Reads a field that CLUSTER MIGRATION STATUS and CLUSTER GETSLOTMIGRATIONS name differently. */
+    private static String eitherField(Map<String, String> fields, String ofMigration, String ofMigrateSlots) {
         return fields.getOrDefault(ofMigration, fields.getOrDefault(ofMigrateSlots, ""));
     }
 

@@ -29,9 +29,9 @@ public record Succession(Optional<NodeId> awaited) {
     public static Optional<Succession> of(OperationState state, Map<Integer, PlanStep> steps, List<NodeView> views) {
         ClusterTopology now = RecoveryAdvisor.mergeSuspectingSilent(views);
         Optional<NodeId> awaited = Optional.empty();
-        boolean isReplaced = false;
+        boolean hasFailedStep = false;
         for (OperationStep failed : state.steps(StepStatus.FAILED)) {
-            boolean isOurs = false;
+            boolean hasLostMaster = false;
             for (NodeId master : masters(steps.get(failed.number()))) {
                 Optional<NodeId> successor =
                         Successor.of(master, state.operation().before(), now).map(ClusterNode::id);
@@ -41,14 +41,15 @@ public record Succession(Optional<NodeId> awaited) {
                     }
                     awaited = Optional.of(master);
                 }
-                isOurs |= successor.filter(master::equals).isEmpty();
+                // a master that is still in place is its own successor
+                hasLostMaster |= successor.filter(master::equals).isEmpty();
             }
-            if (!isOurs) {
+            if (!hasLostMaster) {
                 return Optional.empty();
             }
-            isReplaced = true;
+            hasFailedStep = true;
         }
-        return isReplaced ? Optional.of(new Succession(awaited)) : Optional.empty();
+        return hasFailedStep ? Optional.of(new Succession(awaited)) : Optional.empty();
     }
 
     /** Masters whose successors a step can go on with; none if it cannot. */

@@ -39,7 +39,7 @@ public record Abilities(Set<Ability> present) {
     public static Abilities of(List<NodeReply> replies) {
         Optional<ReportedVersion> version = ReportedVersion.of(InfoReply.of(replies.get(0)));
         List<NodeReply> described = replies.get(1).items();
-        // the Java node implements the behaviour of Redis 7.0, but not each of its commands
+        // Judge the Java node by its version. It behaves like Redis 7.0, but does not have all of its commands.
         boolean isJavaNode = version.filter(server -> server.product() == ReportedVersion.Product.CLUSTERARIUM)
                 .isPresent();
         if (described.size() != NAMES.size() || isJavaNode) {

@@ -25,7 +25,7 @@ public final class ClusterSlotsParser {
     private static final int FIRST_NODE = 2;
 
     private final Map<NodeId, NodeAddress> addresses = new LinkedHashMap<>();
-    private final Map<NodeId, NodeId> masters = new LinkedHashMap<>();
+    private final Map<NodeId, NodeId> masterByReplica = new LinkedHashMap<>();
     private final Map<NodeId, List<SlotRange>> owned = new LinkedHashMap<>();
 
     private ClusterSlotsParser() {}
@@ -39,26 +39,26 @@ public final class ClusterSlotsParser {
     public static ClusterTopology parse(NodeReply reply, NodeAddress asked) {
         ClusterSlotsParser parser = new ClusterSlotsParser();
         for (NodeReply range : FIELD.items("reply", reply)) {
-            parser.range(FIELD.items("range", range), asked);
+            parser.readRange(FIELD.items("range", range), asked);
         }
         List<ClusterNode> nodes = new ArrayList<>();
         parser.addresses.forEach((id, address) -> nodes.add(parser.node(id, address)));
         return new ClusterTopology(Shape.CLUSTER, nodes);
     }
 
-    private void range(List<NodeReply> parts, NodeAddress asked) {
+    private void readRange(List<NodeReply> parts, NodeAddress asked) {
         if (parts.size() <= FIRST_NODE) {
             throw FIELD.malformed("a range without a node");
         }
         SlotRange range = FIELD.range(FIELD.number("slot", parts.get(0)), FIELD.number("slot", parts.get(1)));
-        NodeId master = member(parts.get(FIRST_NODE), asked);
+        NodeId master = readNode(parts.get(FIRST_NODE), asked);
         owned.computeIfAbsent(master, unseen -> new ArrayList<>()).add(range);
         for (NodeReply replica : parts.subList(FIRST_NODE + 1, parts.size())) {
-            masters.put(member(replica, asked), master);
+            masterByReplica.put(readNode(replica, asked), master);
         }
     }
 
-    private NodeId member(NodeReply reply, NodeAddress asked) {
+    private NodeId readNode(NodeReply reply, NodeAddress asked) {
         List<NodeReply> parts = FIELD.items("node", reply);
         if (parts.size() < 3) {
             throw FIELD.malformed("a node needs address, port and id");
@@ -80,7 +80,7 @@ public final class ClusterSlotsParser {
     }
 
     private ClusterNode node(NodeId id, NodeAddress address) {
-        NodeId master = masters.get(id);
+        NodeId master = masterByReplica.get(id);
         NodeFlag role = master == null ? NodeFlag.MASTER : NodeFlag.REPLICA;
         return ClusterNode.of(
                 id, address, role, Optional.ofNullable(master), SlotSet.ofRanges(owned.getOrDefault(id, List.of())));

@@ -53,8 +53,8 @@ public final class AddNodePlanner {
     }
 
     /**
-     * A server that lost its {@code nodes.conf} rejoins as a replica with this plan. It holds copies of keys of this cluster, claims their slots, and is emptied
-     * first.
+     * Plans that a server which lost its {@code nodes.conf} rejoins as a replica. The plan empties it first, because it still holds copies of keys of this
+     * cluster and claims their slots.
      *
      * @param all whether it is emptied although the cluster lacks some of its keys
      * @throws RefusedException as {@link #asReplica}
@@ -103,7 +103,7 @@ public final class AddNodePlanner {
                 .filter(master -> master.has(NodeFlag.FAIL) && !master.slots().isEmpty())
                 .findFirst()
                 .ifPresent(dead -> {
-                    // a new node learns an owner's slots only from that owner
+                    // refuse, because a new node learns an owner's slots only from that owner
                     throw new RefusedException(PlanObstacle.DEAD_WITH_SLOTS, dead.id());
                 });
         int members = picture.withNewcomer(newcomer).topology().nodes().size();

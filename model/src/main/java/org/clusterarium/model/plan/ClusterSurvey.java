@@ -107,7 +107,7 @@ public record ClusterSurvey(
             return keys.getOrDefault(slot, Map.of()).getOrDefault(node, 0L);
         }
 
-        /** The slots whose keys must be counted on every master before a repair: open ones, and those that no answering master claims, or several. */
+        /** Returns the slots whose keys must be counted on every master before a repair. These are open, unclaimed, or claimed by several masters. */
         public static SlotSet slotsInQuestion(List<NodeView> views) {
             SlotSet claimed = SlotSet.EMPTY;
             SlotSet unsettled = SlotSet.EMPTY;

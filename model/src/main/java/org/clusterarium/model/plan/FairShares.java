@@ -26,12 +26,12 @@ final class FairShares {
             left -= shares[i];
         }
         while (left > 0) {
-            int next = next(weights, shares, remainders, have);
+            int next = nextToRoundUp(weights, shares, remainders, have);
             long extra = left > weights.length ? left / weights.length : 1;
             shares[next] += extra;
-            remainders[next] = -1;
+            remainders[next] = ROUNDED_UP;
             left -= extra;
-            if (allServed(weights, remainders)) {
+            if (areAllRoundedUp(weights, remainders)) {
                 java.util.Arrays.fill(remainders, 0);
             }
         }
@@ -41,10 +41,14 @@ final class FairShares {
     /** Tolerance for floating-point errors: a value this close to a whole number counts as that number. */
     private static final double ROUNDING = 1e-7;
 
-    private static int next(double[] weights, long[] shares, double[] remainders, long[] have) {
+    /** Replaces the remainder of an entry that has been rounded up. Real remainders are never negative. */
+    private static final double ROUNDED_UP = -1;
+
+    private static int nextToRoundUp(double[] weights, long[] shares, double[] remainders, long[] have) {
         int best = -1;
         for (int i = 0; i < weights.length; i++) {
-            if (weights[i] > 0 && remainders[i] >= 0 && (best < 0 || goesBefore(i, best, shares, remainders, have))) {
+            boolean isCandidate = weights[i] > 0 && remainders[i] >= 0;
+            if (isCandidate && (best < 0 || goesBefore(i, best, shares, remainders, have))) {
                 best = i;
             }
         }
@@ -60,7 +64,7 @@ final class FairShares {
         return remainders[one] > remainders[other] + ROUNDING;
     }
 
-    private static boolean allServed(double[] weights, double[] remainders) {
+    private static boolean areAllRoundedUp(double[] weights, double[] remainders) {
         for (int i = 0; i < weights.length; i++) {
             if (weights[i] > 0 && remainders[i] >= 0) {
                 return false;

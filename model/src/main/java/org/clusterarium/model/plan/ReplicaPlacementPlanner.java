@@ -78,7 +78,7 @@ public final class ReplicaPlacementPlanner {
         return interleaved;
     }
 
-    /** Rotating by one often separates replicas from their masters before any optimising. */
+    /** Moves the first node to the end. That often puts replicas on other hosts than their masters, even before the optimiser runs. */
     private static LinkedList<Candidate> rotated(List<Candidate> nodes) {
         LinkedList<Candidate> rotated = new LinkedList<>(nodes);
         if (!rotated.isEmpty()) {
@@ -93,24 +93,24 @@ public final class ReplicaPlacementPlanner {
         for (Candidate master : masters) {
             List<Candidate> own = new ArrayList<>();
             while (own.size() < replicas) {
-                next(master, available).ifPresent(own::add);
+                takeReplicaFor(master, available).ifPresent(own::add);
             }
             assigned.add(own);
         }
         for (int i = 0; !available.isEmpty(); i = (i + 1) % masters.size()) {
-            next(masters.get(i), available).ifPresent(assigned.get(i)::add);
+            takeReplicaFor(masters.get(i), available).ifPresent(assigned.get(i)::add);
         }
         return assigned;
     }
 
-    /** The first available node on another host; failing that, the first available one. */
-    private static Optional<Candidate> next(Candidate master, LinkedList<Candidate> available) {
-        Optional<Candidate> elsewhere = available.stream()
+    /** Removes and returns the first available node on another host than the master, or else the first available node. */
+    private static Optional<Candidate> takeReplicaFor(Candidate master, LinkedList<Candidate> available) {
+        Optional<Candidate> chosen = available.stream()
                 .filter(node -> !node.host().equals(master.host()))
                 .findFirst()
                 .or(() -> Optional.ofNullable(available.peekFirst()));
-        elsewhere.ifPresent(available::remove);
-        return elsewhere;
+        chosen.ifPresent(available::remove);
+        return chosen;
     }
 
     /**

@@ -25,12 +25,12 @@ public final class ReshardPlanner {
         picture.requireNoOpenSlots();
         ClusterNode target = picture.usableMaster(request.target());
         List<SlotMove> moves = request instanceof ReshardRequest.Chosen chosen
-                ? chosen(picture, target, chosen.slots())
-                : number(picture, target, (ReshardRequest.Number) request);
+                ? movesOfChosenSlots(picture, target, chosen.slots())
+                : movesOfSlotCount(picture, target, (ReshardRequest.Number) request);
         return PlanBuilder.of(PlanKind.RESHARD, picture).moves(moves).build();
     }
 
-    private static List<SlotMove> chosen(ClusterPicture picture, ClusterNode target, SlotSet slots) {
+    private static List<SlotMove> movesOfChosenSlots(ClusterPicture picture, ClusterNode target, SlotSet slots) {
         SlotSet left = slots.minus(target.slots());
         List<SlotMove> moves = new ArrayList<>();
         for (ClusterNode source : picture.usableMasters()) {
@@ -46,7 +46,8 @@ public final class ReshardPlanner {
         return moves;
     }
 
-    private static List<SlotMove> number(ClusterPicture picture, ClusterNode target, ReshardRequest.Number request) {
+    private static List<SlotMove> movesOfSlotCount(
+            ClusterPicture picture, ClusterNode target, ReshardRequest.Number request) {
         List<ClusterNode> sources = sources(picture, target, request);
         long[] have = sources.stream().mapToLong(node -> node.slots().size()).toArray();
         long available = java.util.Arrays.stream(have).sum();

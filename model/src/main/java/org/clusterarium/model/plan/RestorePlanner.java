@@ -36,7 +36,7 @@ public final class RestorePlanner {
                 throw new RefusedException(PlanObstacle.RESTORE_DATABASES, master.id(), content.databases() - 1);
             }
             requireReadable(picture, master.id(), facts, withoutModules);
-            // a replica drops a key that it cannot read, and keeps its link up
+            // Check the replicas too. A replica drops a key that it cannot read, and keeps its link up.
             picture.topology().replicasOf(master.id()).stream()
                     .filter(replica -> facts.readers().containsKey(replica.id()))
                     .forEach(replica -> requireReadable(picture, replica.id(), facts, withoutModules));

@@ -82,7 +82,7 @@ final class SentinelFailover {
 
     /** Promotes a specific replica. If it is not the Sentinels' first choice, priorities are changed first and restored afterwards. */
     List<PlanStep> promote(NodeId replica, FailoverMode mode) {
-        List<SentinelStep.Prefer> preferences = isFirstChoice(replica) ? List.of() : preferences(replica);
+        List<SentinelStep.Prefer> preferences = isFirstChoice(replica) ? List.of() : priorityChanges(replica);
         List<PlanStep> steps = new ArrayList<>(preferences);
         steps.add(failOver(replica, mode, false));
         for (SentinelStep.Prefer preference : preferences) {
@@ -102,7 +102,8 @@ final class SentinelFailover {
                         || successors.getFirst().priority() < successors.get(1).priority());
     }
 
-    private List<SentinelStep.Prefer> preferences(NodeId chosen) {
+    /** Returns the steps that give the chosen replica the best priority, and demote all other servers that have it. */
+    private List<SentinelStep.Prefer> priorityChanges(NodeId chosen) {
         Map<NodeId, Integer> priorities = new LinkedHashMap<>();
         NodeId master = idOf(group.instance());
         priorities.put(master, watching.priorityOf(master));

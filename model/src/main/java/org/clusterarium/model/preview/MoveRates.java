@@ -30,11 +30,12 @@ public record MoveRates(
 
     private static final double COLLECTION_BYTES_PER_MILLI = 27_000;
 
-    private static final int MIN_SLOTS = 100;
-    private static final long MIN_MILLIS = 500;
+    private static final int MIN_MEASURED_SLOTS = 100;
+    private static final long MIN_MEASURED_MILLIS = 500;
     /** The fixed overhead of every operation: the checks before it, and the wait until all nodes agree after it. */
     private static final long OVERHEAD_MILLIS = 300;
 
+    /** One measurement changes the rates by at most this factor, up or down. */
     private static final double MAX_FACTOR = 50;
 
     /** Measured slowdown factor of busy servers compared with idle ones. */
@@ -63,7 +64,7 @@ public record MoveRates(
      */
     public MoveRates after(int slots, long keys, long millis) {
         double expected = slots * millisPerSlot + keys * 1_000 / keysPerSecond;
-        if (slots < MIN_SLOTS || millis < MIN_MILLIS || expected <= 0) {
+        if (slots < MIN_MEASURED_SLOTS || millis < MIN_MEASURED_MILLIS || expected <= 0) {
             return this;
         }
         double factor = Math.clamp((millis - OVERHEAD_MILLIS) / expected, 1.0 / MAX_FACTOR, MAX_FACTOR);

@@ -48,10 +48,12 @@ public final class RecordingCodec {
      * The difference between a topology and its previous version.
      *
      * @param gone the nodes that were removed
+     * @param seen the nodes that are new or have changed
      */
     public record Change(Shape shape, List<NodeId> gone, List<ClusterNode> seen) {
         static Change of(ClusterTopology before, ClusterTopology now) {
             Map<NodeId, ClusterNode> old = before.byId();
+            // the filter removes each current node from old, so only the nodes that are gone remain there
             List<ClusterNode> seen = now.nodes().stream()
                     .filter(node -> !node.equals(old.remove(node.id())))
                     .toList();
@@ -84,7 +86,7 @@ public final class RecordingCodec {
                 }
             }
             moments.add(new SnapshotDelta(
-                    with(snapshot, ClusterTopology.EMPTY, Map.of()),
+                    withTopologies(snapshot, ClusterTopology.EMPTY, Map.of()),
                     Change.of(before.topology(), snapshot.topology()),
                     List.copyOf(snapshot.views().keySet()),
                     views));
@@ -126,13 +128,13 @@ public final class RecordingCodec {
             if (nodes > MAX_NODES) {
                 throw new MalformedTextException("Recording", 1, "too many nodes in all its snapshots");
             }
-            before = with(moment.rest(), topology, views);
+            before = withTopologies(moment.rest(), topology, views);
             snapshots.add(before);
         }
         return new Recording(saved.deployment(), saved.from(), saved.to(), snapshots, saved.events(), saved.traffic());
     }
 
-    private static DeploymentSnapshot with(
+    private static DeploymentSnapshot withTopologies(
             DeploymentSnapshot snapshot, ClusterTopology topology, Map<NodeId, ClusterTopology> views) {
         return new DeploymentSnapshot(
                 snapshot.timeMicros(),

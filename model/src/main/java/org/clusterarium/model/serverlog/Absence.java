@@ -73,7 +73,8 @@ final class Absence {
             return OptionalLong.empty();
         }
         long lost = lostLink.micros();
-        // servers before 6.2 connect again only once a second
+        // The lost link marks the end if a refusal or restart follows within two seconds. Servers before 6.2 reconnect
+        // only once a second.
         return Stream.of(refusal, restart)
                         .anyMatch(next ->
                                 next != null && next.micros() >= lost && next.micros() - lost < 2 * Entries.SECOND)

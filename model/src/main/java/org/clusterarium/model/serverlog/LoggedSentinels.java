@@ -29,11 +29,14 @@ import org.clusterarium.model.trace.TraceEvent;
  * defaults, not observed values.
  */
 public final class LoggedSentinels {
+    /** The text of a {@code +odown} event. Groups: 1 name of the master, 2 host, 3 port, 4 quorum. */
     private static final Pattern ODOWN = Pattern.compile("master (\\S+) (\\S+) (\\d{1,5}) #quorum \\d+/(\\d{1,4})");
+    /** The text of an event about another Sentinel. Groups: 1 id, 2 host, 3 port. */
     private static final Pattern PEER = Pattern.compile("sentinel ([0-9a-f]{40}) (\\S+) (\\d{1,5}) @ .*");
+
     private static final int DEFAULT_PORT = 26_379;
     private static final long FAILOVER_TIMEOUT_MILLIS = 180_000;
-    private static final int PRIORITY = 100;
+    private static final int DEFAULT_PRIORITY = 100;
 
     private LoggedSentinels() {}
 
@@ -47,28 +50,25 @@ public final class LoggedSentinels {
     public static Optional<DeploymentSnapshot> before(Timeline timeline, long failureMicros, long downAfterMillis) {
         DeploymentSnapshot before = timeline.snapshotAt(failureMicros - 1);
         Map<NodeId, NodeAddress> sentinels = sentinels(timeline);
-        return said(timeline, failureMicros)
-                .filter(said -> said.event().equals("+odown"))
-                .map(said -> ODOWN.matcher(said.text()))
+        return sentinelEvents(timeline, failureMicros)
+                .filter(published -> published.event().equals("+odown"))
+                .map(published -> ODOWN.matcher(published.text()))
                 .filter(Matcher::matches)
                 .findFirst()
-                .filter(verdict -> Integer.parseInt(verdict.group(4)) <= sentinels.size())
-                .flatMap(verdict -> before.topology().masters().stream()
-                        .filter(master -> master.address().withoutBus().equals(address(verdict)))
+                .filter(odown -> Integer.parseInt(odown.group(4)) <= sentinels.size())
+                .flatMap(odown -> before.topology().masters().stream()
+                        .filter(master -> master.address().withoutBus().equals(address(odown)))
                         .findFirst()
                         .map(master -> report(
-                                verdict.group(1),
+                                odown.group(1),
                                 new MonitorSettings(
-                                        Integer.parseInt(verdict.group(4)),
-                                        downAfterMillis,
-                                        FAILOVER_TIMEOUT_MILLIS,
-                                        1),
+                                        Integer.parseInt(odown.group(4)), downAfterMillis, FAILOVER_TIMEOUT_MILLIS, 1),
                                 master,
                                 before.topology())))
                 .map(master -> before.with(reports(master, sentinels, before.timeMicros())));
     }
 
-    private static Stream<TraceEvent.SentinelPublished> said(Timeline timeline, long fromMicros) {
+    private static Stream<TraceEvent.SentinelPublished> sentinelEvents(Timeline timeline, long fromMicros) {
         return timeline.events(fromMicros, Long.MAX_VALUE).stream()
                 .filter(TraceEvent.SentinelPublished.class::isInstance)
                 .map(TraceEvent.SentinelPublished.class::cast);
@@ -81,8 +81,8 @@ public final class LoggedSentinels {
     /** Where the Sentinels are, as far as their logs name each other. */
     public static Map<NodeId, NodeAddress> addresses(Timeline timeline) {
         Map<NodeAddress, NodeId> named = new LinkedHashMap<>();
-        said(timeline, Long.MIN_VALUE)
-                .map(said -> PEER.matcher(said.text()))
+        sentinelEvents(timeline, Long.MIN_VALUE)
+                .map(published -> PEER.matcher(published.text()))
                 .filter(Matcher::matches)
                 .forEach(peer -> named.put(address(peer), new NodeId(peer.group(1))));
         Map<NodeId, NodeAddress> all = new TreeMap<>();
@@ -93,7 +93,7 @@ public final class LoggedSentinels {
     /** All Sentinels with their addresses. Rotated logs may lack ids and addresses; a Sentinel known only from its own log gets a made-up host. */
     private static Map<NodeId, NodeAddress> sentinels(Timeline timeline) {
         Map<NodeId, NodeAddress> all = addresses(timeline);
-        List<NodeId> writers = said(timeline, Long.MIN_VALUE)
+        List<NodeId> writers = sentinelEvents(timeline, Long.MIN_VALUE)
                 .map(TraceEvent.SentinelPublished::sentinel)
                 .distinct()
                 .toList();
@@ -109,16 +109,24 @@ public final class LoggedSentinels {
             String name, MonitorSettings settings, ClusterNode master, ClusterTopology topology) {
         List<ReplicaReport> replicas = topology.replicasOf(master.id()).stream()
                 .map(replica -> new ReplicaReport(
-                        up(replica.address(), replica.id(), "slave"),
+                        healthyInstance(replica.address(), replica.id(), "slave"),
                         Optional.of(master.address().withoutBus()),
                         0,
-                        PRIORITY,
+                        DEFAULT_PRIORITY,
                         0,
                         0,
                         false))
                 .toList();
         return new MasterReport(
-                name, up(master.address(), master.id(), "master"), settings, 0, "", 0, false, replicas, List.of());
+                name,
+                healthyInstance(master.address(), master.id(), "master"),
+                settings,
+                0,
+                "",
+                0,
+                false,
+                replicas,
+                List.of());
     }
 
     private static SentinelReports reports(MasterReport master, Map<NodeId, NodeAddress> sentinels, long timeMicros) {
@@ -126,7 +134,7 @@ public final class LoggedSentinels {
         sentinels.forEach((id, address) -> {
             List<InstanceReport> peers = sentinels.entrySet().stream()
                     .filter(other -> !other.getKey().equals(id))
-                    .map(other -> up(other.getValue(), other.getKey(), "sentinel"))
+                    .map(other -> healthyInstance(other.getValue(), other.getKey(), "sentinel"))
                     .toList();
             reports.add(new SentinelReport(
                     address,
@@ -141,7 +149,7 @@ public final class LoggedSentinels {
         return new SentinelReports(reports);
     }
 
-    private static InstanceReport up(NodeAddress address, NodeId id, String role) {
+    private static InstanceReport healthyInstance(NodeAddress address, NodeId id, String role) {
         return new InstanceReport(address.withoutBus(), id.value(), Set.of(role), 0, 0, 0);
     }
 }

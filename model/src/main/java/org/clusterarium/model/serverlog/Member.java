@@ -30,7 +30,7 @@ final class Member {
     long epoch;
     SlotSet slots = SlotSet.EMPTY;
     String version = "";
-    private long syncMicros;
+    private long syncStartMicros;
 
     Member(NodeId id, NodeAddress address) {
         this.id = id;
@@ -65,11 +65,12 @@ final class Member {
     }
 
     void beginSync(long micros) {
-        syncMicros = micros;
+        syncStartMicros = micros;
     }
 
+    /** Returns the microseconds from the start of its last sync until the given time; 0 if the logs show no start. */
     long syncedIn(long micros) {
-        return syncMicros == 0 ? 0 : micros - syncMicros;
+        return syncStartMicros == 0 ? 0 : micros - syncStartMicros;
     }
 
     /**

@@ -74,14 +74,17 @@ final class RemarkReader {
                 }
             }
         }
-        if (!line.isWarning()
-                || message.startsWith(" voted for ", NodeId.LENGTH)
-                || ROUTINE.stream().anyMatch(message::startsWith)) {
+        if (!line.isWarning() || isRoutineWarning(message)) {
             return Optional.empty();
         }
         boolean isDiskFull = message.contains("No space left on device") || message.contains("Disk quota exceeded");
         RemarkKind kind = isDiskFull ? RemarkKind.DISK_FULL : RemarkKind.NOT_UNDERSTOOD;
         return Optional.of(
                 new Remark(line.role(), line.micros(), kind, "", "", 0, new LogQuote(file, number, message)));
+    }
+
+    private static boolean isRoutineWarning(String message) {
+        boolean isSentinelVote = message.startsWith(" voted for ", NodeId.LENGTH);
+        return isSentinelVote || ROUTINE.stream().anyMatch(message::startsWith);
     }
 }

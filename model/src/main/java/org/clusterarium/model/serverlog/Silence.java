@@ -28,7 +28,7 @@ record Silence(long micros, NodeId node, boolean isOver) {
     /** A log remark with the node that wrote it. Its time is corrected for clock offsets. */
     record Statement(NodeId by, Remark remark) {
         static final Comparator<Statement> BY_TIME =
-                Comparator.comparingLong(one -> one.remark().micros());
+                Comparator.comparingLong(statement -> statement.remark().micros());
 
         long micros() {
             return remark.micros();
@@ -38,8 +38,10 @@ record Silence(long micros, NodeId node, boolean isOver) {
     /** Scans the statements for the times at which servers went down and came back. */
     private static final class Finder {
         private final Directory directory;
-        private final Map<NodeId, NodeId> masters = new HashMap<>();
-        private final Map<NodeId, Long> lost = new HashMap<>();
+        private final Map<NodeId, NodeId> masterByReplica = new HashMap<>();
+        /** When each server was first missed. {@link #markDown} turns this time into a silence; a successful sync discards it. */
+        private final Map<NodeId, Long> linkLostMicros = new HashMap<>();
+
         private final Map<NodeId, Boolean> silent = new HashMap<>();
         private final List<Silence> found = new ArrayList<>();
 
@@ -48,30 +50,35 @@ record Silence(long micros, NodeId node, boolean isOver) {
         }
 
         List<Silence> find(List<Statement> said) {
-            for (Statement one : said) {
-                Remark remark = one.remark();
+            for (Statement statement : said) {
+                Remark remark = statement.remark();
                 switch (remark.kind()) {
-                    case CONNECTS -> directory.at(remark.subject()).ifPresent(master -> masters.put(one.by(), master));
+                    case CONNECTS ->
+                        directory.at(remark.subject()).ifPresent(master -> masterByReplica.put(statement.by(), master));
                     case MASTER_LOST, REFUSED -> {
-                        NodeId master = masters.get(one.by());
+                        NodeId master = masterByReplica.get(statement.by());
                         if (master != null) {
-                            lost.putIfAbsent(master, remark.micros());
+                            linkLostMicros.putIfAbsent(master, remark.micros());
                         }
                     }
                     case REPLICA_LOST ->
-                        directory.at(remark.subject()).ifPresent(node -> lost.putIfAbsent(node, remark.micros()));
+                        directory
+                                .at(remark.subject())
+                                .ifPresent(node -> linkLostMicros.putIfAbsent(node, remark.micros()));
                     case SYNCED_FULLY, SYNCED_PARTIALLY -> {
-                        lost.remove(masters.getOrDefault(one.by(), one.by()));
-                        lost.remove(one.by());
+                        linkLostMicros.remove(masterByReplica.getOrDefault(statement.by(), statement.by()));
+                        linkLostMicros.remove(statement.by());
                     }
                     case AGREED, TOLD -> markDown(new NodeId(remark.subject()), Long.MAX_VALUE);
                     case EVENT -> suspected(remark).ifPresent(node -> markDown(node, Long.MAX_VALUE));
                     case ENDED, CRASHED -> {
-                        lost.put(one.by(), Math.min(remark.micros(), lost.getOrDefault(one.by(), Long.MAX_VALUE)));
-                        markDown(one.by(), remark.micros());
+                        linkLostMicros.put(
+                                statement.by(),
+                                Math.min(remark.micros(), linkLostMicros.getOrDefault(statement.by(), Long.MAX_VALUE)));
+                        markDown(statement.by(), remark.micros());
                     }
-                    case STARTING -> markDown(one.by(), remark.micros());
-                    case READY -> markUp(one);
+                    case STARTING -> markDown(statement.by(), remark.micros());
+                    case READY -> markUp(statement);
                     default -> {}
                 }
             }
@@ -89,17 +96,23 @@ record Silence(long micros, NodeId node, boolean isOver) {
                     .flatMap(address -> directory.at(address.hostAndPort()));
         }
 
+        /** Starts a silence at the time when the node was first missed. Adds none if that was after {@code latest}, or if the node is already silent. */
         private void markDown(NodeId node, long latest) {
-            Long since = lost.remove(node);
-            if (since != null && since <= latest && !Boolean.TRUE.equals(silent.put(node, true))) {
+            Long since = linkLostMicros.remove(node);
+            if (since == null || since > latest) {
+                return;
+            }
+            boolean wasSilent = Boolean.TRUE.equals(silent.put(node, true));
+            if (!wasSilent) {
                 found.add(new Silence(since, node, false));
             }
         }
 
-        private void markUp(Statement one) {
-            lost.remove(one.by());
-            if (Boolean.TRUE.equals(silent.put(one.by(), false))) {
-                found.add(new Silence(one.micros(), one.by(), true));
+        private void markUp(Statement statement) {
+            linkLostMicros.remove(statement.by());
+            boolean wasSilent = Boolean.TRUE.equals(silent.put(statement.by(), false));
+            if (wasSilent) {
+                found.add(new Silence(statement.micros(), statement.by(), true));
             }
         }
     }

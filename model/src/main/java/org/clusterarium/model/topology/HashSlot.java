@@ -11,7 +11,8 @@ public final class HashSlot {
 
     private static final int WORD_BYTES = Long.BYTES;
     private static final long ONE_IN_EACH_BYTE = 0x0101010101010101L;
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle WORD_VIEW =
+            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     /** Slicing-by-8 tables: 256 entries for each number of following bytes, so that the look-ups for eight bytes are independent. */
     private static final char[] CRC_TABLE = crcTable();
 
@@ -39,16 +40,19 @@ public final class HashSlot {
         if (to - from < WORD_BYTES) {
             return true;
         }
+        // XOR with this pattern turns each byte that equals the character into 0
+        long pattern = ONE_IN_EACH_BYTE * wanted;
         long found = 0;
         for (int i = from; i < to - WORD_BYTES; i += WORD_BYTES) {
-            found |= zeros((long) LONG.get(bytes, i) ^ ONE_IN_EACH_BYTE * wanted);
+            found |= zeroByteFlags((long) WORD_VIEW.get(bytes, i) ^ pattern);
         }
-        return (found | zeros((long) LONG.get(bytes, to - WORD_BYTES) ^ ONE_IN_EACH_BYTE * wanted)) != 0;
+        return (found | zeroByteFlags((long) WORD_VIEW.get(bytes, to - WORD_BYTES) ^ pattern)) != 0;
     }
 
     /** Returns a value other than 0 if one of the eight bytes is 0. */
-    private static long zeros(long word) {
-        return word - ONE_IN_EACH_BYTE & ~word & ONE_IN_EACH_BYTE << 7;
+    private static long zeroByteFlags(long word) {
+        long highBits = ONE_IN_EACH_BYTE << 7;
+        return (word - ONE_IN_EACH_BYTE) & ~word & highBits;
     }
 
     private static int indexOf(byte[] bytes, char wanted, int from, int to) {
@@ -64,19 +68,21 @@ public final class HashSlot {
         if (from == to) {
             return 0;
         }
-        // the first one to eight bytes, so that only whole words are left
-        int first = (to - from - 1) % WORD_BYTES + 1;
-        int i = from + first;
-        long word = i < WORD_BYTES ? word(bytes, from, i) : (long) LONG.get(bytes, i - WORD_BYTES);
-        int crc = crc16(word & -1L << Long.SIZE - Byte.SIZE * first);
+        // begin with a head of one to eight bytes, so that only whole words are left
+        int headBytes = (to - from - 1) % WORD_BYTES + 1;
+        int i = from + headBytes;
+        long word = i < WORD_BYTES ? packWord(bytes, from, i) : (long) WORD_VIEW.get(bytes, i - WORD_BYTES);
+        long headMask = -1L << Long.SIZE - Byte.SIZE * headBytes;
+        int crc = crc16(word & headMask);
         for (; i < to; i += WORD_BYTES) {
-            crc = crc16((long) LONG.get(bytes, i) ^ crc >>> 8 ^ (crc & 0xff) << 8);
+            int byteSwappedCrc = crc >>> 8 ^ (crc & 0xff) << 8;
+            crc = crc16((long) WORD_VIEW.get(bytes, i) ^ byteSwappedCrc);
         }
         return crc;
     }
 
     /** Packs up to eight bytes into a word, the last byte highest. The zero padding before the first byte does not change the checksum. */
-    private static long word(byte[] bytes, int from, int to) {
+    private static long packWord(byte[] bytes, int from, int to) {
         long word = 0;
         for (int i = from; i < to; i++) {
             word = word >>> Byte.SIZE | (long) bytes[i] << Long.SIZE - Byte.SIZE;

@@ -78,9 +78,10 @@ public record KeyJourney(List<Leg> legs, boolean isCutShort) {
         return isCutShort ? startMicros() : legs.getLast().arrivesMicros();
     }
 
-    /** When a copy arrives in the picture. No node has the value before the command has reached its master there. */
+    /** Returns when the animation shows a copy at its node. A new value waits until the animated command has reached the master. */
     public long arrivalMicros(KeyTrail.Copy copy) {
-        long reached = copy.sinceMicros() < startMicros() ? Long.MIN_VALUE : endMicros() - LEG_MICROS;
-        return Math.max(reached, copy.sinceMicros()) + (copy.source().isPresent() ? LEG_MICROS : 0);
+        long masterReachedMicros = copy.sinceMicros() < startMicros() ? Long.MIN_VALUE : endMicros() - LEG_MICROS;
+        return Math.max(masterReachedMicros, copy.sinceMicros())
+                + (copy.source().isPresent() ? LEG_MICROS : 0);
     }
 }

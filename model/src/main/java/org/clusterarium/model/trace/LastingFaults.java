@@ -22,7 +22,7 @@ public record LastingFaults(List<Fault.Lasting> all) {
     /** The faults in effect at a moment. Network conditions with which a simulation began are not included, only later changes. */
     public static LastingFaults at(Timeline timeline, long timeMicros) {
         List<Fault.Lasting> lasting = new ArrayList<>();
-        Set<String> settled = new HashSet<>();
+        Set<String> seenSubjects = new HashSet<>();
         List<TraceEvent> events = timeline.events(Long.MIN_VALUE, timeMicros + 1);
         for (int i = events.size() - 1; i >= 0; i--) {
             if (!(events.get(i) instanceof TraceEvent.FaultInjected injected)) {
@@ -31,8 +31,9 @@ public record LastingFaults(List<Fault.Lasting> all) {
             if (injected.fault() instanceof Fault.HealAll) {
                 break;
             }
+            // only the latest fault of a subject counts, and it may be a repair
             if (injected.fault() instanceof Fault.Lasting fault
-                    && settled.add(fault.subject())
+                    && seenSubjects.add(fault.subject())
                     && fault.healedBy().isPresent()) {
                 lasting.add(fault);
             }

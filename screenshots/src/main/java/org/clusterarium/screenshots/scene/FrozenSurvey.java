@@ -68,7 +68,7 @@ final class FrozenSurvey {
             epochs.put(node, answer.cluster().currentEpoch());
             ConfigurationCheck.PARAMETERS.forEach(parameter -> askConfiguration(answer, parameter));
         }
-        // thousands of questions about the slots of a dead master would show as commands per second
+        // skip the slots of dead masters: thousands of queries about them would show as commands per second
         SlotSet ofDead = merged.masters().stream()
                 .filter(master -> !facts.containsKey(master.id()))
                 .map(ClusterNode::slots)

@@ -34,7 +34,7 @@ public final class PlayedLab {
                 throw new IllegalStateException("It never happens that " + moment.text());
             }
             if (lab.nowMicros() % SECOND < STEP) {
-                // nothing else asks which acknowledged writes are still there
+                // check for lost writes once a second, because nothing else does
                 lab.verifyWrites();
             }
             lab.runFor(STEP);

@@ -27,7 +27,7 @@ final class EventQueue {
     private long[] sequences = new long[times.length];
     private @Nullable Runnable[] actions = new @Nullable Runnable[times.length];
     private int size;
-    private long added;
+    private long nextSequence;
 
     boolean isEmpty() {
         return size == 0;
@@ -40,10 +40,10 @@ final class EventQueue {
 
     void add(long timeMicros, Runnable action) {
         if (timeMicros < horizonMicros) {
-            siftUp(timeMicros, added++, action);
+            siftUp(timeMicros, nextSequence++, action);
         } else {
             later.computeIfAbsent(Math.floorDiv(timeMicros, SPAN_MICROS), span -> new ArrayList<>())
-                    .add(new Later(timeMicros, added++, action));
+                    .add(new Later(timeMicros, nextSequence++, action));
             refill();
         }
     }
@@ -91,9 +91,9 @@ final class EventQueue {
     /** Puts an event at the root of the heap and sifts it down. */
     private void siftDown(long timeMicros, long sequence, @Nullable Runnable action) {
         int place = 0;
-        for (int child = firstChild(0);
+        for (int child = earliestChild(0);
                 child >= 0 && isBefore(child, timeMicros, sequence);
-                child = firstChild(place)) {
+                child = earliestChild(place)) {
             move(child, place);
             place = child;
         }
@@ -101,7 +101,7 @@ final class EventQueue {
     }
 
     /** The index of the earliest child; -1 if there are no children. */
-    private int firstChild(int parent) {
+    private int earliestChild(int parent) {
         int first = CHILDREN * parent + 1;
         int end = Math.min(first + CHILDREN, size);
         for (int child = first + 1; child < end; child++) {

@@ -182,8 +182,8 @@ final class NodeProcess {
             case Effect.AppendAof append -> appendAof(append.bytes());
             case Effect.BeginRdb begin -> node.disk().beginRdb();
             case Effect.BeginAof begin -> node.disk().beginAof(begin.increment());
-            case Effect.ImagePart part -> write(part);
-            case Effect.CompleteImage complete -> complete(complete);
+            case Effect.ImagePart part -> writeImagePart(part);
+            case Effect.CompleteImage complete -> completeImage(complete);
             case Effect.AbandonImage abandon -> node.disk().abandonImage();
             case Effect.Exit exit -> simulation.exited(node);
             case Effect.Sleep sleep -> sleep(sleep.micros());
@@ -211,10 +211,10 @@ final class NodeProcess {
             case Effect.ReadAclFile read -> later(new Input.AclFileRead(null, NO_ACL_FILE));
             case Effect.SaveAclFile save -> later(new Input.AclFileSaved(NO_ACL_FILE));
             case Effect.Log log -> {
-                // For observers.
+                // Only observers use it.
             }
             case Effect.Trace trace -> {
-                // For observers.
+                // Only observers use it.
             }
         }
     }
@@ -269,7 +269,7 @@ final class NodeProcess {
         }
     }
 
-    private void write(Effect.ImagePart part) {
+    private void writeImagePart(Effect.ImagePart part) {
         if (hostDisk().isFull()) {
             node.disk().abandonImage();
             later(new Input.ImageAnswered(part.image(), NO_ROOM));
@@ -279,7 +279,7 @@ final class NodeProcess {
         }
     }
 
-    private void complete(Effect.CompleteImage complete) {
+    private void completeImage(Effect.CompleteImage complete) {
         node.disk().completeImage();
         later(new Input.ImageAnswered(complete.image(), null));
     }
@@ -335,13 +335,17 @@ final class NodeProcess {
         catchUp();
     }
 
+    private boolean canRun() {
+        return !ended && !paused && busyUntilMicros <= simulation.nowMicros();
+    }
+
     private void catchUp() {
-        if (!ended && !paused && busyUntilMicros <= simulation.nowMicros()) {
+        if (canRun()) {
             List<Effect> rest = unfinished;
             unfinished = List.of();
             carryOut(rest);
         }
-        while (!waiting.isEmpty() && !ended && !paused && busyUntilMicros <= simulation.nowMicros()) {
+        while (!waiting.isEmpty() && canRun()) {
             step(waiting.poll());
         }
     }

@@ -19,7 +19,10 @@ public final class SimulatedDisk {
     private byte @Nullable [] aofBase;
     private final ByteArrayOutputStream aofFlushed = new ByteArrayOutputStream();
     private final ByteArrayOutputStream aofUnflushed = new ByteArrayOutputStream();
+    /** The RDB file or AOF base that is being written. */
     private final ByteArrayOutputStream image = new ByteArrayOutputStream();
+
+    /** Null unless the image is an AOF base. */
     private @Nullable AofIncrement increment;
     /** How many bytes of the AOF predate the image that is being written. They are dropped when the image is complete. */
     private int olderThanImage;

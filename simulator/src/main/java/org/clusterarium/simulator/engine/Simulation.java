@@ -121,7 +121,7 @@ public final class Simulation {
                         numbers)));
         node.started(process);
         wire.hostUp(node.address().host());
-        changed(node);
+        notifyProcessChanged(node);
         process.start(nowMicros() + 1 + random.nextInt((int) TICK_MICROS));
     }
 
@@ -159,7 +159,7 @@ public final class Simulation {
         require(process != null && !process.isPaused(), node, "does not run");
         if (process != null) {
             process.pause();
-            changed(node);
+            notifyProcessChanged(node);
         }
     }
 
@@ -169,7 +169,7 @@ public final class Simulation {
         require(process != null && process.isPaused(), node, "is not paused");
         if (process != null) {
             process.resume();
-            changed(node);
+            notifyProcessChanged(node);
         }
     }
 
@@ -248,7 +248,7 @@ public final class Simulation {
         if (process != null) {
             node.ended();
             process.end(silent);
-            changed(node);
+            notifyProcessChanged(node);
         }
     }
 
@@ -273,7 +273,7 @@ public final class Simulation {
         return observers;
     }
 
-    private void changed(SimulatedNode node) {
+    private void notifyProcessChanged(SimulatedNode node) {
         observers.forEach(observer -> observer.processChanged(nowMicros(), node));
     }
 

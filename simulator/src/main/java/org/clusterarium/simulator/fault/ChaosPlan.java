@@ -59,28 +59,28 @@ public record ChaosPlan(List<Step> steps) {
         int kind = random.nextInt(10);
         List<Fault> faults;
         if (kind < 4 && targets.maxHosts() > 0) {
-            faults = hosts(random, targets).stream()
+            faults = randomHosts(random, targets).stream()
                     .<Fault>map(Fault.KillHost::new)
                     .toList();
         } else if (kind < 6 && targets.maxHosts() > 0) {
-            faults = List.of(new Fault.Partition(hosts(random, targets)));
+            faults = List.of(new Fault.Partition(randomHosts(random, targets)));
         } else if (kind < 7) {
-            faults = List.of(weather(random));
+            faults = List.of(randomLatency(random));
         } else if (kind < 9) {
-            faults = List.of(new Fault.KillNode(node(random, targets)));
+            faults = List.of(new Fault.KillNode(randomNode(random, targets)));
         } else {
-            faults = List.of(new Fault.PauseNode(node(random, targets)));
+            faults = List.of(new Fault.PauseNode(randomNode(random, targets)));
         }
         steps.add(new Step(at, faults));
         steps.add(new Step(
                 end, faults.stream().flatMap(fault -> fault.healedBy().stream()).toList()));
     }
 
-    private static NodeId node(NodeRandom random, Targets targets) {
+    private static NodeId randomNode(NodeRandom random, Targets targets) {
         return targets.nodes().get(random.nextInt(targets.nodes().size()));
     }
 
-    private static List<String> hosts(NodeRandom random, Targets targets) {
+    private static List<String> randomHosts(NodeRandom random, Targets targets) {
         int wanted = 1 + random.nextInt(targets.maxHosts());
         List<String> group = new ArrayList<>(targets.hosts());
         while (group.size() > wanted) {
@@ -89,7 +89,7 @@ public record ChaosPlan(List<Step> steps) {
         return group;
     }
 
-    private static Fault weather(NodeRandom random) {
+    private static Fault randomLatency(NodeRandom random) {
         long min = between(random, 1, 20 * MILLISECOND);
         return new Fault.NetworkLatency(min, min + between(random, 1, 80 * MILLISECOND), random.nextInt(20_000));
     }

@@ -19,14 +19,14 @@ public record ProcessFaults<E extends Exception, P extends FaultTarget<E>>(List<
      * @throws IllegalStateException if it does not apply, such as killing a dead process
      */
     public List<P> targets(Fault.OfProcesses fault) {
-        List<P> meant =
+        List<P> addressed =
                 processes.stream().filter(process -> isFor(fault, process)).toList();
-        String what = name(fault, meant);
-        List<P> targets = meant.stream()
+        String what = requireTargetName(fault, addressed);
+        List<P> targets = addressed.stream()
                 .filter(process -> fault.change().appliesTo(process.state()))
                 .toList();
-        boolean isTooEarly = fault.change() == Fault.Change.MOVE && targets.size() < meant.size();
-        if (isTooEarly || targets.isEmpty() && fault.change() != Fault.Change.HEAL) {
+        boolean movesRunningProcess = fault.change() == Fault.Change.MOVE && targets.size() < addressed.size();
+        if (movesRunningProcess || targets.isEmpty() && fault.change() != Fault.Change.HEAL) {
             throw new IllegalStateException(what + " " + complaint(fault.change()));
         }
         return targets;
@@ -40,7 +40,7 @@ public record ProcessFaults<E extends Exception, P extends FaultTarget<E>>(List<
         };
     }
 
-    private String name(Fault.OfProcesses fault, List<P> meant) {
+    private String requireTargetName(Fault.OfProcesses fault, List<P> addressed) {
         return switch (fault) {
             case Fault.OfHost ofHost -> {
                 if (hosts.stream().noneMatch(host -> host.name().equals(ofHost.host()))) {
@@ -49,11 +49,11 @@ public record ProcessFaults<E extends Exception, P extends FaultTarget<E>>(List<
                 yield "Host " + ofHost.host();
             }
             case Fault.OfNode ofNode -> {
-                if (meant.isEmpty()) {
+                if (addressed.isEmpty()) {
                     throw new IllegalArgumentException(
                             "No node of this lab: " + ofNode.node().value());
                 }
-                yield "Node " + meant.getFirst().address().hostAndPort();
+                yield "Node " + addressed.getFirst().address().hostAndPort();
             }
             case Fault.HealAll heal -> "";
         };

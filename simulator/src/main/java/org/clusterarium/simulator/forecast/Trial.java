@@ -32,7 +32,11 @@ final class Trial implements SimulationObserver {
     private final Scenario scenario;
     private final InjectedFault injectedFault;
     private long faultMicros = Long.MAX_VALUE;
+
+    /** The time from the fault to the first FAIL or +odown. */
     private OptionalLong agreedMicros = OptionalLong.empty();
+
+    /** The time from the fault to the last promotion. */
     private OptionalLong promotedMicros = OptionalLong.empty();
 
     private Trial(Scenario scenario, InjectedFault injectedFault) {
@@ -69,14 +73,15 @@ final class Trial implements SimulationObserver {
     private ForecastRun play() {
         Map<NodeAddress, SlotSet> before = formAndInject();
         long timeout = scenario.stage().timeoutMillis() * 1_000;
-        long suspicion = faultMicros + timeout + 2 * SECOND;
+        // do not stop before the nodes have had time to detect the fault
+        long earliestEnd = faultMicros + timeout + 2 * SECOND;
         long end = faultMicros + scenario.stage().recoveryMillis() * 1_000;
-        long calmSince = Long.MAX_VALUE;
+        long writableSince = Long.MAX_VALUE;
         while (run.simulation().nowMicros() < end) {
             run.runFor(POLL_MICROS);
             long now = run.simulation().nowMicros();
-            calmSince = run.hasOutage() ? Long.MAX_VALUE : Math.min(calmSince, now);
-            if (calmSince != Long.MAX_VALUE && now >= Math.max(suspicion, calmSince + STABLE_MICROS)) {
+            writableSince = run.hasOutage() ? Long.MAX_VALUE : Math.min(writableSince, now);
+            if (writableSince != Long.MAX_VALUE && now >= Math.max(earliestEnd, writableSince + STABLE_MICROS)) {
                 break;
             }
         }
@@ -101,22 +106,22 @@ final class Trial implements SimulationObserver {
             return;
         }
         switch (effect) {
-            case Effect.Trace(TraceEvent.Failed failed) when failed.failed() -> agreed(nowMicros);
-            case Effect.Trace(TraceEvent.Promoted promoted) -> promoted(nowMicros);
-            // Sentinels publish what they do, and log it
-            case Effect.Log log when log.text().startsWith("+odown ") -> agreed(nowMicros);
-            case Effect.Log log when log.text().startsWith("+promoted-slave ") -> promoted(nowMicros);
+            case Effect.Trace(TraceEvent.Failed failed) when failed.failed() -> recordAgreement(nowMicros);
+            case Effect.Trace(TraceEvent.Promoted promoted) -> recordPromotion(nowMicros);
+            // the Sentinels' events are read from their logs
+            case Effect.Log log when log.text().startsWith("+odown ") -> recordAgreement(nowMicros);
+            case Effect.Log log when log.text().startsWith("+promoted-slave ") -> recordPromotion(nowMicros);
             default -> {}
         }
     }
 
-    private void agreed(long nowMicros) {
+    private void recordAgreement(long nowMicros) {
         if (agreedMicros.isEmpty()) {
             agreedMicros = OptionalLong.of(nowMicros - faultMicros);
         }
     }
 
-    private void promoted(long nowMicros) {
+    private void recordPromotion(long nowMicros) {
         promotedMicros = OptionalLong.of(nowMicros - faultMicros);
     }
 }

@@ -40,14 +40,14 @@ public final class CurrentEpochNeverDecreases implements Invariant {
     @Override
     public void input(long nowMicros, SimulatedNode node, Input input) {
         if (input instanceof Input.BusClosed closed) {
-            of(node).byLink.remove(closed.link());
+            announcedBy(node).byLink.remove(closed.link());
         }
     }
 
     @Override
     public void effect(long nowMicros, SimulatedNode node, Effect effect) {
         if (effect instanceof Effect.SendBus send && send.message() instanceof BusMessage.Identified message) {
-            Announced last = of(node);
+            Announced last = announcedBy(node);
             long epoch = message.header().currentEpoch();
             Long sentOnLink = last.byLink.get(send.link());
             long floor = sentOnLink == null ? last.electionEpochBeforeRestart : sentOnLink;
@@ -61,11 +61,12 @@ public final class CurrentEpochNeverDecreases implements Invariant {
                 last.electionEpoch = Math.max(last.electionEpoch, epoch);
             }
         } else if (effect instanceof Effect.CloseBusLink close) {
-            of(node).byLink.remove(close.link());
+            announcedBy(node).byLink.remove(close.link());
         }
     }
 
-    private Announced of(SimulatedNode node) {
+    /** The epochs that the node has sent. If the node has restarted, its links are forgotten first. */
+    private Announced announcedBy(SimulatedNode node) {
         Announced last = announced.get(node, Announced::new);
         if (last.incarnation != node.incarnation()) {
             last.incarnation = node.incarnation();

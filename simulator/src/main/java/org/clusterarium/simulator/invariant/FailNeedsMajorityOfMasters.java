@@ -39,7 +39,7 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
     /** The failure reports that each node has received. */
     private final ByNode<ReceivedReports> receivedReports = new ByNode<>();
     /** The failures that each node has found itself since its last start. */
-    private final ByNode<Set<NodeId>> found = new ByNode<>();
+    private final ByNode<Set<NodeId>> ownFindings = new ByNode<>();
 
     /** The nodes whose latest message had the master flag. */
     private final BitSet masters = new BitSet();
@@ -61,9 +61,9 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
             ReceivedReports reports = receivedReports.get(node, ReceivedReports::new);
             int reporter = numbers.reporter(numbers.of(heartbeat.header().sender()));
             Gossip gossip = heartbeat.gossip();
-            // a sender that never reported a failure has none to retract
-            int read = gossip.anyHas(FAILING) || reports.isReporter(reporter) ? gossip.size() : 0;
-            for (int i = 0; i < read; i++) {
+            // skip healthy gossip from a sender that never reported a failure: it has none to retract
+            int entriesToRead = gossip.anyHas(FAILING) || reports.isReporter(reporter) ? gossip.size() : 0;
+            for (int i = 0; i < entriesToRead; i++) {
                 GossipSubject entry = gossip.subject(i);
                 if (entry.has(FAILING)) {
                     reports.add(numbers.of(entry.id()), reporter, millis(nowMicros));
@@ -78,7 +78,7 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
     public void processChanged(long nowMicros, SimulatedNode node) {
         if (node.state() == ProcessState.KILLED) {
             receivedReports.put(node, null);
-            found.put(node, null);
+            ownFindings.put(node, null);
         }
     }
 
@@ -92,18 +92,18 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
                 && trace.event() instanceof TraceEvent.Failed found
                 && found.failed()
                 && found.reports() > 0) {
-            judge(nowMicros, node, found);
+            requireMajority(nowMicros, node, found);
         } else if (effect instanceof Effect.SendBus send && send.message() instanceof BusMessage.Identified message) {
             masters.set(node.index(), message.header().has(BusFlags.MASTER));
             if (message instanceof BusMessage.Fail fail
-                    && !found.get(node, TreeSet::new).contains(fail.failed())) {
+                    && !ownFindings.get(node, TreeSet::new).contains(fail.failed())) {
                 throw violated("node " + node + " announces the failure of "
                         + fail.failed().shortForm() + " without having found it");
             }
         }
     }
 
-    private void judge(long nowMicros, SimulatedNode node, TraceEvent.Failed finding) {
+    private void requireMajority(long nowMicros, SimulatedNode node, TraceEvent.Failed finding) {
         NodeId subject = finding.subject();
         int agreeing = countReports(nowMicros, node, subject) + (masters.get(node.index()) ? 1 : 0);
         if (agreeing < majority) {
@@ -112,7 +112,7 @@ public final class FailNeedsMajorityOfMasters implements Invariant {
                     + finding.needed()
                     + (masters.get(node.index()) ? " as a master" : " as a replica"));
         }
-        found.get(node, TreeSet::new).add(subject);
+        ownFindings.get(node, TreeSet::new).add(subject);
     }
 
     private int countReports(long nowMicros, SimulatedNode node, NodeId subject) {

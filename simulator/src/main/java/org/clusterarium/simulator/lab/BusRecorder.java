@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Records bus traffic by matching the two ends of every connection: the n-th message sent at one end is the n-th received at the other. Called by all nodes' threads. */
 final class BusRecorder {
-    /** Unsettled messages kept per direction of a connection; a paused receiver does not fill the memory. */
+    /** The most messages in flight that are kept per direction of a connection, so that a paused receiver does not fill the memory. */
     private static final int MAX_IN_FLIGHT = 1_000;
 
-    /** Connections remembered; beyond, those without anything in flight are forgotten. */
+    /** Above this number of flows, those with nothing in flight are forgotten. */
     private static final int MAX_FLOWS = 4_096;
 
     /** One direction of a connection, seen from its sender. */
@@ -31,7 +31,7 @@ final class BusRecorder {
         final NodeId sender;
         final Deque<BusTraffic> inFlight = new ArrayDeque<>();
         /** Arrivals that were reported before their departures: the two ends report on different threads. */
-        final Deque<Long> early = new ArrayDeque<>();
+        final Deque<Long> earlyArrivals = new ArrayDeque<>();
 
         FlowState(NodeId sender) {
             this.sender = sender;
@@ -53,12 +53,12 @@ final class BusRecorder {
     }
 
     synchronized void sent(NodeId from, BusEnd end, BusMessage message, long unixMicros) {
-        FlowState flow = flow(end.local(), end.remote(), from);
+        FlowState flow = registerFlow(end.local(), end.remote(), from);
         NodeId to = sender(end.remote(), end.local());
         if (to == null) {
             return;
         }
-        Long arrived = flow.early.poll();
+        Long arrived = flow.earlyArrivals.poll();
         BusTraffic traffic = new BusTraffic(
                 unixMicros,
                 message.type(),
@@ -79,15 +79,15 @@ final class BusRecorder {
     }
 
     synchronized void received(NodeId by, BusEnd end, long unixMicros) {
-        flow(end.local(), end.remote(), by);
+        registerFlow(end.local(), end.remote(), by);
         NodeId sender = sender(end.remote(), end.local());
         if (sender == null) {
             return;
         }
-        FlowState flow = flow(end.remote(), end.local(), sender);
+        FlowState flow = registerFlow(end.remote(), end.local(), sender);
         BusTraffic traffic = flow.inFlight.poll();
         if (traffic == null) {
-            flow.early.add(unixMicros);
+            flow.earlyArrivals.add(unixMicros);
         } else {
             timeline.received(traffic, Math.max(unixMicros, traffic.timeMicros()));
         }
@@ -108,9 +108,9 @@ final class BusRecorder {
         return known == null ? listeners.get(from) : known.sender;
     }
 
-    private FlowState flow(InetSocketAddress from, InetSocketAddress to, NodeId sender) {
+    private FlowState registerFlow(InetSocketAddress from, InetSocketAddress to, NodeId sender) {
         if (flows.size() > MAX_FLOWS) {
-            flows.values().removeIf(flow -> flow.inFlight.isEmpty() && flow.early.isEmpty());
+            flows.values().removeIf(flow -> flow.inFlight.isEmpty() && flow.earlyArrivals.isEmpty());
         }
         return flows.compute(
                 new Flow(from, to),

@@ -47,12 +47,12 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     private final RecordedTimeline timeline = new RecordedTimeline();
     private final BusRecorder bus = new BusRecorder(timeline);
     private final TempFolder folder;
-    private final List<LabProcess> processes = new CopyOnWriteArrayList<>();
+    private final List<LabProcess> servers = new CopyOnWriteArrayList<>();
     private final List<LabProcess> sentinels = new CopyOnWriteArrayList<>();
     private final List<NodeAddress> removed = new CopyOnWriteArrayList<>();
     private final LabNetwork network;
-    private final LabProcess.LabContext surroundings;
-    private final ExecutorService faults = Executors.newSingleThreadExecutor(
+    private final LabProcess.LabContext context;
+    private final ExecutorService faultThread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("lab-faults").factory());
     private final Thread hook = new Thread(this::release, "lab-shutdown");
     private boolean released;
@@ -67,19 +67,19 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         hosts = new CopyOnWriteArrayList<>(
                 addresses.hosts().stream().map(LabHost::new).toList());
         network = new LabNetwork(hosts);
-        surroundings = new LabProcess.LabContext(timeline, bus, network, EmbeddedLab::currentMicros);
+        context = new LabProcess.LabContext(timeline, bus, network, EmbeddedLab::currentMicros);
         for (Candidate node : addresses.nodes()) {
-            processes.add(process(host(node.host()), node.address(), false));
+            servers.add(newProcess(host(node.host()), node.address(), false));
         }
         for (Candidate node : setup.sentinels()) {
-            sentinels.add(process(host(node.host()), node.address(), true));
+            sentinels.add(newProcess(host(node.host()), node.address(), true));
         }
     }
 
-    private LabProcess process(LabHost host, NodeAddress address, boolean isSentinel) throws IOException {
+    private LabProcess newProcess(LabHost host, NodeAddress address, boolean isSentinel) throws IOException {
         Path files = folder.folder(host.name() + "-" + address.port());
         LabCore core = isSentinel ? setup.sentinel(address, files) : setup.server(address, files);
-        return new LabProcess(host, address, files, core, surroundings);
+        return new LabProcess(host, address, files, core, context);
     }
 
     /**
@@ -99,7 +99,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         try {
             Runtime.getRuntime().addShutdownHook(lab.hook);
             lab.startAll();
-            lab.setup.form((address, id) -> lab.process(
+            lab.setup.form((address, id) -> lab.findProcess(
                             process -> process.address().hostAndPort().equals(address.hostAndPort()),
                             address.hostAndPort())
                     .identified(id));
@@ -165,7 +165,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     /** Nodes in the order of host and port, with the state of their processes. Cheap; from any thread. */
     @Override
     public List<LabNode> nodes() {
-        return processes.stream().map(LabProcess::describe).toList();
+        return servers.stream().map(LabProcess::describe).toList();
     }
 
     /** Sentinels, with the state of their processes; none in a cluster. */
@@ -174,7 +174,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     }
 
     private List<LabProcess> allProcesses() {
-        return Stream.concat(processes.stream(), sentinels.stream()).toList();
+        return Stream.concat(servers.stream(), sentinels.stream()).toList();
     }
 
     /** Hosts with the state that follows from their nodes. Cheap; from any thread. */
@@ -201,7 +201,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
 
     /** Client addresses of all nodes. */
     public List<NodeAddress> seeds() {
-        return processes.stream().map(LabProcess::address).toList();
+        return servers.stream().map(LabProcess::address).toList();
     }
 
     /** Bus messages, process changes, faults and the nodes' trace events; grows while the lab lives. */
@@ -246,9 +246,9 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     public CompletionStage<Void> removeNode(NodeAddress node) {
         return onFaultThread(() -> {
             LabProcess process =
-                    process(one -> one.address().hostAndPort().equals(node.hostAndPort()), node.hostAndPort());
+                    findProcess(one -> one.address().hostAndPort().equals(node.hostAndPort()), node.hostAndPort());
             removed.add(process.address());
-            processes.remove(process);
+            servers.remove(process);
             sentinels.remove(process);
             process.end();
             return null;
@@ -278,7 +278,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         }
         LabHost host = host(name);
         NodeAddress address = nextFreeAddress(host.address(), isSentinel);
-        LabProcess process = process(host, address, isSentinel);
+        LabProcess process = newProcess(host, address, isSentinel);
         process.start();
         try {
             process.identified(isSentinel ? setup.identifySentinel(address) : setup.identify(address));
@@ -286,13 +286,13 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
             process.kill();
             throw failure;
         }
-        (isSentinel ? sentinels : processes).add(process);
+        (isSentinel ? sentinels : servers).add(process);
         return address;
     }
 
     /** The first free address after the last port of the host's servers, or of its Sentinels. */
     private NodeAddress nextFreeAddress(String ip, boolean isSentinel) {
-        int last = (isSentinel ? sentinels : processes)
+        int last = (isSentinel ? sentinels : servers)
                 .stream()
                         .map(LabProcess::address)
                         .filter(address -> address.host().equals(ip))
@@ -310,7 +310,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     private <T> CompletionStage<T> onFaultThread(Callable<T> work) {
         CompletableFuture<T> done = new CompletableFuture<>();
         try {
-            faults.execute(() -> {
+            faultThread.execute(() -> {
                 try {
                     done.complete(work.call());
                 } catch (IOException | NodeStartException failure) {
@@ -346,8 +346,8 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
     }
 
     private void carryOut(Fault.OfProcesses ofProcesses) throws NodeStartException {
-        ProcessFaults<NodeStartException, LabProcess> carrier = new ProcessFaults<>(hosts(), allProcesses());
-        List<LabProcess> targets = carrier.targets(ofProcesses);
+        ProcessFaults<NodeStartException, LabProcess> processFaults = new ProcessFaults<>(hosts(), allProcesses());
+        List<LabProcess> targets = processFaults.targets(ofProcesses);
         timeline.append(new TraceEvent.FaultInjected(currentMicros(), ofProcesses));
         if (ofProcesses instanceof Fault.HealAll) {
             network.heal();
@@ -373,7 +373,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
         }
     }
 
-    private LabProcess process(Predicate<LabProcess> wanted, String name) {
+    private LabProcess findProcess(Predicate<LabProcess> wanted, String name) {
         return allProcesses().stream()
                 .filter(wanted)
                 .findFirst()
@@ -403,7 +403,7 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
             return;
         }
         released = true;
-        faults.shutdown();
+        faultThread.shutdown();
         @Nullable IOException failure = null;
         for (LabProcess process : allProcesses()) {
             process.end();

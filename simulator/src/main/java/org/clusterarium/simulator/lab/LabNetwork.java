@@ -29,9 +29,9 @@ final class LabNetwork {
 
     private volatile boolean hasSlowLines;
     /** The current partition. It refers to hosts by name, because their addresses can change. */
-    private volatile NetworkPartition separation = NetworkPartition.NONE;
+    private volatile NetworkPartition partition = NetworkPartition.NONE;
 
-    private volatile Fault.NetworkLatency weather = Fault.NetworkLatency.QUIET;
+    private volatile Fault.NetworkLatency latency = Fault.NetworkLatency.QUIET;
     private volatile boolean isBorderClosed;
 
     private record Connection(InetSocketAddress client, InetSocketAddress server) {}
@@ -53,19 +53,19 @@ final class LabNetwork {
     void change(Fault.OfNetwork fault) {
         switch (fault) {
             case Fault.Cut cut -> {
-                cut.hosts().forEach(this::require);
-                separation = NetworkPartition.of(cut, Set.copyOf(cut.hosts()));
+                cut.hosts().forEach(this::requireHost);
+                partition = NetworkPartition.of(cut, Set.copyOf(cut.hosts()));
             }
-            case Fault.HealPartition heal -> separation = NetworkPartition.NONE;
-            case Fault.NetworkLatency other -> weather = other;
+            case Fault.HealPartition heal -> partition = NetworkPartition.NONE;
+            case Fault.NetworkLatency other -> latency = other;
             case Fault.OfLine line -> {
-                require(line.host());
+                requireHost(line.host());
                 change(line);
             }
         }
     }
 
-    private void require(String name) {
+    private void requireHost(String name) {
         if (hosts.stream().noneMatch(host -> host.name().equals(name))) {
             throw new IllegalArgumentException("No host of this lab: " + name);
         }
@@ -78,8 +78,8 @@ final class LabNetwork {
 
     /** Removes all partitions and delays. */
     synchronized void heal() {
-        separation = NetworkPartition.NONE;
-        weather = Fault.NetworkLatency.QUIET;
+        partition = NetworkPartition.NONE;
+        latency = Fault.NetworkLatency.QUIET;
         lines.clear();
         hasSlowLines = false;
     }
@@ -138,7 +138,7 @@ final class LabNetwork {
         };
     }
 
-    private synchronized long draw(String from, String to, int bytes, Fault.NetworkLatency now) {
+    private synchronized long drawDelayMicros(String from, String to, int bytes, Fault.NetworkLatency now) {
         long between = now.equals(Fault.NetworkLatency.QUIET) ? 0 : new Latency(now).draw(random);
         return between + lines.delayMicros(from, to, bytes, System.nanoTime() / NANOS_PER_MICRO, random);
     }
@@ -155,14 +155,14 @@ final class LabNetwork {
 
         @Override
         public boolean isCut() {
-            return separation.isBetween(from, to);
+            return partition.isBetween(from, to);
         }
 
         @Override
         public long delayMicros(int bytes) {
-            Fault.NetworkLatency now = weather;
+            Fault.NetworkLatency now = latency;
             boolean isQuick = now.equals(Fault.NetworkLatency.QUIET) && !hasSlowLines;
-            return isQuick || from.equals(to) ? 0 : draw(from, to, bytes, now);
+            return isQuick || from.equals(to) ? 0 : drawDelayMicros(from, to, bytes, now);
         }
     }
 }

@@ -40,7 +40,10 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     private volatile @Nullable NodeId id;
     private NodeAddress identifiedAt;
     private @Nullable EmbeddedNode running;
+
+    /** If the node exits on its own before this time, it is started again. */
     private OptionalLong restartUntilNanos = OptionalLong.empty();
+
     private ProcessState state = ProcessState.KILLED;
     private long sinceMicros;
 
@@ -112,7 +115,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         running = node;
         host.opened(ports.port());
         host.opened(ports.busPort());
-        changed(ProcessState.RUNNING);
+        setState(ProcessState.RUNNING);
         node.onExit().thenRun(() -> Thread.ofVirtual().start(() -> exited(node)));
     }
 
@@ -125,7 +128,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
             running = null;
             closePorts();
             node.kill();
-            gone();
+            markKilled();
         }
     }
 
@@ -140,7 +143,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     private synchronized void exited(EmbeddedNode node) {
         if (node.equals(running)) {
             running = null;
-            gone();
+            markKilled();
             if (restartUntilNanos.isPresent() && System.nanoTime() < restartUntilNanos.getAsLong()) {
                 restart();
             }
@@ -151,7 +154,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         return host.disk().isFull();
     }
 
-    /** A node that has met a full disk can still exit just after the repair. The repair then starts it, as it does a node that is dead already. */
+    /** Restarts the node if it exits in the next few seconds. A node that hit a full disk can still exit just after the repair. */
     synchronized void restartIfItExitsSoon() {
         restartUntilNanos = OptionalLong.of(System.nanoTime() + LATE_EXIT_NANOS);
     }
@@ -171,14 +174,14 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         host.closed(ports.busPort());
     }
 
-    private void gone() {
+    private void markKilled() {
         closePorts();
         lab.network().ended(address());
         NodeId identity = id;
         if (identity != null) {
             lab.bus().died(identity);
         }
-        changed(ProcessState.KILLED);
+        setState(ProcessState.KILLED);
     }
 
     @Override
@@ -208,7 +211,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         require(node != null && state == ProcessState.RUNNING, "does not run");
         if (node != null) {
             node.pause();
-            changed(ProcessState.PAUSED);
+            setState(ProcessState.PAUSED);
         }
     }
 
@@ -218,11 +221,11 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         require(node != null && state == ProcessState.PAUSED, "is not paused");
         if (node != null) {
             node.resume();
-            changed(ProcessState.RUNNING);
+            setState(ProcessState.RUNNING);
         }
     }
 
-    private void changed(ProcessState now) {
+    private void setState(ProcessState now) {
         state = now;
         sinceMicros = lab.nowMicros().getAsLong();
         NodeId identity = id;

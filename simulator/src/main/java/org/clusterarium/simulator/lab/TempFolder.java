@@ -39,11 +39,11 @@ public final class TempFolder implements AutoCloseable {
 
     /** Removes what killed processes left in the parent, and creates a folder there. */
     static TempFolder create(Path parent) throws IOException {
-        String mine = PREFIX + ProcessHandle.current().pid() + "-";
-        removeAbandoned(parent, mine);
+        String ownPrefix = PREFIX + ProcessHandle.current().pid() + "-";
+        removeAbandoned(parent, ownPrefix);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Path path = Files.createTempDirectory(parent, mine);
-            FileChannel lock = locked(path, StandardOpenOption.CREATE);
+            Path path = Files.createTempDirectory(parent, ownPrefix);
+            FileChannel lock = tryLockFolder(path, StandardOpenOption.CREATE);
             if (lock != null) {
                 return new TempFolder(path, lock);
             }
@@ -52,15 +52,15 @@ public final class TempFolder implements AutoCloseable {
     }
 
     /**
-     * Looks at the folders of other processes only: opening and closing a lock file of this one would end its lock. A folder without lock file
-     * is just being made, or not ours.
+     * Removes the folders of killed processes. It skips this process's folders, because opening and closing their lock file would release the lock.
+     * It also skips a folder without a lock file, which is just being created or is not ours.
      */
-    private static void removeAbandoned(Path parent, String mine) throws IOException {
+    private static void removeAbandoned(Path parent, String ownPrefix) throws IOException {
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, PREFIX + "*")) {
             for (Path folder : folders) {
-                boolean others = !String.valueOf(folder.getFileName()).startsWith(mine);
-                if (others && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
-                    FileChannel lock = locked(folder, StandardOpenOption.WRITE);
+                boolean isOfOtherProcess = !String.valueOf(folder.getFileName()).startsWith(ownPrefix);
+                if (isOfOtherProcess && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+                    FileChannel lock = tryLockFolder(folder, StandardOpenOption.WRITE);
                     if (lock != null) {
                         removeUnlessBusy(folder, lock);
                     }
@@ -69,15 +69,15 @@ public final class TempFolder implements AutoCloseable {
         }
     }
 
-    /** The lock of a folder, null when another process has it or it cannot be had. */
-    private static @Nullable FileChannel locked(Path folder, StandardOpenOption how) {
+    /** Locks a folder. Returns null if another process holds the lock, or if locking fails. */
+    private static @Nullable FileChannel tryLockFolder(Path folder, StandardOpenOption how) {
         Path file = folder.resolve(LOCK);
         if (how != StandardOpenOption.CREATE && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return null;
         }
         try {
             FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, how);
-            if (isLocked(channel)) {
+            if (tryLock(channel)) {
                 return channel;
             }
             channel.close();
@@ -87,7 +87,7 @@ public final class TempFolder implements AutoCloseable {
         }
     }
 
-    private static boolean isLocked(FileChannel channel) throws IOException {
+    private static boolean tryLock(FileChannel channel) throws IOException {
         try {
             return channel.tryLock() != null;
         } catch (OverlappingFileLockException ofThisProcess) {

@@ -19,7 +19,7 @@ final class Caller {
     /** The id of the sender ends here in a message of the cluster bus. The ids of other nodes come later. */
     private static final int BUS_SENDER_END = 80;
     /** Enough for PING and AUTH. */
-    private static final int MAX_OPENING = 128;
+    private static final int MAX_FIRST_BYTES = 128;
 
     private static final String PING = "*1\r\n$4\r\nPING\r\n";
 
@@ -27,7 +27,7 @@ final class Caller {
     private final Map<Server, Caller> handshakes;
     private final Server target;
     private final boolean isBus;
-    private volatile String opening = "";
+    private volatile String firstBytes = "";
     private volatile @Nullable Server server;
 
     /**
@@ -56,7 +56,7 @@ final class Caller {
     }
 
     boolean hasSpoken() {
-        return !opening.isEmpty();
+        return !firstBytes.isEmpty();
     }
 
     boolean isApplication() {
@@ -65,13 +65,13 @@ final class Caller {
 
     /** Takes the next bytes that the caller has sent. One thread calls it. */
     void sent(byte[] bytes, int length) {
-        int wanted = Math.min(length, (isBus ? BUS_SENDER_END : MAX_OPENING) - opening.length());
+        int wanted = Math.min(length, (isBus ? BUS_SENDER_END : MAX_FIRST_BYTES) - firstBytes.length());
         if (wanted <= 0) {
             return;
         }
-        opening = opening + new String(bytes, 0, wanted, StandardCharsets.ISO_8859_1);
+        firstBytes = firstBytes + new String(bytes, 0, wanted, StandardCharsets.ISO_8859_1);
         endHandshake();
-        server = (opening.equals(PING) ? replicaInHandshake() : signer()).orElse(null);
+        server = (firstBytes.equals(PING) ? replicaInHandshake() : serverNamedInFirstBytes()).orElse(null);
     }
 
     /** Drops the presumption that this is a replica's handshake. Called when the connection ends or sends more after its PING. */
@@ -79,11 +79,11 @@ final class Caller {
         handshakes.values().remove(this);
     }
 
-    private Optional<Server> signer() {
+    private Optional<Server> serverNamedInFirstBytes() {
         return servers.stream()
                 .filter(one -> {
                     String name = isBus ? one.nodeId() : signature(one.announced());
-                    return name != null && opening.contains(name);
+                    return name != null && firstBytes.contains(name);
                 })
                 .findFirst();
     }

@@ -42,22 +42,23 @@ final class FaultPlayer {
     }
 
     /**
-     * Returns when the servers can serve all keys again.
+     * Injects the fault, and returns when the servers can serve all keys again.
      *
      * @param usedSlots by the application
      */
     Effect play(TestedFault fault, Server master, List<Integer> usedSlots) throws IOException {
         List<Server> replicas = roles.replicasOf(master);
         return switch (fault) {
-            case MASTER_KILLED -> replaced(master, replicas, () -> bed.kill(master));
-            case MASTER_SUSPENDED -> replaced(master, replicas, () -> master.suspend(true));
-            case MASTER_CUT_OFF -> replaced(master, replicas, () -> bed.relay().cut(master, bed.all()));
+            case MASTER_KILLED -> injectAndAwaitSuccessor(master, replicas, () -> bed.kill(master));
+            case MASTER_SUSPENDED -> injectAndAwaitSuccessor(master, replicas, () -> master.suspend(true));
+            case MASTER_CUT_OFF ->
+                injectAndAwaitSuccessor(master, replicas, () -> bed.relay().cut(master, bed.all()));
             case MASTER_RESTARTED_EMPTY -> restartEmpty(master, replicas);
-            case HOST_KILLED -> replaced(master, replicas, () -> killHost(master));
+            case HOST_KILLED -> injectAndAwaitSuccessor(master, replicas, () -> killHost(master));
             case PLANNED_FAILOVER -> handOver(master, replicas);
             case SLOTS_MOVED -> moveSlots(master, usedSlots);
             case REPLICA_FAR_BEHIND ->
-                replaced(master, replicas, () -> {
+                injectAndAwaitSuccessor(master, replicas, () -> {
                     bed.relay().cut(master, replicas);
                     Logbook.pause(SECOND);
                     bed.kill(master);
@@ -97,7 +98,7 @@ final class FaultPlayer {
         return roles.masters(List.of());
     }
 
-    private Effect replaced(Server master, List<Server> replicas, Runnable fault) {
+    private Effect injectAndAwaitSuccessor(Server master, List<Server> replicas, Runnable fault) {
         fault.run();
         return awaitSuccessor(replicas, master);
     }
@@ -138,7 +139,7 @@ final class FaultPlayer {
     }
 
     private Effect handOver(Server master, List<Server> replicas) {
-        // Sentinels refuse until they have recent INFO from a replica
+        // retry until the command is accepted: Sentinels refuse it until they have recent INFO from a replica
         logbook.await(
                 timeout,
                 () -> roles.isCluster()
@@ -190,7 +191,7 @@ final class FaultPlayer {
         }
     }
 
-    /** A folder in the place of the snapshot lets every save fail, on every system and without special rights. */
+    /** Imitates a full disk by replacing dump.rdb with a folder. Every save then fails, on every system and without special rights. */
     private Effect fillDisk(Server master, List<Server> replicas) throws IOException {
         Path snapshot = master.folder().resolve("dump.rdb");
         Files.deleteIfExists(snapshot);

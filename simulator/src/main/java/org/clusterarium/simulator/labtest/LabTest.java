@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Plays faults while an application uses a lab, and judges how it copes. The lab ends with {@link #close()} or with the JVM. */
 public final class LabTest implements AutoCloseable {
-    private static final long CALM_MILLIS = 1_000;
+    /** How long the application's normal traffic is watched before a fault, at least. */
+    private static final long MIN_BASELINE_MILLIS = 1_000;
+
     /** The extra time to recover after the repair, for an application that still fails. */
     private static final long LAST_CHANCE_MILLIS = 1_500;
 
@@ -126,11 +128,11 @@ public final class LabTest implements AutoCloseable {
         }
         long since = logbook.now();
         running = application;
-        application.start(this::printed, code -> logbook.add(now -> new Sighting.Exit(now, code)));
+        application.start(this::recordOutput, code -> logbook.add(now -> new Sighting.Exit(now, code)));
         return since;
     }
 
-    private void printed(String line) {
+    private void recordOutput(String line) {
         if (!STACK_FRAME.matcher(line).matches()) {
             String start = line.substring(0, Math.min(line.length(), LONGEST_LINE));
             logbook.add(now -> new Sighting.Output(now, start.strip()));
@@ -154,15 +156,15 @@ public final class LabTest implements AutoCloseable {
         long start = logbook.now();
         FaultPlayer.Effect effect = player.play(fault, master, slots);
         long done = logbook.now();
-        String deposed = effect.successor().isEmpty() ? "" : master.name();
+        String replacedMaster = effect.successor().isEmpty() ? "" : master.name();
         long timeout = options.timeout().toMillis();
-        boolean hasRecovered = awaitRecovery(usage, start, done, deposed, timeout);
+        boolean hasRecovered = awaitRecovery(usage, start, done, replacedMaster, timeout);
         long repaired = logbook.now();
         player.repair();
         player.awaitHealth();
-        // the return of the old master can disturb the application again
+        // wait for recovery once more: the return of the old master can disturb the application again
         long healthy = logbook.now();
-        awaitRecovery(usage, start, healthy, deposed, hasRecovered ? timeout : LAST_CHANCE_MILLIS);
+        awaitRecovery(usage, start, healthy, replacedMaster, hasRecovered ? timeout : LAST_CHANCE_MILLIS);
         logbook.await(
                 Duration.ofMillis(usage.habitsMillis()),
                 () -> usage.hasResumedHabits(logbook.since(done)) || hasEnded(logbook.since(start)));
@@ -175,10 +177,10 @@ public final class LabTest implements AutoCloseable {
                 new Play(fault, master.name(), effect.successor(), times), usage, seen, takeLostWrites(fault));
     }
 
-    private boolean awaitRecovery(Usage usage, long start, long since, String deposed, long millis) {
+    private boolean awaitRecovery(Usage usage, long start, long since, String replacedMaster, long millis) {
         return logbook.await(Duration.ofMillis(millis), () -> {
             List<Sighting> seen = logbook.since(start);
-            return hasEnded(seen) || usage.servedAt(seen, since, deposed).isPresent();
+            return hasEnded(seen) || usage.servedAt(seen, since, replacedMaster).isPresent();
         });
     }
 
@@ -193,20 +195,20 @@ public final class LabTest implements AutoCloseable {
         while (true) {
             List<Sighting> seen = logbook.since(since);
             long now = logbook.now();
-            long calm = now
+            long baselineMillis = now
                     - Usage.only(Answer.class, seen)
                             .filter(Answer::isServed)
                             .mapToLong(Answer::atMillis)
                             .findFirst()
                             .orElse(now);
-            Usage usage = Usage.of(seen, calm, masters);
+            Usage usage = Usage.of(seen, baselineMillis, masters);
             if (hasEnded(seen) || now > deadline) {
                 throw new LabTestException(
                         IdleApplication.of(seen, now - since, endpoints().nodeList()));
-            } else if (calm >= CALM_MILLIS && !usage.flows().isEmpty()) {
+            } else if (baselineMillis >= MIN_BASELINE_MILLIS && !usage.flows().isEmpty()) {
                 return usage;
             }
-            Logbook.pause(CALM_MILLIS / 10);
+            Logbook.pause(MIN_BASELINE_MILLIS / 10);
         }
     }
 

@@ -38,6 +38,7 @@ public record LabTestOptions(
             throw new IllegalArgumentException(
                     "The node timeout must be 1000 ms or more, and the other times more than 0");
         }
+        // called only for its range checks
         lab(hasSentinels, basePort, nodeTimeoutMillis);
         for (TestedFault fault : faults) {
             if (!fault.isPossible(hasSentinels)) {

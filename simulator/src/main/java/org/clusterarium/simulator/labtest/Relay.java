@@ -91,11 +91,12 @@ final class Relay implements AutoCloseable {
         }
     }
 
+    /** One proxied connection, with a thread for each direction. */
     private final class Link {
-        private final Socket caller;
-        private final Socket callee = new Socket();
+        private final Socket callerSocket;
+        private final Socket targetSocket = new Socket();
         private final Server target;
-        private final Caller source;
+        private final Caller caller;
         /** Records only the application's traffic. */
         private final Wiretap tap;
         /** The state of the target when the connection came. */
@@ -103,10 +104,10 @@ final class Relay implements AutoCloseable {
 
         private final AtomicBoolean hasEnded = new AtomicBoolean();
 
-        Link(Socket caller, Server target, Caller source) {
-            this.caller = caller;
+        Link(Socket callerSocket, Server target, Caller caller) {
+            this.callerSocket = callerSocket;
             this.target = target;
-            this.source = source;
+            this.caller = caller;
             initialState = target.state();
             tap = taps.apply(target);
             links.add(this);
@@ -114,13 +115,13 @@ final class Relay implements AutoCloseable {
 
         void run(int port) {
             try {
-                caller.setTcpNoDelay(true);
+                callerSocket.setTcpNoDelay(true);
                 if (initialState == State.DEAD) {
                     refuse();
                     return;
                 } else if (initialState != State.WITHOUT_POWER) {
-                    callee.setTcpNoDelay(true);
-                    callee.connect(new InetSocketAddress(target.hidden().host(), port));
+                    targetSocket.setTcpNoDelay(true);
+                    targetSocket.connect(new InetSocketAddress(target.hidden().host(), port));
                     Thread.startVirtualThread(this::carryReplies);
                 }
             } catch (IOException refused) {
@@ -134,9 +135,9 @@ final class Relay implements AutoCloseable {
         private void refuse() {
             byte[] buffer = new byte[1 << 14];
             try {
-                caller.setSoTimeout(SILENCE_MILLIS);
-                int count = caller.getInputStream().read(buffer);
-                source.sent(buffer, count);
+                callerSocket.setSoTimeout(SILENCE_MILLIS);
+                int count = callerSocket.getInputStream().read(buffer);
+                caller.sent(buffer, count);
                 end(count > 0 ? Cause.REFUSED : Cause.BY_APPLICATION);
             } catch (SocketTimeoutException silent) {
                 end(Cause.REFUSED);
@@ -147,45 +148,46 @@ final class Relay implements AutoCloseable {
 
         private void carryRequests() {
             byte[] buffer = new byte[1 << 14];
-            for (int count = read(caller, buffer); count > 0; count = read(caller, buffer)) {
-                source.sent(buffer, count);
-                if (source.isApplication()) {
+            for (int count = read(callerSocket, buffer); count > 0; count = read(callerSocket, buffer)) {
+                caller.sent(buffer, count);
+                if (caller.isApplication()) {
                     tap.sent(buffer, count);
                 } else {
-                    awaitPassage();
+                    waitWhileHeld();
                 }
-                write(callee, buffer, count);
+                write(targetSocket, buffer, count);
             }
-            if (!source.isApplication()) {
-                awaitPassage();
+            if (!caller.isApplication()) {
+                waitWhileHeld();
             }
             end(Cause.BY_APPLICATION);
         }
 
         private void carryReplies() {
             byte[] buffer = new byte[1 << 14];
-            for (int count = read(callee, buffer); count > 0; count = read(callee, buffer)) {
-                awaitPassage();
-                if (!source.isApplication() || (!hasEnded.get() && tap.received(buffer, count))) {
-                    write(caller, buffer, count);
+            for (int count = read(targetSocket, buffer); count > 0; count = read(targetSocket, buffer)) {
+                waitWhileHeld();
+                if (!caller.isApplication() || (!hasEnded.get() && tap.received(buffer, count))) {
+                    write(callerSocket, buffer, count);
                 }
             }
-            awaitPassage();
+            waitWhileHeld();
             end(Cause.BY_SERVER);
         }
 
-        private void awaitPassage() {
+        private void waitWhileHeld() {
             while (!hasEnded.get() && isHeld()) {
                 Logbook.pause(POLL_MILLIS);
             }
         }
 
         boolean joins(Server server) {
-            return server.equals(target) || server.equals(source.server());
+            return server.equals(target) || server.equals(caller.server());
         }
 
+        /** Whether data must wait, because the host of one end has no power or the two ends are cut off from each other. */
         boolean isHeld() {
-            Server from = source.server();
+            Server from = caller.server();
             return initialState == State.WITHOUT_POWER
                     || target.state() == State.WITHOUT_POWER
                     || (from != null
@@ -196,14 +198,14 @@ final class Relay implements AutoCloseable {
 
         void end(Cause cause) {
             if (hasEnded.compareAndSet(false, true)) {
-                // a caller that hangs up before its first command may be a server
-                if (source.isApplication() && (source.hasSpoken() || cause != Cause.BY_APPLICATION)) {
+                // do not report a caller that hangs up before its first command: it may be a server
+                if (caller.isApplication() && (caller.hasSpoken() || cause != Cause.BY_APPLICATION)) {
                     tap.ended(cause);
                 }
-                source.endHandshake();
+                caller.endHandshake();
                 links.remove(this);
-                closeQuietly(caller);
-                closeQuietly(callee);
+                closeQuietly(callerSocket);
+                closeQuietly(targetSocket);
             }
         }
     }

@@ -37,17 +37,17 @@ record Roles(Testbed bed, String masterName) {
     Map<String, SlotSet> masters(List<Server> ignored) {
         List<Map<String, SlotSet>> views = discoveryServers().stream()
                 .filter(one -> one.state() == Server.State.RUNNING && !ignored.contains(one))
-                .map(this::view)
+                .map(this::mastersSeenBy)
                 .distinct()
                 .toList();
         return views.size() == 1 ? views.getFirst() : Map.of();
     }
 
-    private Map<String, SlotSet> view(Server discoveryServer) {
+    private Map<String, SlotSet> mastersSeenBy(Server discoveryServer) {
         Map<String, SlotSet> masters = new TreeMap<>();
         if (!isCluster()) {
             List<NodeReply> address =
-                    sentinel(discoveryServer, "GET-MASTER-ADDR-BY-NAME").items();
+                    askSentinel(discoveryServer, "GET-MASTER-ADDR-BY-NAME").items();
             if (address.size() == 2) {
                 String name = address.get(0).text().orElse("") + ":"
                         + address.get(1).text().orElse("");
@@ -66,7 +66,7 @@ record Roles(Testbed bed, String masterName) {
         return text.isEmpty() ? List.of() : ClusterNodesParser.parse(text).nodes();
     }
 
-    private NodeReply sentinel(Server sentinel, String question) {
+    private NodeReply askSentinel(Server sentinel, String question) {
         return sentinel.ask("SENTINEL", question, masterName);
     }
 
@@ -115,15 +115,16 @@ record Roles(Testbed bed, String masterName) {
                     && nodes.stream().filter(ClusterNode::isMaster).count() == masters;
         }
         long healthy = Stream.of(
-                        List.of(sentinel(discoveryServer, "MASTER")),
-                        sentinel(discoveryServer, "REPLICAS").items(),
-                        sentinel(discoveryServer, "SENTINELS").items())
+                        List.of(askSentinel(discoveryServer, "MASTER")),
+                        askSentinel(discoveryServer, "REPLICAS").items(),
+                        askSentinel(discoveryServer, "SENTINELS").items())
                 .flatMap(List::stream)
                 .map(NodeReply::fields)
-                // Sentinels of Valkey 9 keep master_down long after a failover
+                // accept master_down: Sentinels of Valkey 9 keep it long after a failover
                 .filter(fields -> field(fields, "flags").matches("master|slave|sentinel(,master_down)?")
                         && !field(fields, "master-link-status").equals("err"))
                 .count();
+        // all servers and Sentinels, except the one that was asked
         return healthy == bed.all().size() - 1;
     }
 

@@ -141,7 +141,7 @@ final class Server {
 
     private NodeReply ask(NodeCommand command) {
         NodeReply reply = control.ask(command);
-        // restarts and Sentinels close connections
+        // retry once on a new connection: a restart or a Sentinel may have closed the old one
         return reply.answered() ? reply : control.ask(command);
     }
 

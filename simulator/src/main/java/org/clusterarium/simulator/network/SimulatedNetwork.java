@@ -26,7 +26,7 @@ public final class SimulatedNetwork {
     private final Map<String, Listener> listeners = new HashMap<>();
     private final HostLines lines = new HostLines();
     /** The current partition; it refers to hosts by address. */
-    private NetworkPartition separation = NetworkPartition.NONE;
+    private NetworkPartition partition = NetworkPartition.NONE;
 
     private final Set<String> hostsDown = new LinkedHashSet<>();
     /** Connections with frames held back, in the order in which the first was held. */
@@ -102,7 +102,7 @@ public final class SimulatedNetwork {
 
     /** Replaces the current partition, which names hosts by address. Held frames that can pass again are delivered in order. */
     public void separate(NetworkPartition between) {
-        separation = between;
+        partition = between;
         for (SimulatedConnection connection : new ArrayList<>(withheld)) {
             release(connection, Side.OPENER);
             release(connection, Side.ACCEPTOR);
@@ -120,11 +120,11 @@ public final class SimulatedNetwork {
     /** A host has another address from now on; its old address does not answer. */
     public void rename(String former, String now) {
         lines.rename(former, now);
-        if (separation.group().contains(former)) {
-            Set<String> group = new LinkedHashSet<>(separation.group());
+        if (partition.group().contains(former)) {
+            Set<String> group = new LinkedHashSet<>(partition.group());
             group.remove(former);
             group.add(now);
-            separation = new NetworkPartition(group, separation.isOneWay());
+            partition = new NetworkPartition(group, partition.isOneWay());
         }
     }
 
@@ -135,7 +135,7 @@ public final class SimulatedNetwork {
     }
 
     private boolean isCut(SimulatedConnection connection, Side from) {
-        return separation.isBetween(connection.half(from).ip, connection.half(from.other()).ip)
+        return partition.isBetween(connection.half(from).ip, connection.half(from.other()).ip)
                 && !connection.isOfClient();
     }
 

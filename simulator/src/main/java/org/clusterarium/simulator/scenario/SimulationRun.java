@@ -117,7 +117,7 @@ public final class SimulationRun {
         Optional<String> failure = Optional.empty();
         Optional<String> violated = Optional.empty();
         try {
-            failure = phases(plan);
+            failure = runPhases(plan);
         } catch (InvariantViolation violation) {
             failure = Optional.of("at " + elapsed(0) + ": " + violation.getMessage());
             violated = Optional.of(violation.invariant());
@@ -130,7 +130,8 @@ public final class SimulationRun {
         return new SimulationVerdict(options, failure, violated, work, recorder.hash(), failovers.failovers());
     }
 
-    private Optional<String> phases(Supplier<ChaosPlan> plan) {
+    /** Forms the cluster, injects the faults and heals them. Returns why the run failed; empty if it passed. */
+    private Optional<String> runPhases(Supplier<ChaosPlan> plan) {
         report("forming a cluster of " + options.nodes() + " nodes on " + options.hosts() + " hosts");
         if (!cluster.form(FORM_LIMIT)) {
             return Optional.of("the cluster was not formed; unhappy: " + cluster.unhealthyNodes());

@@ -41,10 +41,11 @@ public final class Analysis {
                 .max(Comparator.comparingLong(
                         spans -> spans.stream().mapToLong(Span::millis).sum()))
                 .orElse(List.of());
-        OptionalLong rest = served.isPresent() ? served : usage.partlyServedAt(seen, times.healthy(), play.deposed());
-        List<String> stopped =
-                Habit.stopped(usage.habits(), seen, times.ready(), rest.orElse(times.end()), times.end());
-        Verdict verdict = verdict(play, usage, seen, served, stopped);
+        OptionalLong othersServed =
+                served.isPresent() ? served : usage.partlyServedAt(seen, times.healthy(), play.deposed());
+        List<String> stoppedHabits =
+                Habit.stopped(usage.habits(), seen, times.ready(), othersServed.orElse(times.end()), times.end());
+        Verdict verdict = verdict(play, usage, seen, served, stoppedHabits);
         // the longest time in which the servers were ready and the application was not
         Span behind = Stream.concat(
                         Stream.of(new Span(times.done(), served.orElse(times.end()))),
@@ -70,28 +71,28 @@ public final class Analysis {
                         .toList(),
                 errors(seen),
                 tally(Usage.only(Sighting.Output.class, seen).map(line -> new Tally(line.line(), 1))),
-                new Explanation(play, seen).of(verdict, behind, !outages.isEmpty(), lost, stopped));
+                new Explanation(play, seen).of(verdict, behind, !outages.isEmpty(), lost, stoppedHabits));
     }
 
     private static Verdict verdict(
-            Play play, Usage usage, List<Sighting> seen, OptionalLong served, List<String> stopped) {
+            Play play, Usage usage, List<Sighting> seen, OptionalLong served, List<String> stoppedHabits) {
         if (Usage.only(Sighting.Exit.class, seen).findAny().isPresent()) {
             return Verdict.ENDED;
         } else if (usage.servedAt(seen, play.times().healthy(), play.deposed()).isEmpty()) {
-            return served.isEmpty() && !stopped.isEmpty() ? Verdict.PARTLY : Verdict.STUCK;
-        } else if (!stopped.isEmpty()) {
+            return served.isEmpty() && !stoppedHabits.isEmpty() ? Verdict.PARTLY : Verdict.STUCK;
+        } else if (!stoppedHabits.isEmpty()) {
             return Verdict.PARTLY;
         }
         return served.orElseThrow() > play.times().repaired() ? Verdict.LATE : Verdict.RECOVERED;
     }
 
     private static List<Span> outages(Usage.Flow flow, List<Sighting> seen, Play.Times times) {
-        long[] marks = LongStream.concat(flow.in(seen).mapToLong(Answer::atMillis), LongStream.of(times.end()))
+        long[] pauseEnds = LongStream.concat(flow.in(seen).mapToLong(Answer::atMillis), LongStream.of(times.end()))
                 .toArray();
         List<Span> outages = new ArrayList<>();
         long last = times.start();
-        for (long mark : marks) {
-            Span pause = new Span(last, mark);
+        for (long pauseEnd : pauseEnds) {
+            Span pause = new Span(last, pauseEnd);
             boolean isLong =
                     pause.millis() > Math.max(SHORTEST_SILENCE_MILLIS, SILENT_INTERVALS * flow.intervalMillis());
             boolean isUnusual =
@@ -99,7 +100,7 @@ public final class Analysis {
             if (isLong || (isUnusual && seen.stream().anyMatch(one -> isTrouble(one, pause)))) {
                 outages.add(pause);
             }
-            last = mark;
+            last = pauseEnd;
         }
         return outages;
     }

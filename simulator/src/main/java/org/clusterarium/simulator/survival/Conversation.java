@@ -22,7 +22,7 @@ public final class Conversation {
     private final List<Call> transaction = new ArrayList<>();
     private boolean isResp3;
     /** Set after SUBSCRIBE in RESP2, MONITOR or CLIENT REPLY: replies then no longer match commands one to one. */
-    private boolean isListener;
+    private boolean isUnpaired;
 
     private record Sent(Call call, long atMillis) {}
 
@@ -51,10 +51,10 @@ public final class Conversation {
             if (command.name().equals("HELLO") && words.length > 1) {
                 isResp3 = command.text(1).equals("3");
             }
-            isListener |= (subscribes && !isResp3)
+            isUnpaired |= (subscribes && !isResp3)
                     || command.name().equals("MONITOR")
                     || command.words().equals("CLIENT REPLY");
-            if (!subscribes && !isListener) {
+            if (!subscribes && !isUnpaired) {
                 waiting.add(new Sent(Call.of(command, table), nowMillis));
             }
         }
@@ -64,7 +64,8 @@ public final class Conversation {
     public List<Exchange> received(byte[] bytes, int length) {
         List<Exchange> done = new ArrayList<>();
         for (String head : replies.feed(bytes, length)) {
-            Sent sent = head.startsWith(">") ? null : waiting.poll();
+            boolean isPush = head.startsWith(">");
+            Sent sent = isPush ? null : waiting.poll();
             if (sent == null) {
                 continue;
             }
@@ -99,7 +100,7 @@ public final class Conversation {
 
         private final StringBuilder line = new StringBuilder();
         /** How many items each open aggregate still has, the innermost first. */
-        private final Deque<Long> open = new ArrayDeque<>();
+        private final Deque<Long> openAggregates = new ArrayDeque<>();
 
         private String head = "";
         private long bulkBytes;
@@ -118,7 +119,7 @@ public final class Conversation {
                 } else {
                     isItemDone = take((char) (bytes[at++] & 0xff));
                 }
-                if (isItemDone && endsReply()) {
+                if (isItemDone && countItem()) {
                     heads.add(head);
                 }
             }
@@ -135,26 +136,29 @@ public final class Conversation {
             }
             String text = line.toString();
             line.setLength(0);
-            if (open.isEmpty()) {
+            if (openAggregates.isEmpty()) {
                 head = text;
             }
             char type = text.isEmpty() ? ' ' : text.charAt(0);
-            long size = "$=!*~>%".indexOf(type) >= 0 ? Long.parseLong(text.substring(1)) : -1;
-            if (size >= 0 && "$=!".indexOf(type) >= 0) {
+            boolean hasSize = "$=!*~>%".indexOf(type) >= 0;
+            boolean isBulk = "$=!".indexOf(type) >= 0;
+            long size = hasSize ? Long.parseLong(text.substring(1)) : -1;
+            if (size >= 0 && isBulk) {
                 bulkBytes = size + 2;
             } else if (size > 0) {
-                open.push(type == '%' ? 2 * size : size);
+                openAggregates.push(type == '%' ? 2 * size : size);
             } else {
                 return true;
             }
             return false;
         }
 
-        private boolean endsReply() {
-            while (!open.isEmpty()) {
-                long left = open.pop() - 1;
+        /** Counts a finished item in the open aggregates; returns whether the whole reply is complete. */
+        private boolean countItem() {
+            while (!openAggregates.isEmpty()) {
+                long left = openAggregates.pop() - 1;
                 if (left > 0) {
-                    open.push(left);
+                    openAggregates.push(left);
                     return false;
                 }
             }

@@ -47,7 +47,7 @@ public final class Explanation {
      * @param stopped the commands that never succeeded again
      */
     List<String> of(Verdict verdict, Span behind, boolean hasFailed, List<Answer> lost, List<String> stopped) {
-        List<String> why = new ArrayList<>(List.of(servers()));
+        List<String> why = new ArrayList<>(List.of(describeServers()));
         if (verdict == Verdict.ENDED) {
             Sighting.Exit exit =
                     Usage.only(Sighting.Exit.class, seen).findFirst().orElseThrow();
@@ -59,14 +59,14 @@ public final class Explanation {
                     + (stopped.size() > MAX_NAMED ? ", …" : "."));
             why.add("Its other commands came back. A worker may have ended at its first error.");
         } else if (verdict != Verdict.RECOVERED || behind.millis() > PROMPT_MILLIS) {
-            // what it did while the fault lasted is the cause; the repair only hides it
+            // explain only the time before the repair, because the repair hides the cause
             boolean spansRepair = behind.from() + PROMPT_MILLIS < times.repaired() && times.repaired() < behind.to();
             Span cause = spansRepair ? new Span(behind.from(), times.repaired()) : behind;
-            why.add("The application " + behaviour(cause) + ".");
+            why.add("The application " + describeBehaviour(cause) + ".");
             if (!play.successor().isEmpty()) {
-                why.add(topologyRequests(cause));
+                why.add(describeTopologyRequests(cause));
             }
-            why.add(ending(verdict, behind));
+            why.add(describeRecovery(verdict, behind));
         } else {
             why.add(
                     hasFailed
@@ -74,12 +74,12 @@ public final class Explanation {
                             : "The application worked without a pause.");
         }
         if (!lost.isEmpty()) {
-            why.addAll(losses(lost));
+            why.addAll(describeLosses(lost));
         }
         return why;
     }
 
-    private String servers() {
+    private String describeServers() {
         String took = seconds(times.ready() - times.start());
         if (!play.successor().isEmpty()) {
             return play.successor() + " replaced the master " + play.server() + " after " + took + ".";
@@ -89,18 +89,17 @@ public final class Explanation {
                 : "The master " + play.server() + " accepted writes again after " + took + ".";
     }
 
-    private String behaviour(Span span) {
+    private String describeBehaviour(Span span) {
         String period = " for " + seconds(span.millis());
         List<Answer> answers = within(Answer.class, span).toList();
-        if (answers.stream()
-                        .filter(one ->
-                                one.position().isPresent() && one.server().equals(play.deposed()))
-                        .count()
-                > 1) {
+        long writesToOldMaster = answers.stream()
+                .filter(one -> one.position().isPresent() && one.server().equals(play.deposed()))
+                .count();
+        if (writesToOldMaster > 1) {
             return "kept writing to the old master" + period;
         }
         return silentServer(span)
-                .map(server -> "waited" + period + " for answers from " + server + timeouts(span, server))
+                .map(server -> "waited" + period + " for answers from " + server + describeTimeouts(span, server))
                 .or(() -> commonest(within(Hangup.class, span)
                                 .filter(one -> one.cause() == Sighting.Cause.REFUSED)
                                 .map(Hangup::server))
@@ -135,7 +134,7 @@ public final class Explanation {
         return Math.max(0, Math.min(span.to(), to) - Math.max(span.from(), from));
     }
 
-    private String timeouts(Span span, String server) {
+    private String describeTimeouts(Span span, String server) {
         long closed = within(Hangup.class, span)
                 .filter(one -> one.server().equals(server)
                         && one.cause() == Sighting.Cause.BY_APPLICATION
@@ -146,8 +145,8 @@ public final class Explanation {
                 : ", and gave up " + counted(closed, "connection");
     }
 
-    private String topologyRequests(Span span) {
-        // the answer that ends the delay is no part of its cause
+    private String describeTopologyRequests(Span span) {
+        // leave out the end of the span: the reply that ends the delay is not its cause
         List<String> asked = within(Answer.class, new Span(span.from(), span.to() - PROMPT_MILLIS / 2))
                 .filter(one ->
                         one.call().kind() == Call.Kind.TOPOLOGY && one.error().isEmpty())
@@ -160,7 +159,7 @@ public final class Explanation {
         return "In that time it asked " + targets + " for the topology (" + counted(asked.size(), "time") + ").";
     }
 
-    private String ending(Verdict verdict, Span behind) {
+    private String describeRecovery(Verdict verdict, Span behind) {
         return switch (verdict) {
             case RECOVERED -> "Then it recovered by itself.";
             case LATE ->
@@ -170,7 +169,7 @@ public final class Explanation {
         };
     }
 
-    private List<String> losses(List<Answer> lost) {
+    private List<String> describeLosses(List<Answer> lost) {
         String writes = counted(lost.size(), "acknowledged write") + (lost.size() == 1 ? " is" : " are") + " lost: ";
         if (play.fault() == TestedFault.MASTER_RESTARTED_EMPTY
                 && play.successor().isEmpty()) {

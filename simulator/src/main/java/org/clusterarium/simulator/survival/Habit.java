@@ -26,7 +26,7 @@ public record Habit(String signature, long longestPauseMillis) {
     private static final Pattern ID = Pattern.compile("[0-9a-fA-F-]*[0-9][0-9a-fA-F-]*");
 
     /**
-     * The habits in a period before a fault. What the application sends only when it starts is none, because its pause lasts to the end of the period.
+     * Finds the habits in a period before a fault. A command that is sent only at startup is not a habit: its pause lasts to the end of the period.
      *
      * @param calm what the lab saw in that period, in order
      */
@@ -40,9 +40,8 @@ public record Habit(String signature, long longestPauseMillis) {
             for (int i = 1; i < moments.size(); i++) {
                 longest = Math.max(longest, moments.get(i) - moments.get(i - 1));
             }
-            if (moments.size() >= MIN_COMMANDS
-                    && MISSED_PAUSES * longest
-                            < calm.getLast().atMillis() - calm.getFirst().atMillis()) {
+            long periodMillis = calm.getLast().atMillis() - calm.getFirst().atMillis();
+            if (moments.size() >= MIN_COMMANDS && MISSED_PAUSES * longest < periodMillis) {
                 habits.add(new Habit(signature, longest));
             }
         });
@@ -78,7 +77,7 @@ public record Habit(String signature, long longestPauseMillis) {
                         && (answer.call().hasKey() || answer.call().name().equals("PUBLISH")));
     }
 
-    /** A client sends a script as text only if the server lacks it, so both forms are one habit. */
+    /** The command and its key pattern. EVALSHA counts as EVAL, because a client sends the script text only if the server lacks it. */
     private static String signature(Answer answer) {
         String name =
                 answer.call().name().equals("EVALSHA") ? "EVAL" : answer.call().name();

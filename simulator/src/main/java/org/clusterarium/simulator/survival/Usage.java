@@ -20,6 +20,9 @@ public record Usage(List<Flow> flows, List<Habit> habits) {
     /** Flows that are this many times slower than the busiest one are ignored: their pauses would look like outages. */
     private static final int MAX_INTERVAL_FACTOR = 10;
 
+    /** A flow with at most this interval is kept, however busy the others are. */
+    private static final int ALWAYS_KEPT_INTERVAL_MILLIS = 200;
+
     /**
      * The reads or the writes of one shard.
      *
@@ -65,7 +68,7 @@ public record Usage(List<Flow> flows, List<Habit> habits) {
                 flows.stream()
                         .filter(flow -> flow.intervalMillis()
                                 <= Math.max(
-                                        200,
+                                        ALWAYS_KEPT_INTERVAL_MILLIS,
                                         MAX_INTERVAL_FACTOR * flows.getFirst().intervalMillis()))
                         .toList(),
                 Habit.of(calm));

@@ -31,18 +31,18 @@ final class ReplicationCopier {
     private static final Set<String> COPIED =
             Set.of(PRIORITY, "appendonly", "save", "min-replicas-to-write", "min-replicas-max-lag");
 
-    private final DeploymentSnapshot shown;
+    private final DeploymentSnapshot snapshot;
     private final Map<NodeId, Map<String, String>> configuration;
     private final SentinelReports reports;
     /** The ports of each host, by the host's name. */
-    private final Map<String, HostPorts> places = new LinkedHashMap<>();
+    private final Map<String, HostPorts> portsByHost = new LinkedHashMap<>();
     /** Where the copies are, by the addresses of the originals. */
     private final Map<String, NodeAddress> copies = new LinkedHashMap<>();
 
-    ReplicationCopier(DeploymentSnapshot shown, Map<NodeId, Map<String, String>> configuration) {
-        this.shown = shown;
+    ReplicationCopier(DeploymentSnapshot snapshot, Map<NodeId, Map<String, String>> configuration) {
+        this.snapshot = snapshot;
         this.configuration = configuration;
-        this.reports = shown.sentinels();
+        this.reports = snapshot.sentinels();
     }
 
     /** A server of the original deployment. */
@@ -52,25 +52,26 @@ final class ReplicationCopier {
         requireKnownSettings();
         List<Original> originals = originals();
         originals.forEach(one -> copies.put(
-                one.address().hostAndPort(), at(one.host()).next(one.address().port())));
+                one.address().hostAndPort(),
+                portsOf(one.host()).next(one.address().port())));
         Set<Integer> ports = copies.values().stream().map(NodeAddress::port).collect(Collectors.toSet());
         List<ReplicationTwin.Server> servers =
                 originals.stream().map(one -> server(one, originals)).toList();
         List<ReplicationTwin.Sentinel> sentinels = new ArrayList<>();
         for (SentinelReport sentinel : reports.all()) {
-            Host host = TwinAddresses.hostAt(shown, sentinel.address());
-            NodeAddress copy = at(host).next(sentinel.address().port(), ports);
+            Host host = TwinAddresses.hostAt(snapshot, sentinel.address());
+            NodeAddress copy = portsOf(host).next(sentinel.address().port(), ports);
             copies.put(sentinel.address().hostAndPort(), copy);
-            sentinels.add(new ReplicationTwin.Sentinel(host.name(), copy, sentinel.key(), !lives(sentinel)));
+            sentinels.add(new ReplicationTwin.Sentinel(host.name(), copy, sentinel.key(), !isAlive(sentinel)));
         }
         List<ReplicationTwin.Monitor> monitors =
                 reports.masterNames().stream().map(this::monitor).toList();
         return new ReplicationTwin(
-                places.values().stream().map(HostPorts::host).toList(),
+                portsByHost.values().stream().map(HostPorts::host).toList(),
                 servers,
                 sentinels,
                 monitors,
-                Twin.version(shown));
+                Twin.version(snapshot));
     }
 
     /** Throws if the Sentinels' settings are unknown. Without them the successor and the time of a failover would be a guess. */
@@ -93,12 +94,12 @@ final class ReplicationCopier {
     /** The servers in the snapshot, plus dead ones that only Sentinels remember. */
     private List<Original> originals() {
         Map<String, Original> found = new LinkedHashMap<>();
-        for (ClusterNode node : shown.topology().nodes()) {
-            Host host = shown.hosts().stream()
+        for (ClusterNode node : snapshot.topology().nodes()) {
+            Host host = snapshot.hosts().stream()
                     .filter(status -> status.nodes().contains(node.id()))
-                    .map(status -> TwinAddresses.of(shown, status))
+                    .map(status -> TwinAddresses.of(snapshot, status))
                     .findFirst()
-                    .orElseGet(() -> TwinAddresses.hostAt(shown, node.address()));
+                    .orElseGet(() -> TwinAddresses.hostAt(snapshot, node.address()));
             found.put(node.address().hostAndPort(), new Original(node.id(), node.address(), node.masterId(), host));
         }
         for (String name : reports.masterNames()) {
@@ -108,7 +109,7 @@ final class ReplicationCopier {
                 Optional<NodeId> followed = Optional.of(first).filter(id -> !id.equals(AddressId.of(server)));
                 found.putIfAbsent(
                         server.hostAndPort(),
-                        new Original(AddressId.of(server), server, followed, TwinAddresses.hostAt(shown, server)));
+                        new Original(AddressId.of(server), server, followed, TwinAddresses.hostAt(snapshot, server)));
             }
         }
         return List.copyOf(found.values());
@@ -118,8 +119,8 @@ final class ReplicationCopier {
         return reports.leading(name).orElseThrow().master();
     }
 
-    private HostPorts at(Host host) {
-        return places.computeIfAbsent(host.name(), unseen -> new HostPorts(host));
+    private HostPorts portsOf(Host host) {
+        return portsByHost.computeIfAbsent(host.name(), unseen -> new HostPorts(host));
     }
 
     private ReplicationTwin.Server server(Original one, List<Original> all) {
@@ -136,9 +137,9 @@ final class ReplicationCopier {
         return java.util.Objects.requireNonNull(copies.get(original.hostAndPort()));
     }
 
-    /** A server that does not answer us may answer the Sentinels. */
+    /** Whether the server is dead. If it does not answer us and its process state is unknown, the Sentinels decide: they may still reach it. */
     private boolean isDown(Original server) {
-        NodeStatus status = shown.nodes().get(server.id());
+        NodeStatus status = snapshot.nodes().get(server.id());
         if (status != null && (status.reachable() || status.process() != ProcessState.UNKNOWN)) {
             return status.process() == ProcessState.KILLED;
         }
@@ -170,7 +171,7 @@ final class ReplicationCopier {
     }
 
     /** Whether the Sentinel replies to us, or another Sentinel reaches it. */
-    private boolean lives(SentinelReport sentinel) {
+    private boolean isAlive(SentinelReport sentinel) {
         return sentinel.answers()
                 || reports.masterNames().stream()
                         .flatMap(name -> reports.opinions(name).stream())

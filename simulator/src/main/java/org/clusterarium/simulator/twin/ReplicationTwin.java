@@ -136,12 +136,12 @@ public record ReplicationTwin(
     /** The servers of a master, itself included; those that follow one of its replicas belong to it too. */
     public List<Server> groupOf(NodeAddress master) {
         return servers.stream()
-                .filter(server -> path(server).getLast().address().equals(master))
+                .filter(server -> chainToMaster(server).getLast().address().equals(master))
                 .toList();
     }
 
     /** A server, its master, the master of that one, and so on. */
-    private List<Server> path(Server server) {
+    private List<Server> chainToMaster(Server server) {
         List<Server> path = new ArrayList<>(List.of(server));
         for (Server next = server; !next.isMaster() && path.size() <= servers.size(); path.add(next)) {
             next = server(next.master()).orElseThrow();
@@ -151,7 +151,7 @@ public record ReplicationTwin(
 
     /** Whether a server runs, and all between it and its master do. */
     public boolean isServed(Server server) {
-        return path(server).stream().noneMatch(Server::isDown);
+        return chainToMaster(server).stream().noneMatch(Server::isDown);
     }
 
     /** The longest {@link #DOWN_AFTER}; 0 without Sentinels. */
@@ -190,14 +190,14 @@ public record ReplicationTwin(
                                 monitor.settings().parallelSyncs()),
                         monitor.sentinels()))
                 .toList();
-        List<Server> all = new ArrayList<>(variant.isSpread() ? spread() : servers);
+        List<Server> all = new ArrayList<>(variant.isSpread() ? withReplicasSpread() : servers);
         for (int i = 0; i < variant.moreReplicas(); i++) {
-            servers.stream().filter(Server::isMaster).forEach(master -> all.add(replica(master, all)));
+            servers.stream().filter(Server::isMaster).forEach(master -> all.add(newReplica(master, all)));
         }
         return new ReplicationTwin(hosts, all, sentinels, watched, answerAs);
     }
 
-    private List<Server> spread() {
+    private List<Server> withReplicasSpread() {
         List<Server> all = new ArrayList<>(servers);
         for (Server one : servers) {
             List<Server> others = new ArrayList<>(all);
@@ -217,8 +217,8 @@ public record ReplicationTwin(
         return all;
     }
 
-    private Server replica(Server master, List<Server> all) {
-        // Sentinels have ports of their own
+    private Server newReplica(Server master, List<Server> all) {
+        // the Sentinels are left out, because they have ports of their own
         Candidate place = HostPorts.forReplica(hosts, hostsOf(master.address(), all), nodes(all, List.of()));
         return new Server(place.host(), place.address(), master.address(), false, master.settings());
     }

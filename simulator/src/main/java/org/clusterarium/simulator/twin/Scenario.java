@@ -122,7 +122,7 @@ public record Scenario(
         }
     }
 
-    /** If no Sentinel gets enough votes they wait for twice the {@code failover-timeout} before they try again. */
+    /** The time for a failover that needs a second attempt. If no Sentinel gets enough votes, they retry after twice the {@code failover-timeout}. */
     private static long afterTwoAttempts(long downAfterMillis, long failoverTimeoutMillis) {
         return downAfterMillis + 2 * failoverTimeoutMillis + MARGIN_MILLIS;
     }

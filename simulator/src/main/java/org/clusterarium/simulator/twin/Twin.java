@@ -154,9 +154,10 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                 .findFirst()
                 .orElse("");
         boolean isValkey = version.startsWith("valkey");
-        boolean isOld = version.matches("|redis (7\\.0|[1-6])\\b.*");
-        ServerVersion closest =
-                isValkey ? ServerVersion.VALKEY_9_1 : isOld ? ServerVersion.REDIS_7_0 : ServerVersion.REDIS_8_0;
+        boolean isUnknownOrOld = version.matches("|redis (7\\.0|[1-6])\\b.*");
+        ServerVersion closest = isValkey
+                ? ServerVersion.VALKEY_9_1
+                : isUnknownOrOld ? ServerVersion.REDIS_7_0 : ServerVersion.REDIS_8_0;
         return closest.label();
     }
 
@@ -179,20 +180,21 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
      * @throws IllegalArgumentException if no replica can be on a better host; the message is for people
      */
     public Twin changed(Variant variant) {
-        Twin other = (variant.isSpread() ? spread() : this).withMoreReplicas(variant.moreReplicas());
+        Twin other = (variant.isSpread() ? withReplicasSpread() : this).withMoreReplicas(variant.moreReplicas());
         return variant.timeoutMillis().isPresent()
                 ? other.with(NODE_TIMEOUT, Long.toString(variant.timeoutMillis().getAsLong()))
                 : other;
     }
 
-    private Twin spread() {
+    /** Moves each replica that shares a host with its shard to a host without that shard, if there is one. */
+    private Twin withReplicasSpread() {
         List<Member> all = new ArrayList<>(members);
         for (Member one : members) {
             List<Member> others = new ArrayList<>(all);
             others.remove(one);
             Set<String> taken = hostsOf(one.master(), others);
             if (!one.isMaster() && taken.contains(one.host()) && taken.size() < hosts.size()) {
-                Candidate place = place(taken, others);
+                Candidate place = placeForReplica(taken, others);
                 all.set(
                         all.indexOf(one),
                         new Member(one.id(), one.master(), place.host(), place.address(), 0, one.isDown(), List.of()));
@@ -208,13 +210,13 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
         for (int i = 0; i < number; i++) {
             members.stream()
                     .filter(member -> member.isMaster() && !member.slots().isEmpty())
-                    .forEach(master -> all.add(replica(master, all)));
+                    .forEach(master -> all.add(newReplica(master, all)));
         }
         return new Twin(hosts, all, answerAs, settings);
     }
 
-    private Member replica(Member master, List<Member> all) {
-        Candidate place = place(hostsOf(master.id(), all), all);
+    private Member newReplica(Member master, List<Member> all) {
+        Candidate place = placeForReplica(hostsOf(master.id(), all), all);
         return new Member(
                 AddressId.of(place.address()), master.id(), place.host(), place.address(), 0, false, List.of());
     }
@@ -226,7 +228,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                 .collect(Collectors.toSet());
     }
 
-    private Candidate place(Set<String> taken, List<Member> all) {
+    private Candidate placeForReplica(Set<String> taken, List<Member> all) {
         return HostPorts.forReplica(
                 hosts,
                 taken,
@@ -255,8 +257,8 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
             String flags = (member.equals(self) ? "myself," : "")
                     + (member.isMaster() ? "master" : "slave")
                     + (member.isDown() ? ",fail" : "");
-            long ownEpoch = epochs.getOrDefault(member.master(), 0L);
-            epoch = Math.max(epoch, ownEpoch);
+            long masterEpoch = epochs.getOrDefault(member.master(), 0L);
+            epoch = Math.max(epoch, masterEpoch);
             text.append(member.id())
                     .append(' ')
                     .append(member.address().host())
@@ -269,7 +271,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                     .append(' ')
                     .append(member.isMaster() ? "-" : member.master().value())
                     .append(" 0 1 ")
-                    .append(ownEpoch)
+                    .append(masterEpoch)
                     .append(" connected");
             member.slots().forEach(range -> text.append(' ').append(range));
             text.append('\n');

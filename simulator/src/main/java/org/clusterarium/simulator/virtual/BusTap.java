@@ -33,6 +33,7 @@ final class BusTap implements SimulationObserver {
     private final Simulation simulation;
     private final RecordedTimeline timeline;
     private final Function<SimulatedNode, Optional<NodeId>> identity;
+    /** The records of each message that has not arrived yet, one per receiver. */
     private final Map<BusMessage, List<BusTraffic>> inFlight = new IdentityHashMap<>();
     /** The peer of each accepted link, known once it has sent a message. */
     private final Map<End, NodeId> callers = new HashMap<>();
@@ -61,7 +62,7 @@ final class BusTap implements SimulationObserver {
         if (effect instanceof Effect.SendBus send) {
             peer(node, send.link()).ifPresent(peer -> sent(nowMicros, node, peer, send.message()));
         } else if (recording && effect instanceof Effect.Trace trace) {
-            // a node's own clock may be wrong
+            // stamp the event with the simulation's time, because a node's own clock may be wrong
             TraceEvent event = trace.event();
             timeline.append(event.timeMicros() == nowMicros ? event : Records.withFirst(event, nowMicros));
         }
@@ -82,18 +83,18 @@ final class BusTap implements SimulationObserver {
     @Override
     public void processChanged(long nowMicros, SimulatedNode node) {
         if (recording) {
-            identity.apply(node).ifPresent(id -> changed(nowMicros, id, node));
+            identity.apply(node).ifPresent(id -> recordProcessChange(nowMicros, id, node));
         }
     }
 
-    private void changed(long nowMicros, NodeId id, SimulatedNode node) {
+    private void recordProcessChange(long nowMicros, NodeId id, SimulatedNode node) {
         if (node.state() == ProcessState.KILLED) {
-            inFlight.values().forEach(copies -> copies.removeIf(copy -> diesWith(id, copy)));
+            inFlight.values().forEach(copies -> copies.removeIf(copy -> markLostIfInvolves(id, copy)));
         }
         timeline.append(new TraceEvent.ProcessChanged(nowMicros, id, node.state()));
     }
 
-    private boolean diesWith(NodeId dead, BusTraffic message) {
+    private boolean markLostIfInvolves(NodeId dead, BusTraffic message) {
         boolean gone = message.from().equals(dead) || message.to().equals(dead);
         if (gone) {
             timeline.lost(message);
@@ -140,11 +141,11 @@ final class BusTap implements SimulationObserver {
 
     private Optional<NodeId> peer(SimulatedNode node, long link) {
         return node.busPeer(link)
-                .flatMap(this::at)
+                .flatMap(this::idAt)
                 .or(() -> Optional.ofNullable(callers.get(new End(node.index(), link))));
     }
 
-    private Optional<NodeId> at(NodeAddress address) {
+    private Optional<NodeId> idAt(NodeAddress address) {
         return simulation.nodeAt(address).flatMap(SimulatedNode::id);
     }
 

@@ -53,13 +53,13 @@ record CopiedServers(ReplicationTwin twin) implements ServerGroups {
                 text.append(setting.getKey() + " " + Quoting.quoted(setting.getValue()) + "\n");
             }
             if (!server.isMaster()) {
-                text.append("replicaof " + at(server.master()) + "\n");
+                text.append("replicaof " + hostSpacePort(server.master()) + "\n");
             }
         });
         return text.toString();
     }
 
-    private static String at(NodeAddress address) {
+    private static String hostSpacePort(NodeAddress address) {
         return address.host() + " " + address.port();
     }
 
@@ -67,35 +67,36 @@ record CopiedServers(ReplicationTwin twin) implements ServerGroups {
     public String sentinel(NodeAddress address) {
         StringBuilder text = new StringBuilder(SentinelFiles.common(address, ""));
         for (Sentinel self : twin.sentinels()) {
-            if (isAt(address, self.address())) {
+            if (isSameAddress(address, self.address())) {
                 text.append("sentinel myid " + self.id() + "\n");
             }
         }
         for (Monitor monitor : twin.monitors()) {
-            if (monitor.sentinels().stream().anyMatch(one -> isAt(address, one))) {
-                add(monitor, address, text);
+            if (monitor.sentinels().stream().anyMatch(one -> isSameAddress(address, one))) {
+                appendMonitor(monitor, address, text);
             }
         }
         return text.toString();
     }
 
-    private void add(Monitor monitor, NodeAddress self, StringBuilder text) {
+    private void appendMonitor(Monitor monitor, NodeAddress self, StringBuilder text) {
         String name = monitor.name();
         text.append(SentinelFiles.monitor(name, monitor.master(), monitor.settings()));
         text.append("sentinel config-epoch " + name + " " + monitor.configEpoch() + "\n");
         for (Server server : twin.groupOf(monitor.master())) {
             if (!server.isMaster()) {
-                text.append("sentinel known-replica " + name + " " + at(server.address()) + "\n");
+                text.append("sentinel known-replica " + name + " " + hostSpacePort(server.address()) + "\n");
             }
         }
         for (Sentinel other : twin.sentinels()) {
-            if (!isAt(self, other.address()) && monitor.sentinels().contains(other.address())) {
-                text.append("sentinel known-sentinel " + name + " " + at(other.address()) + " " + other.id() + "\n");
+            if (!isSameAddress(self, other.address()) && monitor.sentinels().contains(other.address())) {
+                text.append("sentinel known-sentinel " + name + " " + hostSpacePort(other.address()) + " " + other.id()
+                        + "\n");
             }
         }
     }
 
-    private static boolean isAt(NodeAddress address, NodeAddress other) {
+    private static boolean isSameAddress(NodeAddress address, NodeAddress other) {
         return address.hostAndPort().equals(other.hostAndPort());
     }
 
@@ -104,7 +105,7 @@ record CopiedServers(ReplicationTwin twin) implements ServerGroups {
         return Stream.concat(
                         twin.servers().stream().filter(Server::isDown).map(Server::address),
                         twin.sentinels().stream().filter(Sentinel::isDown).map(Sentinel::address))
-                .anyMatch(dead -> isAt(address, dead));
+                .anyMatch(dead -> isSameAddress(address, dead));
     }
 
     @Override
@@ -125,7 +126,7 @@ record CopiedServers(ReplicationTwin twin) implements ServerGroups {
                 SlotSet.EMPTY);
     }
 
-    /** Replicas whose master is dead wait for the Sentinels. */
+    /** Requires the link of each replica to be up. Replicas of a dead master are left out: they wait for the Sentinels. */
     @Override
     public List<Condition> conditions() {
         return twin.servers().stream()

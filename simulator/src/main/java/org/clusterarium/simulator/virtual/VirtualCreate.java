@@ -25,7 +25,7 @@ final class VirtualCreate {
     private final VirtualLab lab;
     private final List<LabNode> members = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
-    private final CompletableFuture<String> printed = new CompletableFuture<>();
+    private final CompletableFuture<String> output = new CompletableFuture<>();
     private final ClusterLayout layout;
 
     /**
@@ -84,27 +84,27 @@ final class VirtualCreate {
             steps.add(new Step(address(i), info, replyContains("cluster_known_nodes:1\r"), 1));
         }
         for (int i = 0; i < members.size(); i++) {
-            order(i, layout.claims(i), 1);
+            addSteps(i, layout.claims(i), 1);
         }
         for (int i = 0; i < members.size(); i++) {
-            order(i, layout.meets(i), 1);
+            addSteps(i, layout.meets(i), 1);
         }
         for (int i = 0; i < members.size(); i++) {
             Optional<String[]> replicate = layout.masterOf(i).map(master -> new String[] {
                 "CLUSTER", "REPLICATE", member(master.hostAndPort()).id().value()
             });
-            order(i, replicate.stream().toList(), MAX_TRIES);
+            addSteps(i, replicate.stream().toList(), MAX_TRIES);
             steps.add(new Step(address(i), info, replyContains("cluster_state:ok"), MAX_TRIES));
         }
         send(0, 1);
-        return printed;
+        return output;
     }
 
     private NodeAddress address(int member) {
         return members.get(member).address();
     }
 
-    private void order(int member, List<String[]> commands, int tries) {
+    private void addSteps(int member, List<String[]> commands, int tries) {
         commands.forEach(words -> steps.add(new Step(address(member), words, replyContains("OK"), tries)));
     }
 
@@ -114,22 +114,23 @@ final class VirtualCreate {
 
     private void send(int next, int tried) {
         if (next == steps.size()) {
-            printed.complete(summary());
+            output.complete(summary());
             return;
         }
-        Step order = steps.get(next);
-        List<String> words = List.of(order.words());
+        Step step = steps.get(next);
+        List<String> words = List.of(step.words());
         NodeCommand command =
                 NodeCommand.of(words.getFirst(), words.subList(1, words.size()).toArray(String[]::new));
-        lab.gateway().send(order.node(), command).thenAccept(reply -> {
-            if (order.isDone().test(reply)) {
+        lab.gateway().send(step.node(), command).thenAccept(reply -> {
+            if (step.isDone().test(reply)) {
                 send(next + 1, 1);
-            } else if (tried < order.tries()) {
+            } else if (tried < step.tries()) {
                 lab.after(RETRY_MICROS, () -> send(next, tried + 1));
             } else {
-                boolean isMember = next < members.size() && reply.text().isPresent();
-                printed.complete("[ERR] Node " + order.node().hostAndPort() + " "
-                        + (isMember ? "is not empty: it knows other nodes." : ReplyText.of(reply)));
+                // the first steps, one per member, check that it knows no other node
+                boolean failedEmptyCheck = next < members.size() && reply.text().isPresent();
+                output.complete("[ERR] Node " + step.node().hostAndPort() + " "
+                        + (failedEmptyCheck ? "is not empty: it knows other nodes." : ReplyText.of(reply)));
             }
         });
     }

@@ -34,8 +34,8 @@ final class VirtualGroups implements VirtualSetup {
     /** Sentinels are recognized by port, because addresses may change. */
     private final Set<Integer> sentinelPorts;
 
-    private final Set<Integer> addedPorts = new HashSet<>();
-    private int waitingFor;
+    private final Set<Integer> addedSentinelPorts = new HashSet<>();
+    private int unmetConditions;
 
     VirtualGroups(ServerGroups groups) {
         this.groups = groups;
@@ -72,7 +72,7 @@ final class VirtualGroups implements VirtualSetup {
 
     @Override
     public boolean isSentinel(NodeAddress address) {
-        return sentinelPorts.contains(address.port()) || addedPorts.contains(address.port());
+        return sentinelPorts.contains(address.port()) || addedSentinelPorts.contains(address.port());
     }
 
     @Override
@@ -84,12 +84,14 @@ final class VirtualGroups implements VirtualSetup {
         while (taken.contains(port)) {
             port++;
         }
-        addedPorts.add(port);
+        addedSentinelPorts.add(port);
         return port;
     }
 
     private String sentinelFile(NodeAddress address) {
-        return addedPorts.contains(address.port()) ? SentinelFiles.common(address, "") : groups.sentinel(address);
+        return addedSentinelPorts.contains(address.port())
+                ? SentinelFiles.common(address, "")
+                : groups.sentinel(address);
     }
 
     @Override
@@ -125,18 +127,18 @@ final class VirtualGroups implements VirtualSetup {
                 .map(condition -> new NodeConversation(
                         simulation, simulation.nodeAt(condition.of()).orElseThrow()))
                 .toList();
-        waitingFor = conditions.size();
-        for (int i = 0; i < waitingFor; i++) {
+        unmetConditions = conditions.size();
+        for (int i = 0; i < unmetConditions; i++) {
             ServerGroups.Condition condition = conditions.get(i);
             operators
                     .get(i)
                     .until(
                             reply -> condition.isMet().test(reply.exact()),
-                            reply -> waitingFor--,
+                            reply -> unmetConditions--,
                             "INFO",
                             condition.section());
         }
-        boolean isFormed = simulation.runUntil(() -> waitingFor == 0, limitMicros);
+        boolean isFormed = simulation.runUntil(() -> unmetConditions == 0, limitMicros);
         operators.forEach(NodeConversation::close);
         return isFormed;
     }

@@ -50,7 +50,7 @@ public final class VirtualLab implements Deployment, Lab {
     private final VirtualWatch watch;
     private final VirtualGateway observerGateway;
     private final KeyFollower follower;
-    private boolean isAhead;
+    private boolean needsCatchUp;
     private volatile Supplier<String> name;
     private volatile long nowMicros;
     private volatile Optional<Operations> operations = Optional.empty();
@@ -108,9 +108,9 @@ public final class VirtualLab implements Deployment, Lab {
         VirtualRun run = VirtualRun.of(options.scenario());
         if (options.origin().isPresent()) {
             run.form();
-            VirtualLab future = ahead(options, clock, run);
-            future.catchUp();
-            return future;
+            VirtualLab fork = ahead(options, clock, run);
+            fork.catchUp();
+            return fork;
         }
         VirtualLab lab = new VirtualLab(options, clock, run);
         run.form(lab.watch::start, lab.watch.readyMicros());
@@ -128,14 +128,14 @@ public final class VirtualLab implements Deployment, Lab {
         VirtualLab lab = new VirtualLab(options, clock, run);
         lab.nowMicros = options.origin().orElseThrow().atMicros();
         lab.watch.restoreAt(lab.nowMicros);
-        lab.isAhead = true;
+        lab.needsCatchUp = true;
         return lab;
     }
 
     /** Simulates the rest of the common past of a lab that is {@link #ahead}; does nothing for others. */
     public void catchUp() {
-        if (isAhead) {
-            isAhead = false;
+        if (needsCatchUp) {
+            needsCatchUp = false;
             run.runFor(Math.max(0, nowMicros - simulation.nowMicros()));
             watch.start();
             nowMicros = simulation.nowMicros();
@@ -282,7 +282,7 @@ public final class VirtualLab implements Deployment, Lab {
      */
     public CompletionStage<ProbeReport> verifyWrites() {
         CompletableFuture<ProbeReport> done = new CompletableFuture<>();
-        // slots that were never written have nothing to lose
+        // 1 skips the slots that were never written: their time of acknowledgement is 0
         clock.betweenEvents(() -> run.probe().verify(observerGateway, 1).whenComplete((report, failure) -> {
             if (failure == null) {
                 done.complete(report);

@@ -43,10 +43,10 @@ final class VirtualProbe {
     private final ProbeLedger ledger = new ProbeLedger();
     private final @Nullable NodeAddress[] owners = new @Nullable NodeAddress[HashSlot.COUNT];
     private final long[] acknowledgedMicros = new long[HashSlot.COUNT];
-    private final Deque<Write> underWay = new ArrayDeque<>();
-    private List<Served> learned = List.of();
+    private final Deque<Write> inFlight = new ArrayDeque<>();
+    private List<Served> lastSlotMap = List.of();
     private long everyMicros;
-    private long number;
+    private long lastWriteNumber;
     private long refreshedMicros;
     private int nextAsked;
     /** Whether the slot map needs a refresh, because a write was redirected or refused. */
@@ -94,25 +94,29 @@ final class VirtualProbe {
     void start(long interval) {
         everyMicros = interval;
         refreshOwners();
-        beat();
+        tick();
     }
 
-    private void beat() {
-        simulation.after(everyMicros, this::beat);
+    private void tick() {
+        simulation.after(everyMicros, this::tick);
         long now = simulation.nowMicros();
         giveUpBefore(now - TIMEOUT_MICROS);
-        if (now - refreshedMicros >= REFRESH_MICROS && (owners[0] == null || isOutdated || ledger.hasOutage())) {
+        if (now - refreshedMicros >= REFRESH_MICROS && needsRefresh()) {
             refreshOwners();
         }
         if (!isPaused) {
-            int slot = ProbeKeys.slotOf(++number);
+            int slot = ProbeKeys.slotOf(++lastWriteNumber);
             NodeAddress owner = owners[slot];
             if (owner != null) {
-                Write write = new Write(slot, number, now, owner);
-                underWay.add(write);
+                Write write = new Write(slot, lastWriteNumber, now, owner);
+                inFlight.add(write);
                 send(write, 0);
             }
         }
+    }
+
+    private boolean needsRefresh() {
+        return owners[0] == null || isOutdated || ledger.hasOutage();
     }
 
     /** Pauses or resumes writing. */
@@ -153,19 +157,19 @@ final class VirtualProbe {
     private void learnSlots(NodeReply reply) {
         if (reply instanceof NodeReply.Array runs) {
             List<Served> reported = runs.items().stream()
-                    .flatMap(run -> served(run).stream())
+                    .flatMap(run -> parseSlotRange(run).stream())
                     .sorted(Comparator.comparingInt(Served::first))
                     .toList();
             // most answers are the same as the one before
-            if (!reported.equals(learned)) {
-                learned = reported;
+            if (!reported.equals(lastSlotMap)) {
+                lastSlotMap = reported;
                 reported.forEach(run -> Arrays.fill(owners, run.first(), run.last() + 1, run.master()));
             }
         }
     }
 
     /** Parses one entry of CLUSTER SLOTS: first and last slot, then the master's host and port. */
-    private static Optional<Served> served(NodeReply one) {
+    private static Optional<Served> parseSlotRange(NodeReply one) {
         if (one instanceof NodeReply.Array run
                 && run.items().size() > 2
                 && run.items().get(0) instanceof NodeReply.Int first
@@ -200,10 +204,10 @@ final class VirtualProbe {
 
     private void send(Write write, int redirects) {
         gateway.send(write.owner, NodeCommand.of("SET", ProbeKeys.key(write.slot), Long.toString(write.number), "GET"))
-                .thenAccept(reply -> answered(write, reply, redirects));
+                .thenAccept(reply -> handleReply(write, reply, redirects));
     }
 
-    private void answered(Write write, NodeReply reply, int redirects) {
+    private void handleReply(Write write, NodeReply reply, int redirects) {
         if (write.isSettled) {
             return;
         }
@@ -211,36 +215,36 @@ final class VirtualProbe {
         if (isValue(reply)) {
             write.isSettled = true;
             acknowledgedMicros[write.slot] = now;
-            ledger.acknowledged(write.slot, write.number, number(reply), write.owner.hostAndPort(), now);
+            ledger.acknowledged(write.slot, write.number, parseNumber(reply), write.owner.hostAndPort(), now);
             ledger.endOutagesAt(write.owner.hostAndPort(), other -> write.owner.equals(owners[other]), now);
         } else if (redirects < MAX_REDIRECTS && reply instanceof NodeReply.Error failure && isRedirection(failure)) {
-            write.owner = target(failure.message());
+            write.owner = redirectTarget(failure.message());
             if (failure.code().equals("MOVED")) {
                 owners[write.slot] = write.owner;
                 isOutdated = true;
-                learned = List.of();
+                lastSlotMap = List.of();
             } else {
                 gateway.send(write.owner, NodeCommand.of("ASKING"));
             }
             send(write, redirects + 1);
         } else {
-            refuse(write);
+            recordRefusal(write);
         }
     }
 
     /** Counts the pending writes sent before this time as refused, even if they succeed later: a client would have timed out. */
     private void giveUpBefore(long micros) {
-        for (Write oldest = underWay.peek();
+        for (Write oldest = inFlight.peek();
                 oldest != null && (oldest.isSettled || oldest.sentMicros < micros);
-                oldest = underWay.peek()) {
-            underWay.remove();
+                oldest = inFlight.peek()) {
+            inFlight.remove();
             if (!oldest.isSettled) {
-                refuse(oldest);
+                recordRefusal(oldest);
             }
         }
     }
 
-    private void refuse(Write write) {
+    private void recordRefusal(Write write) {
         write.isSettled = true;
         isOutdated = true;
         NodeAddress owner = write.owner;
@@ -267,10 +271,10 @@ final class VirtualProbe {
                 reader.send(owner, NodeCommand.of("GET", ProbeKeys.key(slot))).thenAccept(reply -> {
                     if (isValue(reply)) {
                         unread.clear(asked);
-                        // a write in flight may have overtaken this read; its own reply already reported the value it
-                        // replaced
+                        // ignore the read if a write was acknowledged meanwhile:
+                        // that write has already reported the value it replaced
                         if (acknowledgedMicros[asked] <= askedMicros) {
-                            ledger.found(asked, number(reply));
+                            ledger.found(asked, parseNumber(reply));
                         }
                     }
                 });
@@ -297,7 +301,7 @@ final class VirtualProbe {
     }
 
     /** The address in {@code MOVED slot host:port}, or in ASK. */
-    private static NodeAddress target(String moved) {
+    private static NodeAddress redirectTarget(String moved) {
         String address = moved.substring(moved.lastIndexOf(' ') + 1);
         int colon = address.lastIndexOf(':');
         return NodeAddress.of(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
@@ -322,7 +326,7 @@ final class VirtualProbe {
         return sets;
     }
 
-    private static long number(NodeReply reply) {
+    private static long parseNumber(NodeReply reply) {
         return reply.text().map(Long::parseLong).orElse(0L);
     }
 }

@@ -61,7 +61,7 @@ public final class VirtualRun {
     private Consumer<Fault> onFault = fault -> {};
     private Runnable onChange = () -> {};
     private CommandListener onRepeated = (node, command, reply) -> {};
-    private boolean isRepeating;
+    private boolean isReplaying;
 
     /** Is notified of a command as it is sent. */
     interface CommandListener {
@@ -83,7 +83,7 @@ public final class VirtualRun {
         }
         simulation.nodes().forEach(setup::prepare);
         injector = new FaultInjector(simulation, node -> {});
-        operator = VirtualGateway.outside(simulation, work -> clock.betweenEvents(work), this::noteCommand);
+        operator = VirtualGateway.outside(simulation, work -> clock.betweenEvents(work), this::recordCommand);
         probe = new VirtualProbe(
                 simulation, setup, VirtualGateway.outside(simulation, LabClock.MANUAL, (node, command) -> {}));
     }
@@ -143,7 +143,7 @@ public final class VirtualRun {
     /**
      * Forms the deployment, and starts an observer when the nodes have found each other.
      *
-     * @param writtenMicros returns when the client has written for so long
+     * @param writtenMicros how long the probe writes before this method returns
      */
     void form(Runnable watch, long writtenMicros) {
         if (!setup.form(simulation, FORM_LIMIT)) {
@@ -272,21 +272,21 @@ public final class VirtualRun {
             if (simulation.runUntil(condition, Math.max(0, at - simulation.nowMicros()))) {
                 return true;
             }
-            repeat(futureMoments.remove());
+            replay(futureMoments.remove());
         }
         return simulation.runUntil(condition, end - simulation.nowMicros());
     }
 
     /** Replays an event of the scenario. It is skipped if it no longer applies because the past was changed. */
-    private void repeat(Scenario.Moment moment) {
-        isRepeating = true;
+    private void replay(Scenario.Moment moment) {
+        isReplaying = true;
         try {
             carryOut(moment.happening());
         } catch (IllegalArgumentException | IllegalStateException inapplicable) {
             System.getLogger(VirtualRun.class.getName())
                     .log(System.Logger.Level.DEBUG, "Left out: {0}", inapplicable.getMessage());
         } finally {
-            isRepeating = false;
+            isReplaying = false;
         }
         pastMoments.add(moment);
     }
@@ -299,10 +299,10 @@ public final class VirtualRun {
      */
     public void happen(Happening happening) {
         carryOut(happening);
-        note(happening);
+        recordHappening(happening);
     }
 
-    private void note(Happening happening) {
+    private void recordHappening(Happening happening) {
         pastMoments.add(new Scenario.Moment(elapsedMicros(), happening));
     }
 
@@ -337,10 +337,10 @@ public final class VirtualRun {
                 .toList();
     }
 
-    /** Commands of an operation are part of the scenario; what the scenario itself sends is in it already. */
-    private void noteCommand(NodeAddress node, NodeCommand command) {
-        if (!isRepeating) {
-            note(new Happening.Sent(
+    /** Adds an operator's command to the scenario. A replayed command is skipped, because it is in the scenario already. */
+    private void recordCommand(NodeAddress node, NodeCommand command) {
+        if (!isReplaying) {
+            recordHappening(new Happening.Sent(
                     node,
                     command.arguments().stream()
                             .map(word -> new String(word, StandardCharsets.ISO_8859_1))

@@ -95,7 +95,7 @@ final class VirtualWatch {
     void restoreAt(long micros) {
         latest = timeline.snapshotAt(micros);
         views = new OwnViews(latest.views());
-        nodes = describeAll(false);
+        nodes = describeServers();
     }
 
     /** Delay before a new lab is shown. Large labs are shown after the first poll, because simulating a second of them is slow. */
@@ -160,9 +160,17 @@ final class VirtualWatch {
             timeline.append(new TraceEvent.CoverageChanged(now, covered));
         }
         timeline.append(next);
-        nodes = describeAll(false);
+        nodes = describeServers();
         latest = next;
         follower.poll();
+    }
+
+    private List<LabNode> describeServers() {
+        return describeAll(false);
+    }
+
+    private List<LabNode> describeSentinels() {
+        return describeAll(true);
     }
 
     private List<LabNode> describeAll(boolean areSentinels) {
@@ -195,8 +203,8 @@ final class VirtualWatch {
         }
         return Surroundings.ofLab(
                 run.hosts(),
-                describeAll(false),
-                describeAll(true),
+                describeServers(),
+                describeSentinels(),
                 !run.isCopy(),
                 run.probe().report());
     }
@@ -225,7 +233,7 @@ final class VirtualWatch {
 
     /** Polls the Sentinels of a virtual lab and records the events that they publish. */
     static final class VirtualSentinels implements SimulationObserver {
-        /** Everything that a Sentinel publishes is in its log as well. */
+        /** Matches an event in a Sentinel's log, which has everything that the Sentinel publishes. */
         private static final Pattern EVENT = Pattern.compile("([+-][a-z-]+)(?: (.*))?");
 
         private final Supplier<List<SimulatedNode>> nodes;

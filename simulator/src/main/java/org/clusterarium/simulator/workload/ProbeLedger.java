@@ -30,35 +30,40 @@ public final class ProbeLedger {
     /** Oldest ended outages are forgotten beyond this. */
     private static final int MAX_OUTAGES = 1_000;
 
-    /** A node that has acknowledged nothing for so long, while others have, gets no writes any more. */
-    private static final long TARGET_MICROS = 1_200_000;
+    /** The report drops a node from its targets when its last acknowledgement is this much older than the newest one. */
+    private static final long TARGET_EXPIRY_MICROS = 1_200_000;
 
-    private static final class OpenOutage {
+    private static final class TrackedOutage {
         final String node;
         final SlotSet slots;
         final long fromMicros;
         OptionalLong toMicros = OptionalLong.empty();
 
-        OpenOutage(String node, SlotSet slots, long fromMicros) {
+        TrackedOutage(String node, SlotSet slots, long fromMicros) {
             this.node = node;
             this.slots = slots;
             this.fromMicros = fromMicros;
         }
     }
 
-    private final long[] recent = new long[HashSlot.COUNT * REMEMBERED];
-    private final @Nullable OpenOutage[] open = new @Nullable OpenOutage[HashSlot.COUNT];
-    private final long[] endedMicros = new long[HashSlot.COUNT];
+    /** The last {@link #REMEMBERED} acknowledged numbers of each slot, the newest first; 0 for none. */
+    private final long[] recentNumbers = new long[HashSlot.COUNT * REMEMBERED];
+
+    private final @Nullable TrackedOutage[] openOutageBySlot = new @Nullable TrackedOutage[HashSlot.COUNT];
+    private final long[] outageEndMicros = new long[HashSlot.COUNT];
     /** The node that most recently accepted writes, per slot. */
     private final @Nullable String[] lastAcceptors = new @Nullable String[HashSlot.COUNT];
 
-    private final List<OpenOutage> outages = new ArrayList<>();
+    private final List<TrackedOutage> outages = new ArrayList<>();
     private final Map<String, Long> lastAckMicros = new HashMap<>();
     private long acknowledged;
     private long refused;
     private long lost;
+
+    /** Counts outages and faults, so that a check can tell whether one began while it ran. */
     private long disturbances;
-    private boolean checked;
+
+    private boolean isLostCountKnown;
 
     /**
      * A write was acknowledged.
@@ -72,31 +77,31 @@ public final class ProbeLedger {
         remember(slot, number);
         lastAckMicros.merge(node, timeMicros, Math::max);
         lastAcceptors[slot] = node;
-        OpenOutage ended = open[slot];
+        TrackedOutage ended = openOutageBySlot[slot];
         if (ended != null) {
             end(ended, node, timeMicros);
         }
     }
 
     /**
-     * A node has acknowledged a write: outages of other slots that are written there now are over as well. An outage of a few slots would otherwise last until one of
-     * them has its turn, minutes later.
+     * Ends the outages whose slots are all routed to a node that has just acknowledged a write. An outage of a few slots would otherwise last until one of
+     * them is written again, minutes later.
      *
      * @param isWrittenThere whether a slot is routed to this node
      */
     public synchronized void endOutagesAt(String node, IntPredicate isWrittenThere, long timeMicros) {
-        for (OpenOutage outage : outages) {
+        for (TrackedOutage outage : outages) {
             if (outage.toMicros.isEmpty() && outage.slots.stream().allMatch(isWrittenThere)) {
                 end(outage, node, timeMicros);
             }
         }
     }
 
-    private void end(OpenOutage outage, String node, long timeMicros) {
+    private void end(TrackedOutage outage, String node, long timeMicros) {
         outage.toMicros = OptionalLong.of(timeMicros);
         outage.slots.stream().forEach(freed -> {
-            open[freed] = null;
-            endedMicros[freed] = timeMicros;
+            openOutageBySlot[freed] = null;
+            outageEndMicros[freed] = timeMicros;
             lastAcceptors[freed] = node;
         });
     }
@@ -110,26 +115,26 @@ public final class ProbeLedger {
      */
     public synchronized void refused(
             int slot, String node, long sentMicros, Supplier<SlotSet> routed, long timeMicros) {
-        if (!lastAckMicros.containsKey(node) && recent[slot * REMEMBERED] == 0) {
+        if (!lastAckMicros.containsKey(node) && recentNumbers[slot * REMEMBERED] == 0) {
             return;
         }
         refused++;
-        if (open[slot] != null || sentMicros < endedMicros[slot]) {
+        if (openOutageBySlot[slot] != null || sentMicros < outageEndMicros[slot]) {
             return;
         }
         BitSet affected = routed.get().toBits();
         affected.set(slot);
-        outSlots().forEach(affected::clear);
-        // a late write to the dead master must not count the outage again that its successor has ended
-        long from = Math.max(endedMicros[slot], lastAckMicros.getOrDefault(node, timeMicros));
-        // a master that is back in its role was not out while another one took the writes
+        slotsInOutage().forEach(affected::clear);
+        // start no earlier than the slot's last outage ended, or a late write to a dead master would count it twice
+        long from = Math.max(outageEndMicros[slot], lastAckMicros.getOrDefault(node, timeMicros));
+        // nor before the last acknowledgement of the slot's last acceptor, which may have stood in for this node
         String lastAcceptor = lastAcceptors[slot];
         from = Math.max(from, lastAcceptor == null ? 0 : lastAckMicros.getOrDefault(lastAcceptor, 0L));
-        OpenOutage outage = new OpenOutage(node, SlotSet.ofBits(affected), from);
-        outage.slots.stream().forEach(out -> open[out] = outage);
+        TrackedOutage outage = new TrackedOutage(node, SlotSet.ofBits(affected), from);
+        outage.slots.stream().forEach(out -> openOutageBySlot[out] = outage);
         outages.add(outage);
         disturbances++;
-        checked = false;
+        isLostCountKnown = false;
         if (outages.size() > MAX_OUTAGES) {
             outages.removeFirst();
         }
@@ -149,12 +154,12 @@ public final class ProbeLedger {
 
     /** Every slot was checked: the number of lost writes is known until the next outage begins. */
     public synchronized void checkFinished() {
-        checked = true;
+        isLostCountKnown = true;
     }
 
     /** The largest number of the slot that was acknowledged and is not known to be lost; 0 if there is none. */
     synchronized long newest(int slot) {
-        return Arrays.stream(recent, slot * REMEMBERED, (slot + 1) * REMEMBERED)
+        return Arrays.stream(recentNumbers, slot * REMEMBERED, (slot + 1) * REMEMBERED)
                 .max()
                 .orElse(0);
     }
@@ -166,10 +171,10 @@ public final class ProbeLedger {
         }
     }
 
-    /** A fault can lose writes without refusing any, as a split brain does. So the count is unknown until the next check. */
+    /** Marks the number of lost writes as unknown until the next check. A fault such as a split brain can lose writes without refusing any. */
     public synchronized void forgetCheck() {
         disturbances++;
-        checked = false;
+        isLostCountKnown = false;
     }
 
     synchronized long disturbances() {
@@ -179,26 +184,30 @@ public final class ProbeLedger {
     /** Ends a check as {@link #checkFinished} does. Returns false, without effect, if an outage or a fault began during the check. */
     synchronized boolean checkFinishedAfter(long disturbancesBefore) {
         boolean isValid = disturbances == disturbancesBefore;
-        checked |= isValid;
+        isLostCountKnown |= isValid;
         return isValid;
     }
 
     public synchronized ProbeReport report() {
         List<ProbeReport.Outage> runs = new ArrayList<>();
-        for (OpenOutage outage : outages) {
+        for (TrackedOutage outage : outages) {
             outage.slots
                     .ranges()
                     .forEach(range -> runs.add(new ProbeReport.Outage(range, outage.fromMicros, outage.toMicros)));
         }
         return new ProbeReport(
-                acknowledged, refused, checked ? OptionalLong.of(lost) : OptionalLong.empty(), runs, targets());
+                acknowledged,
+                refused,
+                isLostCountKnown ? OptionalLong.of(lost) : OptionalLong.empty(),
+                runs,
+                targets());
     }
 
     private List<ProbeReport.Target> targets() {
         long newest = lastAckMicros.values().stream().reduce(0L, Math::max);
         Map<String, Boolean> acknowledges = new TreeMap<>();
         lastAckMicros.forEach((node, last) -> {
-            if (newest - last < TARGET_MICROS) {
+            if (newest - last < TARGET_EXPIRY_MICROS) {
                 acknowledges.put(node, true);
             }
         });
@@ -215,14 +224,14 @@ public final class ProbeLedger {
         return outages.stream().anyMatch(outage -> outage.toMicros.isEmpty());
     }
 
-    private IntStream outSlots() {
-        return IntStream.range(0, HashSlot.COUNT).filter(slot -> open[slot] != null);
+    private IntStream slotsInOutage() {
+        return IntStream.range(0, HashSlot.COUNT).filter(slot -> openOutageBySlot[slot] != null);
     }
 
     private void remember(int slot, long number) {
         int first = slot * REMEMBERED;
-        System.arraycopy(recent, first, recent, first + 1, REMEMBERED - 1);
-        recent[first] = number;
+        System.arraycopy(recentNumbers, first, recentNumbers, first + 1, REMEMBERED - 1);
+        recentNumbers[first] = number;
     }
 
     /** Drops the slot's acknowledged numbers above the one found, which are lost; returns how many. */
@@ -230,8 +239,8 @@ public final class ProbeLedger {
         int first = slot * REMEMBERED;
         int gone = 0;
         for (int i = first; i < first + REMEMBERED; i++) {
-            if (recent[i] > found) {
-                recent[i] = 0;
+            if (recentNumbers[i] > found) {
+                recentNumbers[i] = 0;
                 gone++;
             }
         }

@@ -43,7 +43,7 @@ public final class ProbeWorkload implements AutoCloseable {
     private final LongSupplier nowMicros;
     private final ProbeLedger ledger = new ProbeLedger();
     private final ProbeClient client;
-    private final ScheduledExecutorService beat;
+    private final ScheduledExecutorService scheduler;
     private final AtomicInteger inFlight = new AtomicInteger();
     private final CompletableFuture<Void> firstWrite = new CompletableFuture<>();
 
@@ -57,21 +57,21 @@ public final class ProbeWorkload implements AutoCloseable {
     private boolean hasMissedSlots;
 
     private volatile boolean idle;
-    private Future<?> next = CompletableFuture.completedFuture(null);
+    private Future<?> nextBeat = CompletableFuture.completedFuture(null);
 
     private ProbeWorkload(List<NodeAddress> seeds, SlotLookup lookup, ProbeOptions options, LongSupplier nowMicros) {
         this.options = options;
         this.nowMicros = nowMicros;
         this.firstNumber = nowMicros.getAsLong();
         this.client = new ProbeClient(seeds, lookup, options);
-        this.beat = new ScheduledThreadPoolExecutor(
+        this.scheduler = new ScheduledThreadPoolExecutor(
                 1,
                 action -> {
                     Thread thread = new Thread(action, "probe-workload");
                     thread.setDaemon(true);
                     return thread;
                 },
-                // idle mode may end after the workload was closed
+                // discard late tasks: idle mode may end after the workload was closed
                 new ThreadPoolExecutor.DiscardPolicy());
     }
 
@@ -97,7 +97,7 @@ public final class ProbeWorkload implements AutoCloseable {
 
     private ProbeWorkload begin() {
         startedNanos = System.nanoTime();
-        beat.execute(this::beat);
+        scheduler.execute(this::beat);
         return this;
     }
 
@@ -117,8 +117,8 @@ public final class ProbeWorkload implements AutoCloseable {
             if (inFlight.get() == 0) {
                 ledger.assumeAvailableUntil(nowMicros.getAsLong());
             }
-            beat.execute(() -> {
-                next.cancel(false);
+            scheduler.execute(() -> {
+                nextBeat.cancel(false);
                 beat();
             });
         }
@@ -148,7 +148,7 @@ public final class ProbeWorkload implements AutoCloseable {
                 do {
                     long disturbances = ledger.disturbances();
                     isRead = readAll();
-                    // an outage meanwhile may have lost what was read before it
+                    // read again if an outage or a fault began meanwhile: it may have lost keys already read
                     if (isRead && ledger.checkFinishedAfter(disturbances)) {
                         done.complete(ledger.report());
                     }
@@ -163,10 +163,11 @@ public final class ProbeWorkload implements AutoCloseable {
 
     @Override
     public void close() {
-        beat.shutdownNow();
+        scheduler.shutdownNow();
         client.close();
     }
 
+    /** Sends the writes that are due as one batch, and schedules the next beat. */
     private void beat() {
         try {
             refreshRoutes();
@@ -174,6 +175,7 @@ public final class ProbeWorkload implements AutoCloseable {
             long behind = due - sent;
             int minBeats = idle ? MIN_IDLE_BEATS_PER_SECOND : MIN_BEATS_PER_SECOND;
             long batch = Math.min(behind, Math.max(1, options.writesPerSecond() / minBeats));
+            // skip the writes that do not fit into this batch, instead of catching up later
             sent = due - batch;
             for (int i = 0; i < batch; i++) {
                 sent++;
@@ -184,8 +186,8 @@ public final class ProbeWorkload implements AutoCloseable {
             System.getLogger(ProbeWorkload.class.getName())
                     .log(System.Logger.Level.WARNING, "Probe failed", unexpected);
         }
-        if (!beat.isShutdown()) {
-            next = beat.schedule(this::beat, pauseMicros(), TimeUnit.MICROSECONDS);
+        if (!scheduler.isShutdown()) {
+            nextBeat = scheduler.schedule(this::beat, pauseMicros(), TimeUnit.MICROSECONDS);
         }
     }
 
@@ -202,7 +204,7 @@ public final class ProbeWorkload implements AutoCloseable {
         }
         long sentMicros = nowMicros.getAsLong();
         if (inFlight.get() >= MAX_IN_FLIGHT) {
-            refuse(slot, owner, sentMicros);
+            recordRefusal(slot, owner, sentMicros);
             return;
         }
         inFlight.incrementAndGet();
@@ -212,11 +214,11 @@ public final class ProbeWorkload implements AutoCloseable {
                 (node, replaced, failure) -> {
                     inFlight.decrementAndGet();
                     if (failure == null) {
-                        ledger.acknowledged(slot, number, number(replaced), node, nowMicros.getAsLong());
+                        ledger.acknowledged(slot, number, parseNumber(replaced), node, nowMicros.getAsLong());
                         ledger.endOutagesAt(node, other -> node.equals(client.owner(other)), nowMicros.getAsLong());
                         firstWrite.complete(null);
                     } else if (!isLocalPause(failure, nowMicros.getAsLong() - sentMicros)) {
-                        refuse(slot, node, sentMicros);
+                        recordRefusal(slot, node, sentMicros);
                     }
                 });
     }
@@ -226,7 +228,7 @@ public final class ProbeWorkload implements AutoCloseable {
                 && takenMicros > options.commandTimeoutMillis() * 1_000 + LOCAL_PAUSE_MICROS;
     }
 
-    private void refuse(int slot, String node, long sentMicros) {
+    private void recordRefusal(int slot, String node, long sentMicros) {
         ledger.refused(slot, node, sentMicros, () -> client.slotsOf(node), nowMicros.getAsLong());
     }
 
@@ -241,6 +243,7 @@ public final class ProbeWorkload implements AutoCloseable {
         client.refreshRoutes();
     }
 
+    /** Reads the key of every written slot into the ledger; returns whether all reads succeeded. */
     private boolean readAll() throws InterruptedException {
         Semaphore permits = new Semaphore(MAX_CHECKS_IN_FLIGHT);
         AtomicInteger unread = new AtomicInteger();
@@ -253,7 +256,7 @@ public final class ProbeWorkload implements AutoCloseable {
             int asked = slot;
             client.send(slot, commands -> commands.get(ProbeKeys.key(asked)), (node, value, failure) -> {
                 if (failure == null) {
-                    ledger.foundAfter(asked, newest, number(value));
+                    ledger.foundAfter(asked, newest, parseNumber(value));
                 } else {
                     unread.incrementAndGet();
                 }
@@ -264,7 +267,7 @@ public final class ProbeWorkload implements AutoCloseable {
         return unread.get() == 0;
     }
 
-    private static long number(@Nullable String value) {
+    private static long parseNumber(@Nullable String value) {
         try {
             return value == null ? 0 : Long.parseLong(value);
         } catch (NumberFormatException notOurs) {

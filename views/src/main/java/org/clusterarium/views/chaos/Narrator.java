@@ -15,10 +15,11 @@ import org.clusterarium.views.words.Messages;
 /** Chooses the large sentence, in the window and in web pages: the step that is explained, news of the followed key, or else what happens now. Needs no toolkit. */
 public final class Narrator {
     /** Kinds of steps that appear in the picture only with the next snapshot. */
-    private static final Set<StoryKind> POLLED =
+    private static final Set<StoryKind> SEEN_BY_POLLING =
             Set.of(StoryKind.FAULT, StoryKind.REPAIR, StoryKind.PROMOTED, StoryKind.RETURNED_AS_REPLICA);
 
     private static final long POLL_MICROS = 1_000_000;
+    private static final long NOT_SHOWN_YET = Long.MAX_VALUE;
 
     private final Messages texts;
     private final StoryFormatter stories;
@@ -81,25 +82,24 @@ public final class Narrator {
         for (FailoverStory one : allStories) {
             for (StorySentence sentence : stories.sentences(Optional.of(one), last, timeline)) {
                 long shown = shownMicros(timeline, one.startMicros() + sentence.sinceFaultMicros(), sentence.kind());
-                lines.add(new Line(
-                        lines.isEmpty()
-                                ? shown
-                                : Math.max(shown, lines.getLast().timeMicros()),
-                        sentence));
+                long notBeforePrevious = lines.isEmpty()
+                        ? shown
+                        : Math.max(shown, lines.getLast().timeMicros());
+                lines.add(new Line(notBeforePrevious, sentence));
             }
         }
         return lines.stream()
-                .filter(line -> line.timeMicros() >= sinceMicros && line.timeMicros() < Long.MAX_VALUE)
+                .filter(line -> line.timeMicros() >= sinceMicros && line.timeMicros() < NOT_SHOWN_YET)
                 .toList();
     }
 
     private static long shownMicros(Timeline timeline, long micros, StoryKind kind) {
-        if (!POLLED.contains(kind)) {
+        if (!SEEN_BY_POLLING.contains(kind)) {
             return micros;
         }
         return timeline.snapshots(micros, micros + POLL_MICROS).stream()
                 .map(DeploymentSnapshot::timeMicros)
                 .findFirst()
-                .orElse(timeline.endMicros() < micros + POLL_MICROS ? Long.MAX_VALUE : micros);
+                .orElse(timeline.endMicros() < micros + POLL_MICROS ? NOT_SHOWN_YET : micros);
     }
 }

@@ -41,7 +41,7 @@ public final class Brush {
     private final Map<Lettering, Font> fonts = new EnumMap<>(Lettering.class);
     private final Map<String, Double> widths = new HashMap<>();
     private final Text measure = new Text();
-    private double fontsFor = -1;
+    private double cachedEm = -1;
 
     public Brush(Palette palette) {
         this.palette = palette;
@@ -57,10 +57,10 @@ public final class Brush {
     }
 
     public Font font(Lettering lettering) {
-        if (fontsFor != palette.em()) {
+        if (cachedEm != palette.em()) {
             fonts.clear();
             widths.clear();
-            fontsFor = palette.em();
+            cachedEm = palette.em();
         }
         return fonts.computeIfAbsent(lettering, kind -> Typeface.of(kind.weight, kind.size * zoom()));
     }

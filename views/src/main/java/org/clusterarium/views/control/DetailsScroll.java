@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** A scroll pane for details. It prefers the height of its content and scrolls only if there is less room. */
 public final class DetailsScroll extends ScrollPane {
     private final Region content;
-    private @Nullable Node wanted;
-    private double seenHeight;
+    private @Nullable Node partToReveal;
+    private double lastContentHeight;
 
     public DetailsScroll(Region content) {
         super(content);
@@ -23,26 +23,26 @@ public final class DetailsScroll extends ScrollPane {
 
     /** Scrolls until this part of the content is the first one seen, or the last page is. */
     public void reveal(Node part) {
-        wanted = part;
-        seenHeight = 0;
+        partToReveal = part;
+        lastContentHeight = 0;
         requestLayout();
     }
 
     @Override
     protected void layoutChildren() {
         super.layoutChildren();
-        Node part = wanted;
-        double seen = getViewportBounds().getHeight();
-        if (part != null && seen > 0 && content.getHeight() > 0) {
+        Node part = partToReveal;
+        double viewportHeight = getViewportBounds().getHeight();
+        if (part != null && viewportHeight > 0 && content.getHeight() > 0) {
             content.layout();
-            if (content.getHeight() == seenHeight) {
-                wanted = null;
+            if (content.getHeight() == lastContentHeight) {
+                partToReveal = null;
             } else {
-                // a scroll bar that has just appeared may wrap the text onto another line
-                seenHeight = content.getHeight();
+                // lay out again until the height is stable: a scroll bar that has just appeared may rewrap the text
+                lastContentHeight = content.getHeight();
                 Platform.runLater(this::requestLayout);
             }
-            double hidden = content.getHeight() - seen;
+            double hidden = content.getHeight() - viewportHeight;
             setVvalue(hidden <= 0 ? 0 : Math.min(1, part.getBoundsInParent().getMinY() / hidden));
         }
     }

@@ -20,8 +20,8 @@ public final class Sprites extends Group {
 
     private final Deque<Sprite> free = new ArrayDeque<>();
     private Map<Object, Sprite> shown = new HashMap<>();
-    private Map<Object, Sprite> before = new HashMap<>();
-    private int made;
+    private Map<Object, Sprite> previousFrame = new HashMap<>();
+    private int spriteCount;
 
     /** A canvas in its own group, which has no bounds while the canvas is hidden. So JavaFX repaints nothing between where a sprite vanishes and reappears. */
     private static final class Sprite extends Group {
@@ -42,8 +42,8 @@ public final class Sprites extends Group {
     /** Begins a new frame: sprites that are not shown again until {@link #end} disappear. */
     public void begin() {
         Map<Object, Sprite> last = shown;
-        shown = before;
-        before = last;
+        shown = previousFrame;
+        previousFrame = last;
     }
 
     /**
@@ -63,13 +63,13 @@ public final class Sprites extends Group {
             double reachY,
             Object appearance,
             Consumer<GraphicsContext> painter) {
-        Object own = key;
-        for (int others = 1; shown.containsKey(own); others++) {
-            own = List.of(key, others);
+        Object uniqueKey = key;
+        for (int others = 1; shown.containsKey(uniqueKey); others++) {
+            uniqueKey = List.of(key, others);
         }
-        Sprite known = before.remove(own);
-        Sprite sprite = known == null ? unused(appearance) : known;
-        shown.put(own, sprite);
+        Sprite known = previousFrame.remove(uniqueKey);
+        Sprite sprite = known == null ? takeFreeSprite(appearance) : known;
+        shown.put(uniqueKey, sprite);
         Canvas canvas = sprite.canvas;
         double halfWidth = Math.ceil(reachX);
         double halfHeight = Math.ceil(reachY);
@@ -92,7 +92,7 @@ public final class Sprites extends Group {
         canvas.setVisible(true);
     }
 
-    private Sprite unused(Object appearance) {
+    private Sprite takeFreeSprite(Object appearance) {
         Sprite sprite = free.stream()
                 .filter(one -> one.appearance.equals(appearance))
                 .findFirst()
@@ -103,7 +103,7 @@ public final class Sprites extends Group {
     }
 
     private Sprite make() {
-        if (made++ % SPRITES_PER_GROUP == 0) {
+        if (spriteCount++ % SPRITES_PER_GROUP == 0) {
             getChildren().add(new Group());
         }
         Sprite sprite = new Sprite();
@@ -113,10 +113,10 @@ public final class Sprites extends Group {
 
     /** Ends the frame. */
     public void end() {
-        before.values().forEach(sprite -> {
+        previousFrame.values().forEach(sprite -> {
             sprite.canvas.setVisible(false);
             free.add(sprite);
         });
-        before.clear();
+        previousFrame.clear();
     }
 }

@@ -7,7 +7,7 @@ import javafx.scene.control.ScrollPane;
 /** Scroll panes whose content keeps its width. */
 public final class SteadyScroll {
     /** The fraction of the viewport that one page scrolls. Some lines stay visible, so that the reader finds the place again. */
-    private static final double SCREEN = 0.85;
+    private static final double PAGE_FRACTION = 0.85;
 
     private SteadyScroll() {}
 
@@ -16,6 +16,7 @@ public final class SteadyScroll {
         pane.setVbarPolicy(ScrollPane.ScrollBarPolicy.ALWAYS);
         pane.skinProperty().subscribe(skin -> {
             if (pane.lookup(".scroll-bar:vertical") instanceof ScrollBar bar) {
+                // make the bar transparent while the whole content fits
                 bar.opacityProperty().bind(bar.visibleAmountProperty().map(part -> part.doubleValue() < 0.999 ? 1 : 0));
             }
         });
@@ -49,10 +50,11 @@ public final class SteadyScroll {
         double hidden = pane.getContent() == null || visible == 0
                 ? 0
                 : pane.getContent().getLayoutBounds().getHeight() - visible;
-        if (hidden * (direction > 0 ? 1 - pane.getVvalue() : pane.getVvalue()) < 1) {
+        double pixelsToEnd = hidden * (direction > 0 ? 1 - pane.getVvalue() : pane.getVvalue());
+        if (pixelsToEnd < 1) {
             return false;
         }
-        pane.setVvalue(Math.clamp(pane.getVvalue() + direction * SCREEN * visible / hidden, 0, 1));
+        pane.setVvalue(Math.clamp(pane.getVvalue() + direction * PAGE_FRACTION * visible / hidden, 0, 1));
         return true;
     }
 }

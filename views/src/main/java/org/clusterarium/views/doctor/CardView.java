@@ -48,13 +48,13 @@ final class CardView extends VBox {
 
     private static final int MAX_LINKS = 2;
 
-    CardView(DoctorReport.Card card, Messages texts, Actions navigation) {
+    CardView(DoctorReport.Card card, Messages texts, Actions actions) {
         DoctorReport.Condition condition = DoctorReport.Condition.of(card.severity());
         getStyleClass().add("doctor-card");
         Pill.setTone(this, condition.tone);
         FontIcon icon = new FontIcon(condition.icon);
         icon.getStyleClass().add("doctor-mark");
-        LinkedTitle what = new LinkedTitle(card.what(), linkTargets(card, texts, navigation.selection()));
+        LinkedTitle what = new LinkedTitle(card.what(), linkTargets(card, texts, actions.selection()));
         HBox.setHgrow(what, Priority.ALWAYS);
         HBox title = Parts.row("doctor-title", icon, what);
         Label why = Parts.paragraph(card.why(), "muted", "small");
@@ -76,19 +76,19 @@ final class CardView extends VBox {
         Label help = Parts.paragraph(card.help(), "small");
         getChildren().add(help);
         if (card.isRepairable()) {
-            navigation.plan().ifPresent(plan -> getChildren().add(planButton(texts, plan)));
+            actions.plan().ifPresent(plan -> getChildren().add(planButton(texts, plan)));
         }
         card.action()
                 .ifPresent(action -> getChildren()
                         .add(Parts.button(
                                 texts.get(action.key()),
-                                () -> navigation.open().accept(action),
+                                () -> actions.open().accept(action),
                                 "compact",
                                 "accent",
                                 "doctor-action")));
         card.risk()
                 .ifPresent(kind -> getChildren()
-                        .add(new RiskForm(texts, reason -> navigation.accept().accept(kind, reason))));
+                        .add(new RiskForm(texts, reason -> actions.accept().accept(kind, reason))));
         setAccessibleRole(AccessibleRole.TEXT);
         setFocusTraversable(true);
         setAccessibleText(String.join(". ", card.word(), card.what(), card.why(), card.help()));
@@ -148,6 +148,7 @@ final class CardView extends VBox {
                     .sorted((one, other) -> other.length() - one.length())
                     .map(Pattern::quote)
                     .collect(Collectors.joining("|"));
+            // match whole names only, not a part of a longer name, address or slot range
             Matcher name = Pattern.compile("(?<![\\w.:-])(?:" + names + ")(?!\\w|[:-]\\d)")
                     .matcher(text);
             List<Node> parts = new ArrayList<>();
@@ -164,10 +165,10 @@ final class CardView extends VBox {
             getChildren().setAll(parts);
         }
 
-        static void follow(ButtonBase link, Link navigation) {
+        static void follow(ButtonBase link, Link target) {
             link.setMnemonicParsing(false);
-            link.setTooltip(new Tooltip(navigation.help()));
-            link.setOnAction(event -> navigation.go().run());
+            link.setTooltip(new Tooltip(target.help()));
+            link.setOnAction(event -> target.go().run());
         }
 
         /** The links whose names do not occur in the text. */

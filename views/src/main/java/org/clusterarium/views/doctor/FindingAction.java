@@ -37,16 +37,16 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, 
             case MembershipFinding.MasterSilent f -> failOver(f.master(), cluster);
             case SentinelFinding.MasterDown f -> failOver(f.server(), cluster);
             case ServiceFinding.NoMaster f -> replaceMaster(f.servers(), cluster);
-            case ReplicationFinding.SplitMasters f -> follow(f.masters(), cluster, keys);
-            case ReplicationFinding.SeveralMasters f -> follow(f.masters(), cluster, keys);
-            case SentinelFinding.NoFitReplica f -> open(WizardKind.ADD_NODE, Optional.empty());
-            // that table shows which Sentinel differs, and lets them forget dead servers
-            case SentinelFinding f -> show("sentinels");
-            case ServiceFinding.MemoryFull f -> show("configuration");
-            case MembershipFinding.SlowNode f -> show("slowlog");
-            case PlacementFinding.SlotsUneven f -> open(WizardKind.REBALANCE, Optional.empty());
-            case PlacementFinding.OneHost f -> open(WizardKind.ADD_NODE, Optional.empty());
-            case PlacementFinding.FewMasters f -> open(WizardKind.ADD_NODE, Optional.empty());
+            case ReplicationFinding.SplitMasters f -> demoteOneMaster(f.masters(), cluster, keys);
+            case ReplicationFinding.SeveralMasters f -> demoteOneMaster(f.masters(), cluster, keys);
+            case SentinelFinding.NoFitReplica f -> openWizard(WizardKind.ADD_NODE, Optional.empty());
+            // open the Sentinel page: it shows which Sentinel differs, and can make them forget dead servers
+            case SentinelFinding f -> showPage("sentinels");
+            case ServiceFinding.MemoryFull f -> showPage("configuration");
+            case MembershipFinding.SlowNode f -> showPage("slowlog");
+            case PlacementFinding.SlotsUneven f -> openWizard(WizardKind.REBALANCE, Optional.empty());
+            case PlacementFinding.OneHost f -> openWizard(WizardKind.ADD_NODE, Optional.empty());
+            case PlacementFinding.FewMasters f -> openWizard(WizardKind.ADD_NODE, Optional.empty());
             case PlacementFinding.ReplicasOnHostOfMaster f ->
                 moveReplica(
                         cluster.replicasOf(f.master()).stream()
@@ -60,21 +60,21 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, 
     private static Optional<FindingAction> byRemedy(Finding finding, ClusterTopology cluster) {
         Optional<NodeId> node = FindingSubjects.nodes(finding).stream().findFirst();
         return switch (finding.remedy()) {
-            case ADD_REPLICA -> open(WizardKind.ADD_NODE, node);
-            case FAIL_OVER -> open(WizardKind.FAILOVER, node);
+            case ADD_REPLICA -> openWizard(WizardKind.ADD_NODE, node);
+            case FAIL_OVER -> openWizard(WizardKind.FAILOVER, node);
             case REPLICATE -> moveReplica(node, cluster);
-            case CONFIGURE -> show("configuration");
+            case CONFIGURE -> showPage("configuration");
             case FIX, DECIDE, REPAIR, WAIT -> Optional.empty();
         };
     }
 
     private static Optional<FindingAction> failOver(NodeId master, ClusterTopology cluster) {
         return cluster.replicasOf(master).stream().anyMatch(ClusterNode::isUsable)
-                ? open(WizardKind.FAILOVER, Optional.of(master))
+                ? openWizard(WizardKind.FAILOVER, Optional.of(master))
                 : Optional.empty();
     }
 
-    /** If the servers only follow each other, there is no master to replace. */
+    /** Fails over the master of these replicas. Empty if they only follow each other, so that there is no master to replace. */
     private static Optional<FindingAction> replaceMaster(List<NodeId> replicas, ClusterTopology cluster) {
         return cluster.masters().stream()
                 .map(ClusterNode::id)
@@ -83,8 +83,8 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, 
                 .flatMap(master -> failOver(master, cluster));
     }
 
-    /** The wizard proposes the master with the fewest keys, because the old one may have restarted empty. The user can choose another. */
-    private static Optional<FindingAction> follow(
+    /** Proposes to make the master with the fewest keys a replica, because the old master may have restarted empty. The user can choose another. */
+    private static Optional<FindingAction> demoteOneMaster(
             List<NodeId> masters, ClusterTopology cluster, ToLongFunction<NodeId> keys) {
         return masters.stream()
                 .filter(master ->
@@ -96,14 +96,14 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, 
 
     /** Returns the action that moves a replica. With only one master it has no other place, and only a further replica helps. */
     private static Optional<FindingAction> moveReplica(Optional<NodeId> replica, ClusterTopology cluster) {
-        return open(cluster.masters().size() > 1 ? WizardKind.REPLICATE : WizardKind.ADD_NODE, replica);
+        return openWizard(cluster.masters().size() > 1 ? WizardKind.REPLICATE : WizardKind.ADD_NODE, replica);
     }
 
-    private static Optional<FindingAction> open(WizardKind wizard, Optional<NodeId> node) {
+    private static Optional<FindingAction> openWizard(WizardKind wizard, Optional<NodeId> node) {
         return Optional.of(new FindingAction(Optional.of(wizard), node, "", "action." + wizard));
     }
 
-    private static Optional<FindingAction> show(String page) {
+    private static Optional<FindingAction> showPage(String page) {
         return Optional.of(new FindingAction(Optional.empty(), Optional.empty(), page, "action." + page));
     }
 }

@@ -48,7 +48,7 @@ final class DayChart extends Pane {
         double perSlice = width / DayLog.SLICES;
         Path curve = new Path();
         curve.getStyleClass().add("day-line");
-        long joinedMicros = Long.MIN_VALUE;
+        long curveEndMicros = Long.MIN_VALUE;
         for (DayLog.Slice slice : slices) {
             double right =
                     width - (end - slice.startMicros() - DayLog.SLICE_MICROS) / (double) DayLog.SLICE_MICROS * perSlice;
@@ -56,8 +56,8 @@ final class DayChart extends Pane {
                 double y = height * (1 - slice.commandsPerSecond().getAsDouble() / max);
                 // no line crosses a time that was not recorded
                 curve.getElements()
-                        .add(slice.startMicros() == joinedMicros ? new LineTo(right, y) : new MoveTo(right, y));
-                joinedMicros = slice.startMicros() + DayLog.SLICE_MICROS;
+                        .add(slice.startMicros() == curveEndMicros ? new LineTo(right, y) : new MoveTo(right, y));
+                curveEndMicros = slice.startMicros() + DayLog.SLICE_MICROS;
             }
             if (slice.worst() != HealthState.HEALTHY) {
                 getChildren()

@@ -38,10 +38,13 @@ public record FleetRow(
 
     /** Returns the rows with one for each master where Sentinels watch several; the worst first. */
     static List<FleetRow> byMaster(List<FleetRow> rows) {
-        return rows.stream().flatMap(FleetRow::parts).sorted(WORST_FIRST).toList();
+        return rows.stream()
+                .flatMap(FleetRow::rowsPerMaster)
+                .sorted(WORST_FIRST)
+                .toList();
     }
 
-    private Stream<FleetRow> parts() {
+    private Stream<FleetRow> rowsPerMaster() {
         List<DeploymentStatus> masters = status.map(DeploymentStatus::masters).orElse(List.of());
         return masters.isEmpty()
                 ? Stream.of(this)
@@ -95,6 +98,7 @@ public record FleetRow(
         return deployment.isPresent() || recorded.isPresent();
     }
 
+    /** The sort key: the health states in their order, then rows that have no state yet, then rows that are not connected. */
     private int rank() {
         return state().map(Enum::ordinal)
                 .orElse(isWatched() ? HealthState.values().length : HealthState.values().length + 1);

@@ -17,8 +17,8 @@ import org.clusterarium.views.theme.Token;
 /** The marks and colours of a chart of the history, for the window and for reports. */
 public final class Axes {
     private static final int STEPS = 4;
-    private static final List<Long> MINUTES = List.of(1L, 2L, 5L, 10L, 15L, 30L, 60L, 120L, 180L, 360L, 720L);
-    private static final List<Integer> DAYS = List.of(1, 2, 7, 14);
+    private static final List<Long> STEP_MINUTES = List.of(1L, 2L, 5L, 10L, 15L, 30L, 60L, 120L, 180L, 360L, 720L);
+    private static final List<Integer> STEP_DAYS = List.of(1, 2, 7, 14);
 
     private Axes() {}
 
@@ -39,7 +39,10 @@ public final class Axes {
         };
     }
 
-    /** The colour of the band that spans an incident. An outage of seconds must not look like one of hours because a replica was missing afterwards. */
+    /**
+     * The colour of the band that spans an incident. It is only a warning if writes were refused for less than half of the incident. Otherwise an outage of
+     * seconds would look like one of hours, because a replica was missing afterwards.
+     */
     public static Token bandColour(Incident incident) {
         long refused = incident.refusalMicros().orElse(Long.MAX_VALUE);
         return refused < (incident.endMicros().orElse(Long.MAX_VALUE) - incident.startMicros()) / 2
@@ -49,23 +52,24 @@ public final class Axes {
 
     /** The end of the axis of values: a round figure that is at least the highest one. */
     public static long top(Chart chart) {
-        return step(chart) * steps(chart);
+        return stepSize(chart) * stepCount(chart);
     }
 
     /** Round values from 0 to {@link #top}. */
     public static List<Tick> values(Chart chart, HistoryWords words) {
-        long step = step(chart);
-        long steps = steps(chart);
+        long step = stepSize(chart);
+        long steps = stepCount(chart);
         return LongStream.rangeClosed(0, steps)
                 .mapToObj(n -> new Tick((double) n / steps, words.value(chart.metric(), n * step)))
                 .toList();
     }
 
-    private static long steps(Chart chart) {
-        return Math.max(1, Math.ceilDiv(chart.maximum(), step(chart)));
+    private static long stepCount(Chart chart) {
+        return Math.max(1, Math.ceilDiv(chart.maximum(), stepSize(chart)));
     }
 
-    private static long step(Chart chart) {
+    /** The distance between two ticks of the value axis: a round number in the unit that the labels show, such as 200 MiB. */
+    private static long stepSize(Chart chart) {
         long minStep = Math.max(1, chart.maximum() / (STEPS + 1) + 1);
         Metric.Unit unit = chart.metric().unit();
         long thousand = unit == Metric.Unit.BYTES || unit == Metric.Unit.BYTES_PER_SECOND ? 1_024 : 1_000;
@@ -90,11 +94,11 @@ public final class Axes {
         long minStep = period.spanMicros() / maxTicks;
         ZonedDateTime midnight = Times.at(period.fromMicros(), words.zone()).truncatedTo(ChronoUnit.DAYS);
         Optional<Long> minutes =
-                MINUTES.stream().filter(n -> n * Period.MINUTE >= minStep).findFirst();
+                STEP_MINUTES.stream().filter(n -> n * Period.MINUTE >= minStep).findFirst();
         Optional<Integer> days =
-                DAYS.stream().filter(n -> n * Period.DAY >= minStep).findFirst();
+                STEP_DAYS.stream().filter(n -> n * Period.DAY >= minStep).findFirst();
         long months = Math.ceilDiv(minStep, 31 * Period.DAY);
-        // by the clock on the wall, so that marks stay round when daylight saving time begins
+        // step in local time, so that the ticks stay round when daylight saving time begins
         Stream<LocalDateTime> marks = minutes.isPresent()
                 ? Stream.iterate(midnight.toLocalDateTime(), time -> time.plusMinutes(minutes.get()))
                 : days.isPresent()

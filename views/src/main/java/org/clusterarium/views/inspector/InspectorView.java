@@ -85,12 +85,12 @@ public final class InspectorView extends ScrollPane {
             Button copy = new Button(messages.get("copyAll"));
             copy.getStyleClass().add("small");
             copy.setMinWidth(Region.USE_PREF_SIZE);
-            PauseTransition confirmed = new PauseTransition(Duration.seconds(2));
-            confirmed.setOnFinished(event -> copy.setText(messages.get("copyAll")));
+            PauseTransition copiedTimer = new PauseTransition(Duration.seconds(2));
+            copiedTimer.setOnFinished(event -> copy.setText(messages.get("copyAll")));
             copy.setOnAction(event -> shown.ifPresent(section -> {
                 Clip.copy(section.asText());
                 copy.setText(messages.get("copied"));
-                confirmed.playFromStart();
+                copiedTimer.playFromStart();
             }));
             HBox head = Parts.row("inspector-head", title, Parts.gap(), copy);
             getChildren().setAll(head, grid);

@@ -47,7 +47,8 @@ public final class ClientsSubject implements Subject {
                 close.setDisable(true);
                 close(address);
             } else {
-                // one click could end the work of many clients
+                // the first click only asks for confirmation, because closing can affect many clients; "default button"
+                // marks that state
                 close.setDefaultButton(true);
                 close.setText(texts.get("close.sure", address, moment.labelledName()));
             }

@@ -51,26 +51,26 @@ public final class ConfigurationSubject implements Subject {
             return List.of();
         }
         String option = row.text("option");
-        Set<String> here = nodes(row.text("nodes")).collect(Collectors.toSet());
-        List<Row> values = row.table().rows().stream()
+        Set<String> rowNodes = nodes(row.text("nodes")).collect(Collectors.toSet());
+        List<Row> optionRows = row.table().rows().stream()
                 .map(other -> new Row(row.table(), other))
                 .filter(other -> other.text("option").equals(option))
                 .toList();
-        Set<String> everywhere =
-                values.stream().flatMap(other -> nodes(other.text("nodes"))).collect(Collectors.toSet());
+        Set<String> allNodes =
+                optionRows.stream().flatMap(other -> nodes(other.text("nodes"))).collect(Collectors.toSet());
         // users click the deviating row to correct it, so propose the most common value, not the row's own
-        Row usual = values.stream()
+        Row proposed = optionRows.stream()
                 .filter(other -> row.text("state").equals(ConfigurationComparison.State.DIFFERS.name()))
                 .max(Comparator.comparingLong(
                         other -> nodes(other.text("nodes")).count()))
                 .orElse(row);
-        TextField value = new TextField(usual.text("value"));
+        TextField value = new TextField(proposed.text("value"));
         value.setId("configuration-value");
         Label name = new Label(texts.get("value", option));
         name.setLabelFor(value);
-        CheckBox all = new CheckBox(texts.get("value.all", everywhere.size()));
+        CheckBox all = new CheckBox(texts.get("value.all", allNodes.size()));
         all.setSelected(!row.text("state").equals(ConfigurationComparison.State.OWN.name()));
-        boolean isChoice = here.size() < everywhere.size();
+        boolean isChoice = rowNodes.size() < allNodes.size();
         Parts.show(all, isChoice);
         CheckBox rewrite = Parts.wrapped(new CheckBox(texts.get("value.rewrite")));
         rewrite.setId("configuration-rewrite");
@@ -82,7 +82,7 @@ public final class ConfigurationSubject implements Subject {
         plan.setOnAction(event -> planner.plan(
                 option,
                 value.getText().strip(),
-                all.isSelected() ? everywhere : here,
+                all.isSelected() ? allNodes : rowNodes,
                 rewrite.isSelected(),
                 problem::setText));
         value.setOnAction(event -> plan.fire());

@@ -28,8 +28,9 @@ import org.clusterarium.views.words.Messages;
 
 /** The slow log page. The choice of which command arguments are visible is reset each time the page is created. */
 public final class SlowLogSubject implements Subject {
-    private static final List<Integer> PERIODS_MINUTES = List.of(0, 10, 60, 24 * 60);
-    private static final int HOUR = 60;
+    private static final int WHOLE_LOG = 0;
+    private static final List<Integer> PERIODS_MINUTES = List.of(WHOLE_LOG, 10, 60, 24 * 60);
+    private static final int HOUR_MINUTES = 60;
 
     private final Reporter reporter;
     private final InvestigationWords words;
@@ -37,8 +38,8 @@ public final class SlowLogSubject implements Subject {
     private final LongSupplier nowMicros;
     private final KeyDetailsViewModel key;
     private final KeyDetailsView details;
-    private volatile Arguments shown = Arguments.NONE;
-    private volatile int minutes;
+    private volatile Arguments visibleArguments = Arguments.NONE;
+    private volatile int periodMinutes = WHOLE_LOG;
 
     /**
      * Makes the page.
@@ -57,10 +58,10 @@ public final class SlowLogSubject implements Subject {
 
     @Override
     public Report query(Investigator nodes) {
-        long since = minutes == 0
+        long since = periodMinutes == WHOLE_LOG
                 ? 0
-                : TimeUnit.MICROSECONDS.toSeconds(nowMicros.getAsLong()) - TimeUnit.MINUTES.toSeconds(minutes);
-        return reporter.slowLog(nodes, shown, since);
+                : TimeUnit.MICROSECONDS.toSeconds(nowMicros.getAsLong()) - TimeUnit.MINUTES.toSeconds(periodMinutes);
+        return reporter.slowLog(nodes, visibleArguments, since);
     }
 
     @Override
@@ -69,23 +70,23 @@ public final class SlowLogSubject implements Subject {
                 choice("arguments", List.of(Arguments.values()), one -> texts.get("arguments." + one));
         Hint.explain(arguments, texts.get("arguments.help"));
         arguments.valueProperty().subscribe((before, now) -> {
-            shown = now;
+            visibleArguments = now;
             again.run();
         });
         ChoiceBox<Integer> period = choice("period", PERIODS_MINUTES, this::period);
         period.valueProperty().subscribe((before, now) -> {
-            minutes = now;
+            periodMinutes = now;
             again.run();
         });
         return List.of(arguments, period);
     }
 
-    private String period(int some) {
-        return switch (some) {
-            case 0 -> texts.get("period.all");
-            case HOUR -> texts.get("period.hour");
-            case 24 * HOUR -> texts.get("period.day");
-            default -> texts.get("period.minutes", some);
+    private String period(int minutes) {
+        return switch (minutes) {
+            case WHOLE_LOG -> texts.get("period.all");
+            case HOUR_MINUTES -> texts.get("period.hour");
+            case 24 * HOUR_MINUTES -> texts.get("period.day");
+            default -> texts.get("period.minutes", minutes);
         };
     }
 
@@ -119,7 +120,7 @@ public final class SlowLogSubject implements Subject {
         String[] parts = row.text("command").split(" ");
         String command = NodeCommand.of(parts[0], Arrays.copyOfRange(parts, 1, parts.length))
                 .words();
-        return shown == Arguments.KEYS
+        return visibleArguments == Arguments.KEYS
                 ? Stream.of(row.text("command")
                                 .substring(command.length())
                                 .strip()

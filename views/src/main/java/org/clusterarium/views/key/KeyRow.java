@@ -29,14 +29,16 @@ record KeyRow(String name, long keys, long bytes, Optional<Match> found, List<Ke
         for (Match key : keys) {
             String name = key.key().name();
             boolean isLong = name.length() > MAX_PREFIX_LENGTH;
+            // add a number to a name that is cut, so that it stays unique
             byPath.put(isLong ? name.substring(0, MAX_PREFIX_LENGTH) + " " + byPath.size() : name, key);
         }
         PrefixNode all = PrefixNode.of(byPath.entrySet().stream()
                 .map(key ->
                         new KeyGroup(key.getKey(), 1, Math.max(0, key.getValue().bytes())))
                 .toList());
-        // the empty name is a valid one
-        return rows(all.children().isEmpty() && all.keys() > 0 ? List.of(all) : all.children(), byPath);
+        // "" is a valid key name; if it is the only key, the root itself is its row
+        boolean hasOnlyEmptyName = all.children().isEmpty() && all.keys() > 0;
+        return rows(hasOnlyEmptyName ? List.of(all) : all.children(), byPath);
     }
 
     private static List<KeyRow> rows(List<PrefixNode> nodes, Map<String, Match> byPath) {

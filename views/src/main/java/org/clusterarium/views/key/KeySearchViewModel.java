@@ -105,7 +105,7 @@ public final class KeySearchViewModel {
         private long seen;
         private long all;
         private volatile boolean isStopped;
-        private Optional<State> waiting = Optional.empty();
+        private Optional<State> pendingState = Optional.empty();
 
         Progress(KeySearch search) {
             this.search = search;
@@ -129,9 +129,9 @@ public final class KeySearchViewModel {
         }
 
         private synchronized void publish(boolean isRunning, Optional<Throwable> failure) {
-            boolean isFirst = waiting.isEmpty();
-            waiting = Optional.of(new State(search, List.copyOf(found), seen, all, isRunning, isStopped, failure));
-            if (isFirst) {
+            boolean needsScheduling = pendingState.isEmpty();
+            pendingState = Optional.of(new State(search, List.copyOf(found), seen, all, isRunning, isStopped, failure));
+            if (needsScheduling) {
                 windowThread.execute(this::show);
             }
         }
@@ -140,8 +140,8 @@ public final class KeySearchViewModel {
         private void show() {
             Optional<State> now;
             synchronized (this) {
-                now = waiting;
-                waiting = Optional.empty();
+                now = pendingState;
+                pendingState = Optional.empty();
             }
             if (current.equals(Optional.of(this))) {
                 state.set(now);

@@ -31,10 +31,10 @@ public final class HotKeysView extends StackPane {
     private final Messages texts;
     private final HotKeyWords words;
     private final InvestigationWords investigationWords;
-    private final CheckBox clients;
+    private final CheckBox showClients;
     private final Button start;
     private final Button stop;
-    private final HBox starting;
+    private final HBox startHolder;
     private final ResultTable table;
     private final StackPane body = new StackPane();
     private final PageView page;
@@ -47,19 +47,19 @@ public final class HotKeysView extends StackPane {
         texts = Messages.of(HotKeysView.class, "Keyspace", language);
         words = new HotKeyWords(language);
         investigationWords = new InvestigationWords(language);
-        clients = new CheckBox(texts.get("clients"));
-        clients.setId("hotkeys-clients");
-        Hint.explain(clients, texts.get("clients.help"));
-        clients.selectedProperty().subscribe((before, now) -> show());
+        showClients = new CheckBox(texts.get("clients"));
+        showClients.setId("hotkeys-clients");
+        Hint.explain(showClients, texts.get("clients.help"));
+        showClients.selectedProperty().subscribe((before, now) -> show());
         start = Parts.shrinkingButton(
                 "hotkeys-search", texts.get("search"), () -> method().ifPresent(viewModel::search), "accent");
         stop = Parts.shrinkingButton("hotkeys-stop", texts.get("stop"), viewModel::stop);
-        starting = new HBox(start);
+        startHolder = new HBox(start);
         table = new ResultTable(investigationWords);
         table.setPlaceholder(new Label(texts.get("none")));
         page = new PageView(body, language);
         page.setOnClose(() -> table.getSelectionModel().clearSelection());
-        page.tools(starting, stop, clients);
+        page.tools(startHolder, stop, showClients);
         table.setOnChoose(cells -> {
             Row row = new Row(table.shown(), cells);
             page.showDetails(texts.get("details.HOT", row.cells().getFirst()), details.of(row, List.of(), false));
@@ -78,7 +78,7 @@ public final class HotKeysView extends StackPane {
 
     private void show() {
         page.note(notes());
-        Summary summary = summary();
+        Summary summary = updateButtonsAndSummarize();
         page.setHeadline(summary.answer(), summary.detail());
         matchingReport()
                 .map(HotKeysView::table)
@@ -94,29 +94,29 @@ public final class HotKeysView extends StackPane {
     }
 
     private Optional<Method> method() {
-        return viewModel.state().get().method().map(best -> clients.isSelected() ? Method.MONITOR : best);
+        return viewModel.state().get().method().map(best -> showClients.isSelected() ? Method.MONITOR : best);
     }
 
     /** Called once per frame while the page is shown: the user can switch to operate mode meanwhile. */
     public void pulse() {
         if (viewModel.isPermitted() != isPermitted) {
-            permit();
+            updateStartButton();
         }
     }
 
-    private void permit() {
+    private void updateStartButton() {
         isPermitted = viewModel.isPermitted();
         start.setDisable(!isPermitted || viewModel.state().get().method().isEmpty());
-        DisabledHints.explain(starting, start, texts.get(isPermitted ? "search.help" : "search.observing"));
+        DisabledHints.explain(startHolder, start, texts.get(isPermitted ? "search.help" : "search.observing"));
     }
 
-    private Summary summary() {
+    private Summary updateButtonsAndSummarize() {
         if (viewModel.state().get().equals(HotKeysViewModel.State.NOTHING)) {
-            // another deployment is shown
+            // ask for the search method again: the state is reset when another deployment is shown
             viewModel.prepare();
         }
         HotKeysViewModel.State state = viewModel.state().get();
-        permit();
+        updateStartButton();
         Parts.show(start, !state.isSearching());
         Parts.show(stop, state.isSearching());
         String cost = method().map(method -> words.cost(method, HotKeysViewModel.SECONDS))
@@ -149,6 +149,6 @@ public final class HotKeysView extends StackPane {
                 .get()
                 .report()
                 .filter(report ->
-                        !clients.isSelected() || table(report).columns().equals(Method.MONITOR.columns()));
+                        !showClients.isSelected() || table(report).columns().equals(Method.MONITOR.columns()));
     }
 }

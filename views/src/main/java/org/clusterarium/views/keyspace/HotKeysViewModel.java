@@ -27,7 +27,9 @@ public final class HotKeysViewModel {
     private final BiFunction<Investigator, HotKeySearch, Report> query;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.NOTHING);
     private final Subscription updates;
-    private AtomicBoolean isStopped = new AtomicBoolean();
+
+    /** Stops the latest search. Each search has its own flag, and its result is dropped if this field holds another flag by then. */
+    private AtomicBoolean stopFlag = new AtomicBoolean();
 
     /**
      * The state of the search.
@@ -48,7 +50,7 @@ public final class HotKeysViewModel {
         this.query = query;
         updates = moment.deployment().subscribe(shown -> {
             stop();
-            isStopped = new AtomicBoolean(true);
+            stopFlag = new AtomicBoolean(true);
             state.set(State.NOTHING);
         });
     }
@@ -84,13 +86,13 @@ public final class HotKeysViewModel {
     /** Starts the search; the user has already seen what it costs. */
     public void search(Method method) {
         moment.inspection().ifPresent(port -> {
-            AtomicBoolean own = new AtomicBoolean();
-            isStopped = own;
-            HotKeySearch search = new HotKeySearch(method, Duration.ofSeconds(SECONDS), own::get);
+            AtomicBoolean ownStopFlag = new AtomicBoolean();
+            stopFlag = ownStopFlag;
+            HotKeySearch search = new HotKeySearch(method, Duration.ofSeconds(SECONDS), ownStopFlag::get);
             state.set(new State(state.get().method(), state.get().report(), true, Optional.empty()));
             port.investigate(nodes -> query.apply(nodes, search))
                     .whenComplete((report, failure) -> windowThread.execute(() -> {
-                        if (own == isStopped) {
+                        if (ownStopFlag == stopFlag) {
                             state.set(new State(
                                     state.get().method(),
                                     Optional.ofNullable(report).or(state.get()::report),
@@ -103,7 +105,7 @@ public final class HotKeysViewModel {
 
     /** Ends the search soon, with what was found until then. */
     public void stop() {
-        isStopped.set(true);
+        stopFlag.set(true);
     }
 
     public void dispose() {

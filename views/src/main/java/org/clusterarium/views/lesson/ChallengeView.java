@@ -29,7 +29,7 @@ final class ChallengeView extends VBox {
         ChallengeWords words = new ChallengeWords(texts.locale());
         NodeNames names = NodeNames.of(attempt.now());
         if (attempt.challenge().allowsReplicate()) {
-            getChildren().add(placing(attempt.now().topology(), names));
+            getChildren().add(replicateControls(attempt.now().topology(), names));
         }
         String moves = words.moves(attempt.challenge(), attempt.moves(), names);
         if (!moves.isEmpty()) {
@@ -45,7 +45,7 @@ final class ChallengeView extends VBox {
         attempt.verdict().ifPresent(verdict -> getChildren().add(new OutcomeView(words.verdict(verdict, names))));
     }
 
-    private FlowPane placing(ClusterTopology topology, NodeNames names) {
+    private FlowPane replicateControls(ClusterTopology topology, NodeNames names) {
         ChoiceBox<ClusterNode> replica =
                 choice("replica", topology.nodes().stream().filter(ClusterNode::isReplica), names);
         ChoiceBox<ClusterNode> master = choice("master", topology.masters().stream(), names);

@@ -54,8 +54,9 @@ final class FormulaNode extends CustomNode {
             }
             String tex = scanner.getSource(start, scanner.position()).getContent();
             boolean isClosed = scanner.matchMultiple(MARK) == marks;
-            boolean isTight = tex.equals(tex.strip()) && !Character.isDigit(scanner.peek());
-            return isClosed && !tex.contains("`") && (marks == 2 || isTight)
+            // the formula must not begin or end with a space, and no digit may follow the closing mark
+            boolean isValidInline = tex.equals(tex.strip()) && !Character.isDigit(scanner.peek());
+            return isClosed && !tex.contains("`") && (marks == 2 || isValidInline)
                     ? ParsedInline.of(new FormulaNode(tex, marks == 2), scanner.position())
                     : ParsedInline.none();
         }

@@ -37,35 +37,35 @@ final class Handout {
         html.append("<!doctype html>\n<html lang=\"")
                 .append(texts.locale().toLanguageTag())
                 .append("\"><head><meta charset=\"utf-8\"><title>");
-        text(lesson.title());
+        appendEscaped(lesson.title());
         html.append("</title><style>").append(STYLE).append("</style></head><body>\n");
-        element("h1", lesson.title());
+        appendElement("h1", lesson.title());
         if (picture.length > 0) {
             html.append("<img alt=\"\" src=\"data:image/png;base64,")
                     .append(Base64.getEncoder().encodeToString(picture))
                     .append("\">\n");
         }
         for (Lesson.Page page : lesson.pages()) {
-            element("h2", page.title());
-            page.blocks().forEach(this::block);
+            appendElement("h2", page.title());
+            page.blocks().forEach(this::appendBlock);
             outcomes.stream().filter(outcome -> outcome.page().equals(page)).forEach(outcome -> {
-                outcome.typed().forEach(one -> element("pre", "$ " + one.line() + "\n" + one.output()));
+                outcome.typed().forEach(one -> appendElement("pre", "$ " + one.line() + "\n" + one.output()));
                 if (outcome.page().experiment().filter(Experiment::disturbs).isPresent()) {
-                    happened(outcome.result());
+                    appendResult(outcome.result());
                 }
             });
         }
         return html.append("</body></html>\n").toString();
     }
 
-    private void block(Lesson.Block block) {
+    private void appendBlock(Lesson.Block block) {
         switch (block) {
             case Lesson.Prose prose -> html.append(prose.with(addresses).html());
             case Lesson.Question question -> {
                 html.append("<ul>\n");
                 for (Lesson.Choice choice : question.choices()) {
                     html.append(choice.isRight() ? "<li class=\"right\">✓ " : "<li>");
-                    text(choice.text());
+                    appendEscaped(choice.text());
                     html.append("</li>\n");
                 }
                 html.append("</ul>\n");
@@ -79,19 +79,19 @@ final class Handout {
         }
     }
 
-    private void happened(ExperimentRun.Result result) {
+    private void appendResult(ExperimentRun.Result result) {
         html.append("<div class=\"happened\">\n");
-        new ExperimentWords(texts.locale()).outcome(result).forEach(sentence -> element("p", sentence));
+        new ExperimentWords(texts.locale()).outcome(result).forEach(sentence -> appendElement("p", sentence));
         html.append("</div>\n");
     }
 
-    private void element(String name, String content) {
+    private void appendElement(String name, String content) {
         html.append('<').append(name).append('>');
-        text(content);
+        appendEscaped(content);
         html.append("</").append(name).append(">\n");
     }
 
-    private void text(String text) {
+    private void appendEscaped(String text) {
         html.append(text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
     }
 }

@@ -61,12 +61,12 @@ final class ChoicePane extends VBox {
                 .setAll(saved.stream().map(ConnectionSettings::name).toList());
         connection.setMaxWidth(Double.MAX_VALUE);
         Label servers = paragraph("", "muted");
-        TextField typed = named(name + "-name", new TextField());
-        typed.textProperty().bindBidirectional(choice.typedName);
-        typed.setOnAction(event -> model.preview());
+        TextField nameField = named(name + "-name", new TextField());
+        nameField.textProperty().bindBidirectional(choice.typedName);
+        nameField.setOnAction(event -> model.preview());
         Label question = paragraph("");
-        question.setLabelFor(typed);
-        VBox production = Parts.column("migration-lines", question, typed);
+        question.setLabelFor(nameField);
+        VBox production = Parts.column("migration-lines", question, nameField);
         parts.keep(choice.connection.subscribe(chosen -> {
             connection.setValue(chosen.map(ConnectionSettings::name).orElse(null));
             servers.setText(chosen.flatMap(one -> one.seeds().stream().findFirst())
@@ -103,14 +103,14 @@ final class ChoicePane extends VBox {
         VBox list = Parts.column("migration-lines");
         VBox panel = named("unfinished", parts.panel("unfinished", list));
         parts.keep(model.unfinished().subscribe(records -> {
-            list.getChildren().setAll(records.stream().map(this::offer).toList());
+            list.getChildren().setAll(records.stream().map(this::unfinishedRow).toList());
             Parts.show(panel, !records.isEmpty());
         }));
         parts.keep(model.awaited().work().subscribe(work -> list.setDisable(work != PendingTask.Work.NONE)));
         return panel;
     }
 
-    private Node offer(MigrationRecord record) {
+    private Node unfinishedRow(MigrationRecord record) {
         String what = parts.texts.get(
                 "unfinished.one", record.from().name(), record.to().name());
         Optional<MigrationRecord.Side> unknown = Stream.of(record.from(), record.to())

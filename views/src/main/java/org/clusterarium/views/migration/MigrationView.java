@@ -39,7 +39,7 @@ public final class MigrationView extends ScrollPane {
     private final MigrationViewModel model;
     private final PageParts parts;
     private final Runnable connectNew;
-    private final StackPane place = new StackPane();
+    private final StackPane stepHolder = new StackPane();
     private final Subscription steps;
 
     /** @param connectNew opens the dialog for a new connection */
@@ -52,8 +52,8 @@ public final class MigrationView extends ScrollPane {
         Parts.style(this, MigrationView.class, "Migration.css");
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);
-        place.getStyleClass().addAll("migration-place", "whole-page");
-        setContent(place);
+        stepHolder.getStyleClass().addAll("migration-place", "whole-page");
+        setContent(stepHolder);
         addEventHandler(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ESCAPE) {
                 model.back();
@@ -64,9 +64,9 @@ public final class MigrationView extends ScrollPane {
         steps = model.step().subscribe(this::show);
     }
 
-    /** The focus goes to the step, and not to a button: a key that is held down must not start anything. */
+    /** Focuses the step itself, and not a button: a key that is held down must not start anything. */
     public void takeFocus() {
-        place.getChildren().forEach(Node::requestFocus);
+        stepHolder.getChildren().forEach(Node::requestFocus);
     }
 
     /** Ends the updates. */
@@ -87,7 +87,7 @@ public final class MigrationView extends ScrollPane {
         };
         pane.getStyleClass().add("migration-step");
         pane.accessibleTextProperty().bind(((Label) pane.getChildren().getFirst()).textProperty());
-        place.getChildren().setAll(pane);
+        stepHolder.getChildren().setAll(pane);
         setVvalue(0);
         takeFocus();
     }
@@ -112,7 +112,7 @@ public final class MigrationView extends ScrollPane {
         };
         parts.keep(
                 Changes.follow(update, model.awaited().work(), model.awaited().problem()));
-        // the button that was pressed is disabled now, and Esc must still reach this page
+        // take the focus, so that Esc still reaches this page: the button that was pressed is disabled now
         parts.keep(model.awaited().work().subscribe((before, work) -> {
             if (work != Work.NONE) {
                 takeFocus();
@@ -156,7 +156,7 @@ public final class MigrationView extends ScrollPane {
             this.model = model;
             this.parts = parts;
             MigrationPreview preview = shown.outlook().preview();
-            List<Node> refusals = of(shown, Notice.Level.REFUSAL);
+            List<Node> refusals = noticeRows(shown, Notice.Level.REFUSAL);
             String title =
                     !refusals.isEmpty() ? "preview.refused" : preview.isResumed() ? "preview.resume" : "preview.new";
             VBox lines = named("lines", Parts.column("migration-lines"));
@@ -168,32 +168,33 @@ public final class MigrationView extends ScrollPane {
             getChildren()
                     .add(PageParts.headline(parts.texts.get(
                             title, preview.from().name(), preview.to().name())));
-            add("refusals", refusals);
+            addPanel("refusals", refusals);
             shown.stoppedBy()
-                    .ifPresent(risk -> add(
-                            "stoppedBy", List.of(parts.notice(risk), risk(risk, parts.texts.get("stoppedBy.accept")))));
-            add("preview", List.of(lines));
-            add("notes", of(shown, Notice.Level.NOTE));
-            add("risks", of(shown, Notice.Level.RISK));
+                    .ifPresent(risk -> addPanel(
+                            "stoppedBy",
+                            List.of(parts.notice(risk), riskCheckBox(risk, parts.texts.get("stoppedBy.accept")))));
+            addPanel("preview", List.of(lines));
+            addPanel("notes", noticeRows(shown, Notice.Level.NOTE));
+            addPanel("risks", noticeRows(shown, Notice.Level.RISK));
             getChildren().addAll(buttons(preview.isResumed()), activity);
         }
 
-        private void add(String title, List<Node> content) {
+        private void addPanel(String title, List<Node> content) {
             if (!content.isEmpty()) {
                 getChildren().add(named("panel-" + title, parts.panel(title, content.toArray(Node[]::new))));
             }
         }
 
-        private List<Node> of(MigrationViewModel.Preview shown, Notice.Level level) {
+        private List<Node> noticeRows(MigrationViewModel.Preview shown, Notice.Level level) {
             return shown.notices().stream()
                     .filter(notice -> notice.kind().level() == level)
                     .map(notice -> MigrationViewModel.isRisk(notice)
-                            ? risk(notice, parts.words.of(notice))
+                            ? riskCheckBox(notice, parts.words.of(notice))
                             : parts.notice(notice))
                     .toList();
         }
 
-        private Node risk(Notice risk, String text) {
+        private Node riskCheckBox(Notice risk, String text) {
             Notice.Kind kind = risk.kind().acceptedAs();
             CheckBox box = PageParts.check("accept-" + kind, text);
             box.setSelected(model.accepted().contains(kind));

@@ -87,7 +87,7 @@ public final class ConfirmView extends StackPane {
                 texts,
                 id -> plan.node(id).map(node -> node.address().hostAndPort()).orElseGet(id::shortForm));
         title.setText(texts.get("confirm.title." + wanted.verb(), words.kind(plan), wanted.deployment()));
-        // the steps of an unfinished operation say nothing about what remains of it
+        // name the steps only for Apply: for an unfinished operation they do not tell what remains to do
         Parts.showText(
                 what,
                 wanted.verb() == Confirmation.Verb.APPLY

@@ -31,15 +31,15 @@ public final class MovingSlots {
      */
     public static List<SlotMove> of(
             DeploymentSnapshot now, ClusterTopology earlier, Optional<OperationSummary> operation) {
-        Map<Ends, SlotSet> left = new LinkedHashMap<>();
-        OperationSummary own = operation.filter(known -> !known.isOver()).orElse(null);
-        if (own == null) {
-            opened(now.topology(), earlier, left);
-        } else if (!own.isStopped() && !own.hasFailed()) {
-            planned(now.topology(), own, left);
+        Map<Ends, SlotSet> moving = new LinkedHashMap<>();
+        OperationSummary active = operation.filter(known -> !known.isOver()).orElse(null);
+        if (active == null) {
+            addOpenSlots(now.topology(), earlier, moving);
+        } else if (!active.isStopped() && !active.hasFailed()) {
+            addPlannedSlots(now.topology(), active, moving);
         }
-        left.keySet().removeIf(ends -> !now.answers(ends.source()) || !now.answers(ends.target()));
-        return left.entrySet().stream()
+        moving.keySet().removeIf(ends -> !now.answers(ends.source()) || !now.answers(ends.target()));
+        return moving.entrySet().stream()
                 .filter(entry -> !entry.getValue().isEmpty()
                         && !entry.getKey().source().equals(entry.getKey().target()))
                 .map(entry ->
@@ -47,31 +47,31 @@ public final class MovingSlots {
                 .toList();
     }
 
-    private static void opened(ClusterTopology topology, ClusterTopology earlier, Map<Ends, SlotSet> left) {
+    private static void addOpenSlots(ClusterTopology topology, ClusterTopology earlier, Map<Ends, SlotSet> moving) {
         for (ClusterNode node : topology.masters()) {
             for (OpenSlot open : node.openSlots()) {
                 boolean leaves = open.direction() == OpenSlot.Direction.MIGRATING;
                 Ends ends = leaves ? new Ends(node.id(), open.peer()) : new Ends(open.peer(), node.id());
-                if (!earlier.slotsOf(ends.source())
-                        .and(topology.slotsOf(ends.target()))
-                        .isEmpty()) {
-                    left.merge(ends, SlotSet.ofSlots(List.of(open.slot())), SlotSet::plus);
+                SlotSet movedRecently = earlier.slotsOf(ends.source()).and(topology.slotsOf(ends.target()));
+                if (!movedRecently.isEmpty()) {
+                    moving.merge(ends, SlotSet.ofSlots(List.of(open.slot())), SlotSet::plus);
                 }
             }
         }
     }
 
-    private static void planned(ClusterTopology topology, OperationSummary operation, Map<Ends, SlotSet> left) {
+    private static void addPlannedSlots(
+            ClusterTopology topology, OperationSummary operation, Map<Ends, SlotSet> moving) {
         ClusterTopology before = operation.progress().state().operation().before();
         // after a failover, the operation goes on with the new master
-        UnaryOperator<NodeId> master = node ->
+        UnaryOperator<NodeId> currentMaster = node ->
                 Successor.of(node, before, topology).map(ClusterNode::id).orElse(node);
         for (OperationStep step : operation.progress().state().operation().steps()) {
             if (operation.progress().state().status(step.number()) != StepStatus.DONE) {
                 step.move().ifPresent(move -> {
-                    // a step moves many slots: those that have arrived have their new owner already
-                    Ends ends = new Ends(master.apply(move.source()), master.apply(move.target()));
-                    left.merge(ends, move.slots().and(topology.slotsOf(ends.source())), SlotSet::plus);
+                    // keep only the slots that the source still owns: the others of this step have arrived
+                    Ends ends = new Ends(currentMaster.apply(move.source()), currentMaster.apply(move.target()));
+                    moving.merge(ends, move.slots().and(topology.slotsOf(ends.source())), SlotSet::plus);
                 });
             }
         }

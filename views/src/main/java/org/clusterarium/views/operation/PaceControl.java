@@ -22,7 +22,7 @@ public final class PaceControl extends HBox {
     private final Button full;
     private final OperationWords words;
     private Consumer<OperationPace> onChange = pace -> {};
-    private boolean showing;
+    private boolean isSettingSlider;
 
     /** Creates the control for a page that has no {@code OperationWords} of its own. */
     public PaceControl(Locale language) {
@@ -46,7 +46,7 @@ public final class PaceControl extends HBox {
         Parts.show(full, false);
         getChildren().setAll(title, slider, value, full);
         Tooltip.install(this, new Tooltip(words.get("pace.help")));
-        slider.valueProperty().subscribe((before, after) -> changed());
+        slider.valueProperty().subscribe((before, after) -> onSliderMoved());
     }
 
     public void setOnChange(Consumer<OperationPace> action) {
@@ -58,12 +58,12 @@ public final class PaceControl extends HBox {
         if (slider.isValueChanging()) {
             return;
         }
-        showing = true;
+        isSettingSlider = true;
         slider.setValue(positionOf(pace));
         value.setText(words.pace(pace));
         Parts.show(slider, pace.slotsPerSecond() == 0);
         Parts.show(full, pace.slotsPerSecond() > 0);
-        showing = false;
+        isSettingSlider = false;
     }
 
     private void chooseFull() {
@@ -71,9 +71,9 @@ public final class PaceControl extends HBox {
         onChange.accept(OperationPace.FULL);
     }
 
-    private void changed() {
+    private void onSliderMoved() {
         OperationPace pace = paceAt((int) Math.round(slider.getValue()));
-        if (!showing) {
+        if (!isSettingSlider) {
             value.setText(words.pace(pace));
             onChange.accept(pace);
         }

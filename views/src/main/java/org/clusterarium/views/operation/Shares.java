@@ -16,16 +16,18 @@ import org.clusterarium.model.topology.SlotSet;
  */
 record Shares(ClusterTopology topology, List<SlotMove> planned) {
     /** Two masters count as balanced if moving no more than 1/20 of the source's slots would make them equal. */
-    private static final int ALIKE_WITHIN = 20;
+    private static final int TOLERANCE_DIVISOR = 20;
 
-    private static final int SHARE_AMONG_EQUALS = 4;
+    private static final int DEFAULT_SHARE_DIVISOR = 4;
 
     /** Picks as many slots as balance both masters. If they are balanced already, or there is no target, it picks a quarter of the source's slots. */
     SlotSet even(NodeId source, Optional<NodeId> target) {
         SlotSet own = left(source);
-        SlotSet others = target.map(this::later).orElse(own);
-        int even = (own.size() - others.size()) / 2;
-        int count = even > own.size() / ALIKE_WITHIN ? even : Math.ceilDiv(own.size(), SHARE_AMONG_EQUALS);
+        SlotSet others = target.map(this::slotsAfterPlan).orElse(own);
+        int toBalance = (own.size() - others.size()) / 2;
+        int count = toBalance > own.size() / TOLERANCE_DIVISOR
+                ? toBalance
+                : Math.ceilDiv(own.size(), DEFAULT_SHARE_DIVISOR);
         return pick(own, own, others, count);
     }
 
@@ -39,19 +41,22 @@ record Shares(ClusterTopology topology, List<SlotMove> planned) {
         return planned.stream().map(SlotMove::slots).reduce(topology.slotsOf(master), SlotSet::minus);
     }
 
-    private SlotSet later(NodeId master) {
+    private SlotSet slotsAfterPlan(NodeId master) {
         return planned.stream()
                 .filter(move -> move.target().equals(master))
                 .map(SlotMove::slots)
                 .reduce(left(master), SlotSet::plus);
     }
 
+    /** Takes {@code count} of the available slots: the preferred ones first, starting at their end that faces the target's slots. */
     private static SlotSet pick(SlotSet available, SlotSet preferred, SlotSet ofTarget, int count) {
         if (preferred.isEmpty()) {
             return preferred;
         }
-        boolean isBelow = !ofTarget.isEmpty() && ofTarget.lowest() < preferred.lowest();
-        int end = isBelow ? preferred.lowest() : preferred.ranges().getLast().last();
+        boolean isTargetBelow = !ofTarget.isEmpty() && ofTarget.lowest() < preferred.lowest();
+        int end = isTargetBelow
+                ? preferred.lowest()
+                : preferred.ranges().getLast().last();
         Comparator<Integer> order = Comparator.comparing((Integer slot) -> !preferred.contains(slot))
                 .thenComparingInt(slot -> Math.abs(slot - end));
         return SlotSet.ofSlots(

@@ -32,7 +32,7 @@ final class SlotCountField extends TextField {
         focusedProperty().subscribe((before, isFocused) -> {
             if (!isFocused && getScene() != null) {
                 commit();
-                move.ifPresent(this::write);
+                move.ifPresent(this::showCount);
             }
         });
     }
@@ -42,24 +42,24 @@ final class SlotCountField extends TextField {
         boolean isNew = !move.equals(Optional.of(shown));
         move = Optional.of(shown);
         if (isNew && pause.getStatus() != Animation.Status.RUNNING) {
-            write(shown);
+            showCount(shown);
         }
     }
 
-    private void write(SlotMove shown) {
-        if (typed() != shown.slots().size()) {
+    private void showCount(SlotMove shown) {
+        if (enteredCount() != shown.slots().size()) {
             setText(Integer.toString(shown.slots().size()));
             pause.stop();
         }
     }
 
-    private int typed() {
+    private int enteredCount() {
         return getText().isEmpty() ? 0 : Integer.parseInt(getText());
     }
 
     private void commit() {
         pause.stop();
-        int count = typed();
+        int count = enteredCount();
         // the plan may have been applied or discarded during the pause
         move.filter(now -> count > 0 && count != now.slots().size() && staged.has(now))
                 .ifPresent(now -> staged.resize(now, count));

@@ -26,7 +26,7 @@ final class UnfinishedBar extends VBox {
     private final OperationsViewModel model;
     private final DateTimeFormatter clock;
     private final Subscription subscription;
-    private Optional<Obstacle> shown = Optional.empty();
+    private Optional<Obstacle> shownObstacle = Optional.empty();
 
     UnfinishedBar(StripContext context) {
         this.context = context;
@@ -49,30 +49,33 @@ final class UnfinishedBar extends VBox {
 
     private void build() {
         getChildren().clear();
-        List<UnfinishedOperation> left = model.unfinished().pending().get();
-        if (left.isEmpty()) {
+        List<UnfinishedOperation> pending = model.unfinished().pending().get();
+        if (pending.isEmpty()) {
             return;
         }
         OperationWords words = context.words();
-        UnfinishedOperation operation = left.getFirst();
-        String more = left.size() > 1 ? " · " + words.get("left.more", left.size() - 1) : "";
+        UnfinishedOperation operation = pending.getFirst();
+        String more = pending.size() > 1 ? " · " + words.get("left.more", pending.size() - 1) : "";
         HBox note = RunningView.note(
-                Tone.WARN, "mdi2a-alert", title(words, operation) + more, found(words, operation.recovery()));
+                Tone.WARN, "mdi2a-alert", title(words, operation) + more, recoveryText(words, operation.recovery()));
         boolean busy = model.unfinished().busy().get();
         Button resume = context.button("left.resume", "mdi2p-play", () -> model.resume(operation), "accent");
         Button back = context.button("left.back", "mdi2u-undo-variant", () -> model.rollBack(operation));
         Button leave = context.buttonWithHelp(
                 "left.leave", "", () -> model.unfinished().leave(operation));
         leave.setDisable(busy);
-        shown = model.obstacleToChange();
-        Optional<String> obstacle = busy ? Optional.of(words.get("left.busy")) : shown.map(words::obstacle);
+        shownObstacle = model.obstacleToChange();
+        Optional<String> obstacle = busy ? Optional.of(words.get("left.busy")) : shownObstacle.map(words::obstacle);
         HBox resumeHolder = StripContext.holder(resume);
         HBox backHolder = StripContext.holder(back);
         StripContext.allow(
-                resumeHolder, resume, obstacle.or(() -> blocked(words, operation)), words.get("left.resume.help"));
+                resumeHolder,
+                resume,
+                obstacle.or(() -> obstacleToResume(words, operation)),
+                words.get("left.resume.help"));
         StripContext.allow(backHolder, back, obstacle, words.get("left.back.help"));
         List<Node> buttons = new ArrayList<>(List.of(resumeHolder, backHolder, leave));
-        if (shown.equals(Optional.of(Obstacle.OBSERVE))) {
+        if (shownObstacle.equals(Optional.of(Obstacle.OBSERVE))) {
             buttons.add(context.button("staged.operate", "", context.operate()));
         }
         RunningView.addButtons(note, buttons.toArray(Node[]::new));
@@ -86,7 +89,7 @@ final class UnfinishedBar extends VBox {
 
     /** Rebuilds the bar if the connection's mode has changed. Called once per frame. */
     void update() {
-        if (!getChildren().isEmpty() && !model.obstacleToChange().equals(shown)) {
+        if (!getChildren().isEmpty() && !model.obstacleToChange().equals(shownObstacle)) {
             build();
         }
     }
@@ -101,7 +104,7 @@ final class UnfinishedBar extends VBox {
                 state.operation().steps().size());
     }
 
-    private static String found(OperationWords words, Recovery recovery) {
+    private static String recoveryText(OperationWords words, Recovery recovery) {
         if (recovery.isComplete()) {
             return words.get("left.complete");
         }
@@ -110,7 +113,7 @@ final class UnfinishedBar extends VBox {
                 : words.get("left.shows", words.reasons(recovery.left()));
     }
 
-    private static Optional<String> blocked(OperationWords words, UnfinishedOperation operation) {
+    private static Optional<String> obstacleToResume(OperationWords words, UnfinishedOperation operation) {
         List<Reason> reasons = operation.recovery().steps().stream()
                 .flatMap(step -> step.reason().stream())
                 .distinct()

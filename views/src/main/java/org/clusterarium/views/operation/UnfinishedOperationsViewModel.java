@@ -79,18 +79,18 @@ public final class UnfinishedOperationsViewModel {
         moment.operations().ifPresent(port -> {
             busy.set(true);
             problem.set(Optional.empty());
-            request.await(decision.apply(port), done -> decided(), this::failed);
+            request.await(decision.apply(port), done -> onSuccess(), this::onFailure);
         });
     }
 
-    private void decided() {
+    private void onSuccess() {
         busy.set(false);
         problem.set(Optional.empty());
         onBegun.run();
         reload();
     }
 
-    private void failed(Throwable failure) {
+    private void onFailure(Throwable failure) {
         busy.set(false);
         problem.set(Optional.of(StagingProblem.of(StagingProblem.Kind.NOT_STARTED, failure)));
     }

@@ -41,12 +41,13 @@ public final class Segments<T> extends SegmentedButton {
         button.setId(prefix + value);
         button.setUserData(value);
         button.setMinWidth(USE_PREF_SIZE);
-        // arrow keys select a button of a group without an action, and a click releases the pressed one
+        // listen to the selection, because arrow keys select a button without firing its action
         button.selectedProperty().subscribe((before, isPressed) -> {
             if (isPressed && !value.equals(chosen)) {
                 choose(value);
             }
         });
+        // a click on the pressed button releases it, so press it again
         button.setOnAction(event -> {
             if (!button.isSelected()) {
                 choose(value);

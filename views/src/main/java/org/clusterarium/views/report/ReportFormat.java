@@ -13,8 +13,8 @@ public enum ReportFormat {
     /** A report for tickets and wikis: figures instead of charts, and no replay. */
     MARKDOWN;
 
-    /** The page in the frame inherits the policy, and needs scripts. Nothing may be loaded from anywhere. */
-    private static final String FRAME = """
+    /** The HTML skeleton. Its security policy forbids loading anything, but allows scripts, because the replay in the iframe inherits it. */
+    private static final String HTML_TEMPLATE = """
             <!doctype html>
             <html lang="%s">
             <head>
@@ -40,7 +40,7 @@ public enum ReportFormat {
         if (this == MARKDOWN) {
             return blocks.stream().map(ReportFormat::markdown).collect(Collectors.joining("\n\n", "", "\n"));
         }
-        return FRAME.formatted(
+        return HTML_TEMPLATE.formatted(
                 language.toLanguageTag(),
                 blocks.getFirst() instanceof Block.Heading title ? html(title.text()) : "",
                 ReportStyle.css(),

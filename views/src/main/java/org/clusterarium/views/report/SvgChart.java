@@ -40,27 +40,27 @@ final class SvgChart {
         }
         Axes.times(chart.period(), TICKS, words)
                 .forEach(tick -> drawing.text(x(tick.part()), BOTTOM + ROW, "middle", tick.label()));
-        chronicle.changes().forEach(change -> drawing.rule(change.fromMicros(), Token.ACCENT));
-        chronicle.incidents().forEach(drawing::mark);
+        chronicle.changes().forEach(change -> drawing.verticalLine(change.fromMicros(), Token.ACCENT));
+        chronicle.incidents().forEach(drawing::drawIncident);
         for (int at = chart.lines().size() - 1; at >= 0; at--) {
-            drawing.line(chart.lines().get(at), at);
+            drawing.drawSeriesAndLegend(chart.lines().get(at), at);
         }
         return drawing.svg + "</svg>";
     }
 
-    private void mark(Incident incident) {
+    private void drawIncident(Incident incident) {
         double from = x(chart.period().fraction(incident.startMicros()));
         double to = x(chart.period()
                 .fraction(incident.endMicros().orElse(chart.period().toMicros())));
         box(from, TOP, to - from, BOTTOM - TOP, Axes.bandColour(incident), 0.13);
-        rule(incident.headlineMicros(), Axes.colour(incident));
+        verticalLine(incident.headlineMicros(), Axes.colour(incident));
     }
 
-    private void rule(long micros, Token colour) {
+    private void verticalLine(long micros, Token colour) {
         box(x(chart.period().fraction(micros)), TOP, 1.5, BOTTOM - TOP, colour, 1);
     }
 
-    private void line(Chart.Line line, int number) {
+    private void drawSeriesAndLegend(Chart.Line line, int number) {
         double top = Axes.top(chart);
         for (Series.Stretch stretch : line.series().stretches()) {
             add(

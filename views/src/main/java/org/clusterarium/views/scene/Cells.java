@@ -23,8 +23,10 @@ final class Cells {
     /** Takes the largest cells with which all boxes fit. */
     Cells(List<Columns.Column> hosts, Box area) {
         double cell = MAX_CELL;
-        while (place(hosts, area, cell) > area.bottom() && cell > MIN_CELL) {
+        double bottom = place(hosts, area, cell);
+        while (bottom > area.bottom() && cell > MIN_CELL) {
             cell = Math.max(MIN_CELL, cell * 0.9);
+            bottom = place(hosts, area, cell);
         }
     }
 
@@ -36,7 +38,7 @@ final class Cells {
         return spots;
     }
 
-    /** Fills the area line by line, and returns the lower edge of the last line. */
+    /** Replaces all groups and spots: fills the area line by line with cells of this size, and returns the lower edge of the last line. */
     private double place(List<Columns.Column> hosts, Box area, double cell) {
         groups.clear();
         spots.clear();
@@ -48,22 +50,22 @@ final class Cells {
         for (Columns.Column host : hosts) {
             List<NodeId> members = new ArrayList<>(host.servers());
             members.addAll(host.sentinels());
-            int across = Math.max(
+            int columns = Math.max(
                     1,
                     members.size() > MAX_ACROSS * MAX_ACROSS
                             ? (int) (area.width() / cell) - 1
                             : Math.min(MAX_ACROSS, members.size()));
-            double width = across * cell + 2 * gap;
+            double width = columns * cell + 2 * gap;
             if (left + width > area.right() && left > area.left()) {
                 left = area.left();
                 top = bottom + gap;
             }
             Box box = new Box(
-                    left, top, width, Math.max(1, Math.ceilDiv(members.size(), across)) * cell + 2 * gap + footer);
+                    left, top, width, Math.max(1, Math.ceilDiv(members.size(), columns)) * cell + 2 * gap + footer);
             groups.add(new Group(host.host(), members, box, new Box(left, box.bottom() - footer, width, footer)));
             for (int i = 0; i < members.size(); i++) {
-                int row = i / across;
-                double x = left + gap + (i % across + 0.5) * cell;
+                int row = i / columns;
+                double x = left + gap + (i % columns + 0.5) * cell;
                 double y = top + gap + (row + 0.5) * cell;
                 spots.add(new Spot(members.get(i), x, y, cell * 0.36, Box.around(x, y, 0, 0), 0.5, y));
             }

@@ -30,8 +30,12 @@ public final class ParticlePositions {
     /** The longest time for which a message is drawn: a window of traffic this long is enough for a frame. */
     public static final long MAX_SHOWN_MICROS = 2_500_000;
 
+    /** Where a lost message stops, from 0 at the sender to 1 at the receiver. */
     private static final double LOSS_PROGRESS = 0.56;
+
+    /** Where a message waits that is neither received nor lost. */
     private static final double WAIT_PROGRESS = 0.88;
+
     private static final double JUST_SENT = 0.3;
     private static final double JUST_ARRIVED = 0.8;
 

@@ -20,7 +20,7 @@ enum Refusal {
     COMMANDS,
     READ_ONLY;
 
-    /** The masters that refuse writes, each with one reason. A replay has only the refusals that polls prove, as do the story and the timeline. */
+    /** The masters that refuse writes, each with one reason. The reasons that polls prove come first; findings add further masters. */
     static Map<NodeId, Refusal> at(Moment moment) {
         Map<NodeId, Refusal> all = new HashMap<>();
         DeploymentSnapshot snapshot = moment.snapshot();

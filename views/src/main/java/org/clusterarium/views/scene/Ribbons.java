@@ -17,7 +17,7 @@ import org.clusterarium.views.scene.Figure.Style;
 import org.clusterarium.views.scene.Layout.Spot;
 import org.clusterarium.views.theme.Token;
 
-/** The ribbons from the ranges of the slot bar to their masters. */
+/** Builds the ribbons: the coloured bands that connect the ranges of the slot bar to their masters. */
 public final class Ribbons {
     /** How long a ribbon swings from a failed master to the promoted replica. */
     static final long SWING_MICROS = 1_200_000;
@@ -95,17 +95,19 @@ public final class Ribbons {
         Section start = new Section(part.left(), part.right(), part.bottom());
         double width = Math.min(to.radius() * 1.5, Math.max(LANE_WIDTH / 2, part.width()));
         Section end = Section.around(to.x(), width, Math.max(start.y(), to.y() - to.radius() * 0.5));
-        if (to.laneTop() >= to.y()) {
+        boolean hasNoNodeAbove = to.laneTop() >= to.y();
+        if (hasNoNodeAbove) {
             return List.of(start, end, end, end);
         }
-        double lane = Math.min(width, Math.min(LANE_WIDTH, to.radius() * 0.6));
+        double laneWidth = Math.min(width, Math.min(LANE_WIDTH, to.radius() * 0.6));
+        // -1 passes at the left, 1 at the right; with a centred caption, take the side on which the range lies
         double side = to.align() == 0.5 ? Math.signum(start.middle() - to.x() + 0.1) : 2 * to.align() - 1;
-        double x = to.x() + side * (to.radius() + lane * 0.9);
-        double enters = Math.min(end.y(), to.laneTop() + 2 * to.radius());
+        double x = to.x() + side * (to.radius() + laneWidth * 0.9);
+        double laneStartY = Math.min(end.y(), to.laneTop() + 2 * to.radius());
         return List.of(
                 start,
-                Section.around(x, lane, enters),
-                Section.around(x, lane, Math.max(enters, to.y() - 2.4 * to.radius())),
+                Section.around(x, laneWidth, laneStartY),
+                Section.around(x, laneWidth, Math.max(laneStartY, to.y() - 2.4 * to.radius())),
                 end);
     }
 }

@@ -51,16 +51,18 @@ public final class SlowMotion {
 
     private static List<Flight> flights(Timeline timeline, long untilMicros) {
         List<Flight> flights = new ArrayList<>(SentinelMessages.flights(timeline, untilMicros));
-        long votedMicros = Long.MIN_VALUE;
+        long voteArrivesMicros = Long.MIN_VALUE;
         for (TraceEvent event : timeline.events(untilMicros - 4 * FLIGHT_MICROS, untilMicros + 1)) {
             long at = event.timeMicros();
             if (event instanceof TraceEvent.ElectionStarted) {
                 flights.add(new Flight(at, at, at + FLIGHT_MICROS));
             } else if (event instanceof TraceEvent.VoteGranted) {
-                votedMicros = at + 2 * FLIGHT_MICROS;
-                flights.add(new Flight(at, at + FLIGHT_MICROS, votedMicros));
-            } else if (event instanceof TraceEvent.Promoted && votedMicros > at) {
-                flights.add(new Flight(at, votedMicros, votedMicros));
+                voteArrivesMicros = at + 2 * FLIGHT_MICROS;
+                // the vote leaves when the request has arrived
+                flights.add(new Flight(at, at + FLIGHT_MICROS, voteArrivesMicros));
+            } else if (event instanceof TraceEvent.Promoted && voteArrivesMicros > at) {
+                // hold the promotion back until the last vote has arrived
+                flights.add(new Flight(at, voteArrivesMicros, voteArrivesMicros));
             }
         }
         return flights;

@@ -102,14 +102,7 @@ final class BoardWriter {
 
     private List<Cell> cells(SentinelReport sentinel, String name, SentinelReports reports) {
         if (!sentinel.answers()) {
-            return List.of(new Cell(
-                    sentinel.asOfMicros() == 0
-                            ? texts.get("silent")
-                            : texts.get(
-                                    "silent.since",
-                                    clock.format(Instant.ofEpochMilli(
-                                            TimeUnit.MICROSECONDS.toMillis(sentinel.asOfMicros())))),
-                    true));
+            return List.of(new Cell(silenceText(sentinel), true));
         }
         MasterReport master = sentinel.master(name).orElseThrow();
         MasterReport leading = reports.leading(name).orElseThrow().master();
@@ -132,6 +125,15 @@ final class BoardWriter {
                     });
         }
         return cells;
+    }
+
+    private String silenceText(SentinelReport sentinel) {
+        boolean hasNeverReplied = sentinel.asOfMicros() == 0;
+        if (hasNeverReplied) {
+            return texts.get("silent");
+        }
+        Instant lastReply = Instant.ofEpochMilli(TimeUnit.MICROSECONDS.toMillis(sentinel.asOfMicros()));
+        return texts.get("silent.since", clock.format(lastReply));
     }
 
     /** The cell for the age of the master's last reply. Sentinels ping every second, so an age above 2 seconds is highlighted. */

@@ -67,7 +67,7 @@ public final class SentinelView extends VBox {
         Pill.setTone(verdict, master.tone());
         HBox.setHgrow(verdict, Priority.ALWAYS);
         HBox head = Parts.row("sentinel-head", name, verdict);
-        // the table below may be wider than the panel; the sentence must not be
+        // wrap the verdict at the width of the panel, even if the table below is wider
         head.maxWidthProperty().bind(scroll.viewportBoundsProperty().map(room -> room.getWidth()));
         FlowPane actions = new FlowPane(
                 button("failOver", "mdi2s-swap-horizontal", () -> viewModel.failOver(master.name())),

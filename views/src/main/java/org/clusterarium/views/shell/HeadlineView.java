@@ -18,10 +18,12 @@ final class HeadlineView extends HBox {
     private final WizardDialogs wizards;
     private final SideColumn column;
     private final MomentView sentence;
-    private final HealthBannerView answer;
+    private final HealthBannerView banner;
     private final Button add;
     private final HBox addBox;
     private final ToggleButton chaos;
+
+    /** Why no node can be added, as last shown. The initial "" forces the first update. */
     private Optional<String> obstacle = Optional.of("");
 
     HeadlineView(WindowViewModel window, WizardDialogs wizards, SideColumn column, Messages texts) {
@@ -30,8 +32,8 @@ final class HeadlineView extends HBox {
         this.column = column;
         getStyleClass().add("headline");
         sentence = new MomentView(window.moment(), window.lesson().sentences(texts.locale()), texts.locale());
-        answer = new HealthBannerView(window, sentence, texts);
-        HBox.setHgrow(answer, Priority.ALWAYS);
+        banner = new HealthBannerView(window, sentence, texts);
+        HBox.setHgrow(banner, Priority.ALWAYS);
         add = Parts.button(
                 "add-node",
                 texts.get("addNode"),
@@ -39,7 +41,7 @@ final class HeadlineView extends HBox {
         addBox = Parts.row("headline-button", add);
         chaos = Parts.toggle("chaos-toggle", texts.get("chaosPanel"));
         chaos.setOnAction(event -> toggleChaos());
-        getChildren().setAll(answer, addBox, chaos);
+        getChildren().setAll(banner, addBox, chaos);
     }
 
     private void toggleChaos() {
@@ -68,6 +70,6 @@ final class HeadlineView extends HBox {
     }
 
     void dispose() {
-        answer.dispose();
+        banner.dispose();
     }
 }

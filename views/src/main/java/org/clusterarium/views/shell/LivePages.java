@@ -57,7 +57,7 @@ final class LivePages {
     static Content whatIf(Context context) {
         SimulatingViewModel.WhatIf model = context.window().simulating().whatIf(context.language());
         WhatIfView view = new WhatIfView(model.losses(), model.durations(), context.texts(WhatIfView.class, "WhatIf"));
-        // the letters of a presentation are larger, and push the forecast out of sight
+        // scroll to the forecast when presentation mode changes: its larger font pushes the forecast out of sight
         Subscription presented =
                 context.window().presenting().subscribe(any -> context.window().onWindowThread(view::revealForecast));
         return new Content(

@@ -70,7 +70,7 @@ public final class LogReplay {
                 readErrors.isEmpty() ? Notice.Severity.INFO : Notice.Severity.WARNING,
                 String.join("\n", sentences),
                 start.filter(micros -> window.simulations().get().isPresent()
-                                && !failed(micros).isEmpty())
+                                && !failedNodes(micros).isEmpty())
                         .flatMap(micros -> simulationSource(micros)
                                 .map(copy ->
                                         new Notice.Step(texts.get("logs.simulate"), () -> simulate(copy, micros))))));
@@ -95,12 +95,14 @@ public final class LogReplay {
         String name =
                 Messages.of(WindowView.class, "Shell", window.language().get()).get("logs.before", recording.name());
         return LoggedSentinels.before(
-                        timeline, startMicros, timeoutMillis(startMicros).orElse(DEFAULT_DOWN_AFTER_MILLIS))
+                        timeline,
+                        startMicros,
+                        estimatedTimeoutMillis(startMicros).orElse(DEFAULT_DOWN_AFTER_MILLIS))
                 .map(before -> new RecordedDeployment(
                         new Recording(name, before.timeMicros(), startMicros, List.of(before), List.of(), List.of())));
     }
 
-    private Set<NodeId> failed(long startMicros) {
+    private Set<NodeId> failedNodes(long startMicros) {
         Set<NodeId> failed = new TreeSet<>();
         for (TraceEvent event : recording.timeline().events(startMicros, Long.MAX_VALUE)) {
             switch (event) {
@@ -126,8 +128,8 @@ public final class LogReplay {
         SimulatingViewModel.WhatIf whatIf =
                 window.simulating().whatIf(window.language().get());
         whatIf.losses().clear();
-        failed(startMicros).forEach(whatIf.losses()::toggleNode);
-        Optional<Integer> estimate = timeoutMillis(startMicros);
+        failedNodes(startMicros).forEach(whatIf.losses()::toggleNode);
+        Optional<Integer> estimate = estimatedTimeoutMillis(startMicros);
         estimate.ifPresent(whatIf.durations().timeoutMillis()::set);
         whatIf.durations().compare();
         window.showNotice(new Notice(
@@ -142,13 +144,17 @@ public final class LogReplay {
      * Estimates the failure timeout: the whole seconds from the first sign of the failure to FAIL or +odown, which cannot come sooner than the timeout. Empty if the
      * logs have no earlier sign, for example because the server hung.
      */
-    private Optional<Integer> timeoutMillis(long startMicros) {
+    private Optional<Integer> estimatedTimeoutMillis(long startMicros) {
         return recording.timeline().events(startMicros, Long.MAX_VALUE).stream()
-                .filter(event -> event instanceof TraceEvent.Failed down && down.failed()
-                        || event instanceof TraceEvent.SentinelPublished said
-                                && said.event().equals("+odown"))
+                .filter(LogReplay::isFailOrOdown)
                 .findFirst()
                 .map(verdict -> (int) TimeUnit.MICROSECONDS.toSeconds(verdict.timeMicros() - startMicros) * 1_000)
                 .filter(millis -> millis > 0);
+    }
+
+    private static boolean isFailOrOdown(TraceEvent event) {
+        return event instanceof TraceEvent.Failed down && down.failed()
+                || event instanceof TraceEvent.SentinelPublished said
+                        && said.event().equals("+odown");
     }
 }

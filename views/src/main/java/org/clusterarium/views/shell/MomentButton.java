@@ -40,7 +40,7 @@ final class MomentButton extends Button {
                 viewModel.pills().subscribe(this::show),
                 moment.timeMicros()
                         .map(micros -> TimeUnit.MICROSECONDS.toSeconds(micros.longValue()))
-                        .subscribe(second -> name(viewModel.pills().get())));
+                        .subscribe(second -> updateText(viewModel.pills().get())));
     }
 
     void dispose() {
@@ -60,7 +60,7 @@ final class MomentButton extends Button {
         return "moment." + pills.moment().name().toLowerCase(Locale.ROOT);
     }
 
-    private void name(Pills pills) {
+    private void updateText(Pills pills) {
         boolean hasSpeed = pills.moment() == MomentKind.REPLAY || pills.moment() == MomentKind.PAUSED;
         String speed = !hasSpeed || pills.replaySpeed() == 1 ? "" : " " + SpeedText.of(pills.replaySpeed());
         Instant time = Instant.ofEpochMilli(
@@ -69,7 +69,7 @@ final class MomentButton extends Button {
     }
 
     private void show(Pills pills) {
-        name(pills);
+        updateText(pills);
         setVisible(pills.mode().isPresent());
         String kind = moment.isPast() ? "moment.past" : moment.isRecording() ? "moment.recording" : key(pills);
         Hint.explain(this, texts.get(kind + ".help"));

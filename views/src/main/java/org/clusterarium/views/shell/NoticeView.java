@@ -48,7 +48,11 @@ final class NoticeView extends HBox {
         step.setMinWidth(USE_PREF_SIZE);
         getChildren().setAll(icon, text, step, close);
         timer.setOnFinished(event -> {
-            if (isHover() || --ticksLeft > 0) {
+            boolean isHovered = isHover();
+            if (!isHovered) {
+                ticksLeft--;
+            }
+            if (isHovered || ticksLeft > 0) {
                 timer.playFromStart();
             } else {
                 window.dismissNotice();

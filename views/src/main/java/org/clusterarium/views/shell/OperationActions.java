@@ -32,27 +32,27 @@ final class OperationActions {
     }
 
     void addTo(ActionRegistry registry) {
-        Supplier<Optional<String>> staged =
-                () -> obstacle(model.staged().staged().get().isPresent(), "obstacle.nothing_staged");
+        Supplier<Optional<String>> needsStagedPlan =
+                () -> obstacleUnless(model.staged().staged().get().isPresent(), "obstacle.nothing_staged");
         registry.add(
                 "plan.apply",
                 "Shortcut+Enter",
                 () -> model.obstacleToApply()
                         .map(reason -> texts.get("obstacle." + reason.name().toLowerCase(Locale.ROOT))),
                 model::apply);
-        registry.add("plan.discard", "", staged, model.staged()::clear);
+        registry.add("plan.discard", "", needsStagedPlan, model.staged()::clear);
         registry.add(
                 "plan.undo",
                 "Shortcut+Z",
-                () -> obstacle(model.staged().undoable().get(), "obstacle.nothing_staged"),
+                () -> obstacleUnless(model.staged().undoable().get(), "obstacle.nothing_staged"),
                 model.staged()::undo);
-        registry.add("plan.again", "", staged, model.staged()::resurvey);
-        registry.add("operation.pause", "", () -> underWay(true), model.running()::pause);
-        registry.add("operation.resume", "", () -> underWay(false), model.running()::resume);
+        registry.add("plan.again", "", needsStagedPlan, model.staged()::resurvey);
+        registry.add("operation.pause", "", () -> obstacleToPauseOrResume(true), model.running()::pause);
+        registry.add("operation.resume", "", () -> obstacleToPauseOrResume(false), model.running()::resume);
         registry.add(
                 "operation.cancel",
                 "",
-                () -> obstacle(
+                () -> obstacleUnless(
                         model.running()
                                 .shown()
                                 .get()
@@ -63,7 +63,7 @@ final class OperationActions {
         registry.add(
                 "operation.undo",
                 "",
-                () -> obstacle(
+                () -> obstacleUnless(
                         model.running()
                                 .shown()
                                 .get()
@@ -88,21 +88,21 @@ final class OperationActions {
                         "savePlan",
                         messages.get("action.savePlan"),
                         List.of(),
-                        obstacle(model.staged().staged().get().isPresent(), "obstacle.nothing_staged"),
+                        obstacleUnless(model.staged().staged().get().isPresent(), "obstacle.nothing_staged"),
                         () -> model.staged().staged().get().ifPresent(staged -> save.accept(staged.plan())))));
         return actions;
     }
 
-    private Optional<String> underWay(boolean running) {
+    private Optional<String> obstacleToPauseOrResume(boolean mustBeRunning) {
         boolean fits = model.running()
                 .shown()
                 .get()
-                .filter(operation -> !operation.isOver() && operation.isStopped() != running)
+                .filter(operation -> !operation.isOver() && operation.isStopped() != mustBeRunning)
                 .isPresent();
-        return obstacle(fits, "obstacle.noOperation");
+        return obstacleUnless(fits, "obstacle.noOperation");
     }
 
-    private Optional<String> obstacle(boolean possible, String key) {
+    private Optional<String> obstacleUnless(boolean possible, String key) {
         return possible ? Optional.empty() : Optional.of(texts.get(key));
     }
 

@@ -31,11 +31,11 @@ final class StartView extends HBox {
         picture = new StartPicture(window, messages);
         picture.setPrefWidth(0);
         HBox.setHgrow(picture, Priority.ALWAYS);
-        // wrapped texts would ask for more, and the page would cover the top bar
+        // allow any height: wrapped texts would ask for more, and the page would cover the top bar
         setMinHeight(0);
         getStyleClass().add("start-view");
         getChildren().setAll(card, picture);
-        // the application provides these services one after the other while it starts
+        // rebuild the card for each service: the application provides them one after the other while it starts
         List<Subscription> offers = List.of(
                 window.connections().subscribe(known -> show()),
                 window.labs().subscribe(known -> show()),

@@ -50,7 +50,7 @@ final class StateColumn extends VBox {
         getStyleClass().add("state-column");
         getChildren().setAll(checks, story);
         updates = Subscription.combine(
-                // a recording is opened for its story
+                // give the story more height in a recording, because users open a recording to read it
                 window.moment()
                         .deployment()
                         .subscribe(shown -> story.pseudoClassStateChanged(
@@ -60,13 +60,12 @@ final class StateColumn extends VBox {
 
     void pulse(long elapsedWallMicros) {
         findings.pulse();
-        // hidden in labs, where a class should guess first, and with many hosts, where computing each loss takes too
-        // long
+        // hide the forecast in labs, where a class should guess first, and with many hosts, where it is too slow
         boolean showsNextFailure =
                 window.moment().deployment().get().flatMap(Deployment::lab).isEmpty()
                         && window.moment().snapshot().get().hosts().size() <= MAX_HOSTS
                         && !window.health().isSilent();
-        // the forecast knows elections and Sentinels, not what a provider does
+        // hide it for a managed service too: the forecast does not know how the provider fails over
         Parts.show(
                 next,
                 showsNextFailure

@@ -29,24 +29,26 @@ record HeatScale(List<Long> bounds) {
     }
 
     static HeatScale of(SlotReadings readings, long[] values) {
-        long[] filled =
+        long[] nonZero =
                 Arrays.stream(values).filter(value -> value > 0).sorted().toArray();
-        if (filled.length == 0) {
+        if (nonZero.length == 0) {
             return EMPTY;
         }
         List<Long> rounds = readings.measure() == Measure.KEYS ? ROUND_COUNTS : ROUND_BYTES;
-        long max = filled[filled.length - 1];
-        long median = filled[filled.length / 2];
+        long max = nonZero[nonZero.length - 1];
+        long median = nonZero[nonZero.length / 2];
         List<Long> bounds = new ArrayList<>();
         if (max <= MAX_LINEAR_RATIO * median) {
-            long step = rounds.get(atLeast(rounds, (max + Token.HEAT_COLOURS - 1) / Token.HEAT_COLOURS));
+            long step = rounds.get(indexOfCeiling(rounds, (max + Token.HEAT_COLOURS - 1) / Token.HEAT_COLOURS));
             for (int level = 1; level <= Token.HEAT_COLOURS; level++) {
                 bounds.add(level * step);
             }
             return new HeatScale(bounds);
         }
-        int top = atLeast(rounds, max);
-        int stride = Math.max(1, (top - atLeast(rounds, median) + Token.HEAT_COLOURS - 2) / (Token.HEAT_COLOURS - 1));
+        // growing steps: go down the round numbers from the maximum, in strides that reach the median
+        int top = indexOfCeiling(rounds, max);
+        int stride =
+                Math.max(1, (top - indexOfCeiling(rounds, median) + Token.HEAT_COLOURS - 2) / (Token.HEAT_COLOURS - 1));
         for (int level = Token.HEAT_COLOURS - 1; level >= 0; level--) {
             int index = top - level * stride;
             if (index >= 0) {
@@ -56,7 +58,7 @@ record HeatScale(List<Long> bounds) {
         return new HeatScale(bounds);
     }
 
-    private static int atLeast(List<Long> rounds, long value) {
+    private static int indexOfCeiling(List<Long> rounds, long value) {
         int index = 0;
         while (rounds.get(index) < value && index < rounds.size() - 1) {
             index++;

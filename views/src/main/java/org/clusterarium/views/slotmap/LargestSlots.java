@@ -27,7 +27,7 @@ final class LargestSlots extends MenuButton {
         getStyleClass().addAll("flat", "compact");
         setMinWidth(USE_PREF_SIZE);
         update();
-        // a menu without items does not open
+        // add a placeholder, because a menu without items does not open
         getItems().add(new MenuItem());
         setOnShowing(event -> getItems()
                 .setAll(viewModel

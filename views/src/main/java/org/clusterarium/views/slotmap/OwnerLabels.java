@@ -46,6 +46,7 @@ final class OwnerLabels {
             Optional<SlotHeat> heat,
             LabelPlacer places) {
         for (OwnershipMap.Run run : ownership.runs()) {
+            // the band is the rows that the run fills completely
             double top = grid.y(run.first() + grid.columns() - 1);
             double bottom = grid.y(Math.max(0, run.last() + 1 - grid.columns())) + grid.cellHeight();
             if (bottom - top < MIN_BAND_HEIGHT * brush.zoom() || run.state() == SlotState.CONFLICT) {

@@ -5,9 +5,9 @@ import java.util.List;
 import org.clusterarium.model.deployment.ProbeReport.Interruption;
 import org.clusterarium.views.timeline.Phase.Kind;
 
-/** Draws the periods in which a lab's client could not write over phases that look well. The client also notices outages that no node reports. */
+/** Adds the outages that a lab's client saw to the timeline, where they replace phases that look healthy. The client sees outages that no node reports. */
 final class ClientOutages {
-    /** The client finds a new master a little after its promotion, and its last write is a little before a fault. */
+    /** The tolerance for a client's outage. It begins with the last write, a little before the fault, and ends a little after the promotion. */
     private static final long CLIENT_LAG_MICROS = 1_000_000;
 
     private ClientOutages() {}
@@ -41,10 +41,10 @@ final class ClientOutages {
         return all;
     }
 
-    /** @param micros the time that both share */
-    private static boolean hides(Phase outage, Phase phase, long micros) {
+    /** Whether the outage replaces the phase where they overlap. A short overlap is usually only the lag of the client. */
+    private static boolean hides(Phase outage, Phase phase, long overlapMicros) {
         boolean outlastsIt = outage.toMicros() >= phase.toMicros() && phase.kind() != Kind.PROMOTED;
-        return phase.kind().looksWell() && (micros >= CLIENT_LAG_MICROS || outlastsIt);
+        return phase.kind().looksWell() && (overlapMicros >= CLIENT_LAG_MICROS || outlastsIt);
     }
 
     /** The periods between two moments in which some slots took no write, in order and without overlaps. */
@@ -56,9 +56,9 @@ final class ClientOutages {
             long from = Math.max(beginMicros, one.fromMicros());
             long to = Math.min(endMicros, one.toMicros().orElse(endMicros));
             if (from < to) {
-                Phase joined = !outages.isEmpty() && from <= outages.getLast().toMicros()
-                        ? outages.removeLast()
-                        : new Phase(Kind.UNSERVED, from, to);
+                boolean overlapsPrevious =
+                        !outages.isEmpty() && from <= outages.getLast().toMicros();
+                Phase joined = overlapsPrevious ? outages.removeLast() : new Phase(Kind.UNSERVED, from, to);
                 outages.add(new Phase(Kind.UNSERVED, joined.fromMicros(), Math.max(to, joined.toMicros())));
             }
         }

@@ -61,7 +61,7 @@ public final class EventsView extends StackPane {
                         .selectedItemProperty()
                         .map(entry -> !entry.isRecorded())
                         .orElse(true));
-        show.setOnAction(event -> show());
+        show.setOnAction(event -> goToSelected());
         Button copy = new Button(texts.get("events.copy"));
         copy.setId("events-copy");
         copy.setOnAction(event ->
@@ -70,19 +70,19 @@ public final class EventsView extends StackPane {
         list.setCellFactory(view -> new EntryCell());
         list.setOnMouseClicked(event -> {
             if (event.getClickCount() == 2) {
-                show();
+                goToSelected();
             }
         });
         list.setOnKeyPressed(event -> {
             if (event.getCode() == KeyCode.ENTER) {
-                show();
+                goToSelected();
             }
         });
         VBox.setVgrow(list, Priority.ALWAYS);
         page = new PageView(Parts.column("panel", list), texts.locale());
         page.tools(filter, show, copy);
         getChildren().setAll(page);
-        subscription = viewModel.entries().subscribe(this::list);
+        subscription = viewModel.entries().subscribe(this::showEntries);
     }
 
     public void pulse(long elapsedWallMicros) {
@@ -93,7 +93,7 @@ public final class EventsView extends StackPane {
         subscription.unsubscribe();
     }
 
-    private void list(List<Entry> entries) {
+    private void showEntries(List<Entry> entries) {
         page.setHeadline(
                 entries.isEmpty()
                         ? texts.get("events.empty")
@@ -109,7 +109,7 @@ public final class EventsView extends StackPane {
         }
     }
 
-    private void show() {
+    private void goToSelected() {
         Entry chosen = list.getSelectionModel().getSelectedItem();
         if (chosen != null) {
             viewModel.goTo(chosen);
@@ -145,7 +145,7 @@ public final class EventsView extends StackPane {
             if (!empty) {
                 time.setText(time(entry));
                 words.setText(entry.text());
-                // a moment that cannot be shown
+                // italics mark a moment that is not recorded, and so cannot be shown
                 time.setStyle(entry.isRecorded() ? "" : "-fx-font-style: italic;");
                 kind.setStyle("-fx-fill: " + entry.kind().colour().cssName() + ";");
             }

@@ -24,7 +24,10 @@ public final class MissedEvents {
     private final MomentViewModel moment;
     private final Map<Subject, Mark> missed = new LinkedHashMap<>();
     private final ReadOnlyIntegerWrapper count = new ReadOnlyIntegerWrapper();
-    private OptionalLong seenMicros = OptionalLong.empty();
+
+    /** Empty while the user is at the window. */
+    private OptionalLong collectedUntilMicros = OptionalLong.empty();
+
     private long untilPollMicros;
 
     public MissedEvents(MomentViewModel moment) {
@@ -38,7 +41,7 @@ public final class MissedEvents {
 
     /** Starts collecting, because the user has left the window. */
     public void leave() {
-        seenMicros = moment.deployment().get().stream()
+        collectedUntilMicros = moment.deployment().get().stream()
                 .mapToLong(shown -> shown.nowMicros())
                 .findFirst();
     }
@@ -49,7 +52,7 @@ public final class MissedEvents {
         List<Mark> all = List.copyOf(missed.values());
         missed.clear();
         count.set(0);
-        seenMicros = OptionalLong.empty();
+        collectedUntilMicros = OptionalLong.empty();
         return all;
     }
 
@@ -63,18 +66,18 @@ public final class MissedEvents {
     }
 
     private void collect() {
-        if (seenMicros.isEmpty()) {
+        if (collectedUntilMicros.isEmpty()) {
             return;
         }
         moment.deployment().get().ifPresent(shown -> {
             long now = shown.nowMicros();
-            note(Mark.of(shown.timeline().events(seenMicros.getAsLong(), now)));
-            seenMicros = OptionalLong.of(now);
+            addSerious(Mark.of(shown.timeline().events(collectedUntilMicros.getAsLong(), now)));
+            collectedUntilMicros = OptionalLong.of(now);
         });
         count.set(missed.size());
     }
 
-    private void note(Collection<Mark> marks) {
+    private void addSerious(Collection<Mark> marks) {
         for (Mark mark : marks) {
             if (SERIOUS.contains(mark.kind())) {
                 NodeId subject = mark.kind() == MarkKind.FAIL ? mark.other().orElse(mark.lane()) : mark.lane();

@@ -35,24 +35,25 @@ public record ClientLine(List<String> wordings, boolean hasLost) {
         boolean hasLost = lost.orElse(lostBefore) > 0;
         String counts =
                 texts.get("client.writes", quantities.count(probe.acknowledged()), quantities.count(probe.refused()));
-        String rough =
+        String roundedCounts =
                 texts.get("client.writes", quantities.brief(probe.acknowledged()), quantities.brief(probe.refused()));
-        String brief = texts.get(
+        String lostBrief = texts.get(
                 "client.lost",
                 lost.isPresent()
                         ? quantities.count(lost.getAsLong())
                         : hasLost ? "≥ " + quantities.count(lostBefore) : "?");
-        String whole = counts + " · "
-                + (lost.orElse(0) > 0
-                        ? texts.get("client.lost.some", lost.getAsLong())
-                        : lost.isPresent() || hasLost ? brief : texts.get("client.lost.unknown"));
+        boolean hasLossCount = lost.isPresent() || hasLost;
+        String lostInFull = lost.orElse(0) > 0
+                ? texts.get("client.lost.some", lost.getAsLong())
+                : hasLossCount ? lostBrief : texts.get("client.lost.unknown");
+        String whole = counts + " · " + lostInFull;
         return Optional.of(new ClientLine(
                 List.of(
                         target(snapshot, texts) + whole,
                         whole,
-                        counts + " · " + brief,
-                        rough + " · " + brief,
-                        brief,
+                        counts + " · " + lostBrief,
+                        roundedCounts + " · " + lostBrief,
+                        lostBrief,
                         ""),
                 hasLost));
     }

@@ -17,7 +17,7 @@ import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The buttons that stand in the picture. They are real controls, so the keyboard and screen readers reach them. */
+/** The buttons in the topology picture, such as Kill and Boot for a host. They are real controls, so the keyboard and screen readers reach them. */
 final class HostSwitches extends Group {
     private static final PseudoClass CUT = PseudoClass.getPseudoClass("cut");
     /** A narrower button has room for its icon only; in the pixels of the scene. */
@@ -29,7 +29,7 @@ final class HostSwitches extends Group {
     /** The buttons by position and host. A button is reused while its host exists, so that it keeps the focus when Kill becomes Boot. */
     private final Map<List<Object>, Button> buttons = new HashMap<>();
 
-    private List<Object> shown = List.of();
+    private List<Object> shownInputs = List.of();
 
     HostSwitches(Messages messages, BiConsumer<Switch, Button> onPress) {
         this.messages = messages;
@@ -41,11 +41,11 @@ final class HostSwitches extends Group {
 
     /** @param canChange false in the past, where only menus open */
     void show(List<Switch> switches, double zoom, boolean canChange) {
-        List<Object> wanted = List.of(switches, zoom, canChange);
-        if (wanted.equals(shown)) {
+        List<Object> inputs = List.of(switches, zoom, canChange);
+        if (inputs.equals(shownInputs)) {
             return;
         }
-        shown = wanted;
+        shownInputs = inputs;
         List<Button> used = new ArrayList<>();
         for (Switch one : switches) {
             Button button =
@@ -65,6 +65,7 @@ final class HostSwitches extends Group {
         used.stream().filter(button -> button.getParent() == null).forEach(getChildren()::add);
     }
 
+    /** Maps opposite actions to one kind, because they share a button. */
     private static Switch.Kind positionKind(Switch.Kind kind) {
         return kind == Switch.Kind.BOOT ? Switch.Kind.KILL : kind == Switch.Kind.CONNECT ? Switch.Kind.CUT : kind;
     }

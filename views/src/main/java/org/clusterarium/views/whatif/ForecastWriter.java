@@ -24,11 +24,11 @@ public final class ForecastWriter {
 
     /** The answer in one sentence. */
     public String sentence(Forecast forecast) {
-        int gone = forecast.notRecovered();
-        if (gone > 0) {
-            return gone == forecast.runs().size()
+        int notRecovered = forecast.notRecovered();
+        if (notRecovered > 0) {
+            return notRecovered == forecast.runs().size()
                     ? texts.get("gone")
-                    : texts.get("gone.sometimes", gone, forecast.runs().size());
+                    : texts.get("gone.sometimes", notRecovered, forecast.runs().size());
         }
         Spread outage = forecast.outage();
         return outage.worst() == 0
@@ -55,7 +55,8 @@ public final class ForecastWriter {
      */
     public List<String> details(Forecast forecast, UnaryOperator<String> names) {
         List<String> lines = new ArrayList<>();
-        // how long it was simulated says nothing about an outage without an end
+        // give no details without an outage, or if no run recovers: the durations would only show how long the
+        // simulation ran
         if (forecast.outage().worst() == 0
                 || forecast.notRecovered() == forecast.runs().size()) {
             return lines;

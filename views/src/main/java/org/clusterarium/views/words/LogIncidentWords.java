@@ -47,7 +47,7 @@ public final class LogIncidentWords {
     /** All that the headline leaves out, one paragraph for each outcome. The outage of a cluster shares its causes with other outcomes; they are told once. */
     public List<String> details(LogIncident incident) {
         Set<Claim> told = new HashSet<>();
-        Set<Claim> shared = incident.outcomes().stream()
+        Set<Claim> clusterCauses = incident.outcomes().stream()
                 .filter(outcome -> OF_CLUSTER.contains(outcome.result().kind()))
                 .flatMap(outcome -> outcome.causes().stream())
                 .collect(Collectors.toSet());
@@ -55,11 +55,13 @@ public final class LogIncidentWords {
         for (LogIncident.Outcome outcome : incident.outcomes()) {
             List<String> sentences = new ArrayList<>();
             for (Claim cause : outcome.causes()) {
-                if (told.add(cause) || !shared.contains(cause)) {
+                boolean isFirstMention = told.add(cause);
+                if (isFirstMention || !clusterCauses.contains(cause)) {
                     sentences.add(sentences.isEmpty() ? messages.get("cause", of(cause)) : of(cause));
                 }
             }
             if (paragraphs.isEmpty()) {
+                // drop the first cause of the worst outcome: the headline has told it
                 sentences.removeFirst();
             } else {
                 sentences.addFirst(messages.get("also", of(outcome.result())));

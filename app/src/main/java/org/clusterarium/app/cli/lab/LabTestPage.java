@@ -12,9 +12,9 @@ import org.clusterarium.views.report.ReportFormat;
 /** The result of {@code lab test} as one HTML page. */
 final class LabTestPage {
     private static final int LISTED_WRITES = 5;
-    private static final int LEFT = 170;
-    private static final int BARS = 800;
-    private static final int ROW = 28;
+    private static final int LABEL_WIDTH = 170;
+    private static final int BARS_WIDTH = 800;
+    private static final int ROW_HEIGHT = 28;
 
     private LabTestPage() {}
 
@@ -85,35 +85,40 @@ final class LabTestPage {
 
     private static String chart(LabTestReport report) {
         List<Outcome> outcomes = report.outcomes();
-        long seconds = 1
-                + outcomes.stream()
-                                .mapToLong(one -> Math.max(
-                                        one.serversMillis(),
-                                        one.outages().isEmpty()
-                                                ? 0
-                                                : one.outages().getLast().to()))
-                                .max()
-                                .orElse(0)
-                        / 1_000;
-        double scale = BARS / (seconds * 1e3);
-        int bottom = ROW * outcomes.size() + ROW / 2;
+        long longestMillis =
+                outcomes.stream().mapToLong(LabTestPage::lastBarEndMillis).max().orElse(0);
+        long seconds = 1 + longestMillis / 1_000;
+        double pixelsPerMilli = BARS_WIDTH / (seconds * 1e3);
+        int bottom = ROW_HEIGHT * outcomes.size() + ROW_HEIGHT / 2;
         StringBuilder svg = new StringBuilder(
-                "<svg viewBox=\"0 0 1000 " + (bottom + ROW) + "\" role=\"img\" aria-label=\"Outages\">");
+                "<svg viewBox=\"0 0 1000 " + (bottom + ROW_HEIGHT) + "\" role=\"img\" aria-label=\"Outages\">");
         for (long second = 0; second <= seconds; second += Math.ceilDiv(seconds, 12)) {
-            double x = LEFT + second * 1e3 * scale;
-            svg.append(box(x, ROW / 3, 1, bottom - ROW / 3, "line"))
+            double x = LABEL_WIDTH + second * 1e3 * pixelsPerMilli;
+            svg.append(box(x, ROW_HEIGHT / 3, 1, bottom - ROW_HEIGHT / 3, "line"))
                     .append(text(x, bottom + 16, "middle", second + " s"));
         }
         for (int i = 0; i < outcomes.size(); i++) {
             Outcome outcome = outcomes.get(i);
-            int y = ROW / 2 + i * ROW;
+            int y = ROW_HEIGHT / 2 + i * ROW_HEIGHT;
             String colour = report.violations(outcome).isEmpty() ? "warn" : "danger";
-            svg.append(text(LEFT - 10, y + 13, "end", outcome.play().fault().title()));
+            svg.append(
+                    text(LABEL_WIDTH - 10, y + 13, "end", outcome.play().fault().title()));
             outcome.outages()
-                    .forEach(span -> svg.append(box(LEFT + span.from() * scale, y, span.millis() * scale, 12, colour)));
-            svg.append(box(LEFT, y + 14, outcome.serversMillis() * scale, 4, "muted"));
+                    .forEach(span -> svg.append(box(
+                            LABEL_WIDTH + span.from() * pixelsPerMilli,
+                            y,
+                            span.millis() * pixelsPerMilli,
+                            12,
+                            colour)));
+            svg.append(box(LABEL_WIDTH, y + 14, outcome.serversMillis() * pixelsPerMilli, 4, "muted"));
         }
         return svg + "</svg>";
+    }
+
+    private static long lastBarEndMillis(Outcome outcome) {
+        return Math.max(
+                outcome.serversMillis(),
+                outcome.outages().isEmpty() ? 0 : outcome.outages().getLast().to());
     }
 
     private static String box(double x, int y, double width, int height, String colour) {

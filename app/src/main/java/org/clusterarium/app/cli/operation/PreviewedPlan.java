@@ -88,7 +88,7 @@ public record PreviewedPlan(
                 MoveRisks.ofPace(context, plan, topology()).stream().toList()));
     }
 
-    /** Refuses a plan that does this harm. Only {@code --yes} needs that: other users see the harm among the risks of the plan. */
+    /** Refuses a plan that does this harm. This is for {@code --yes}: without it, the user sees the harm among the risks before confirming. */
     void requireNo(Harm harm, ClusterGateway gateway) {
         for (Risk risk : preview().risks()) {
             if (Harm.of(risk, plan, topology()).equals(Optional.of(harm))) {
@@ -107,9 +107,9 @@ public record PreviewedPlan(
         InfoReply info = InfoReply.of(gateway.ask(target, NodeCommand.of("INFO", "memory")));
         if (!info.text("maxmemory_policy").orElse("noeviction").equals("noeviction")) {
             long used = survey.picture().factsOf(memory.target()).usedMemoryBytes();
-            long room = Math.max(0, memory.maxMemoryBytes() - used) >> 20;
-            long arriving = Math.ceilDiv(memory.usedBytesAfter() - used, 1 << 20);
-            throw refused("--evict", PlanObstacle.TARGET_EVICTS, memory.target(), room, arriving);
+            long freeMib = Math.max(0, memory.maxMemoryBytes() - used) >> 20;
+            long arrivingMib = Math.ceilDiv(memory.usedBytesAfter() - used, 1 << 20);
+            throw refused("--evict", PlanObstacle.TARGET_EVICTS, memory.target(), freeMib, arrivingMib);
         }
     }
 

@@ -187,6 +187,7 @@ public abstract class SentinelCommand extends OperationCommand {
             if (rest().size() != 3 || !rest().get(2).matches("[0-9]{1,9}")) {
                 throw usageError("A name, an address and a quorum are needed, such as mymaster 10.0.0.1:6379 2.");
             }
+            // reject a malformed address before connecting
             server();
             return super.servers();
         }

@@ -52,7 +52,7 @@ final class ConnectLimiter implements AutoCloseable {
 
     private <T> void begin(Turn<T> turn) {
         turn.attempt().get().whenComplete((made, failure) -> {
-            Turn<?> next = next();
+            Turn<?> next = dequeueOrRelease();
             if (failure == null) {
                 turn.result().complete(made);
             } else {
@@ -64,7 +64,8 @@ final class ConnectLimiter implements AutoCloseable {
         });
     }
 
-    private synchronized @Nullable Turn<?> next() {
+    /** Returns the queued attempt that replaces a finished one. If there is none, counts one running attempt less. */
+    private synchronized @Nullable Turn<?> dequeueOrRelease() {
         Turn<?> next = waiting.pollFirst();
         running -= next == null ? 1 : 0;
         return next;

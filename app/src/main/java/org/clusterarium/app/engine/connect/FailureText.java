@@ -67,30 +67,30 @@ public final class FailureText {
             case CertificateNotYetValidException early -> Optional.of(TroubleKind.TLS_EXPIRED);
             case CertPathBuilderException untrusted -> Optional.of(TroubleKind.TLS_UNTRUSTED);
             case CertPathValidatorException untrusted -> Optional.of(TroubleKind.TLS_UNTRUSTED);
-            case CertificateException wrong -> Optional.of(certificate(wrong));
-            case SSLException tls -> Optional.of(tls(tls));
+            case CertificateException wrong -> Optional.of(kindOfCertificateFailure(wrong));
+            case SSLException tls -> Optional.of(kindOfTlsFailure(tls));
             case FileNotFoundException missing -> Optional.of(TroubleKind.TLS_FILE);
             case NoSuchFileException missing -> Optional.of(TroubleKind.TLS_FILE);
             default -> Optional.empty();
         };
     }
 
-    private static TroubleKind certificate(CertificateException failure) {
+    private static TroubleKind kindOfCertificateFailure(CertificateException failure) {
         String text = Failures.message(failure).toLowerCase(Locale.ROOT);
         return text.contains("no name matching") || text.contains("subject alternative")
                 ? TroubleKind.TLS_WRONG_NAME
                 : TroubleKind.TLS_UNTRUSTED;
     }
 
-    /** Alerts by which servers refuse a client's certificate or the lack of one (RFC 8446, 6.2). */
-    private static TroubleKind tls(SSLException failure) {
+    /** Recognises the alerts with which a server refuses a wrong or missing client certificate (RFC 8446, 6.2). */
+    private static TroubleKind kindOfTlsFailure(SSLException failure) {
         String text = Failures.message(failure).toLowerCase(Locale.ROOT);
-        boolean aboutOurs = text.contains("certificate_required")
+        boolean isAboutClientCertificate = text.contains("certificate_required")
                 || text.contains("bad_certificate")
                 || text.contains("unknown_ca")
                 || text.contains("certificate_unknown")
                 || text.contains("handshake_failure");
-        return text.contains("received fatal alert") && aboutOurs
+        return text.contains("received fatal alert") && isAboutClientCertificate
                 ? TroubleKind.TLS_CLIENT_CERTIFICATE
                 : TroubleKind.TLS_FAILED;
     }

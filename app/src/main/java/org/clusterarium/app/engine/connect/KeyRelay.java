@@ -59,13 +59,13 @@ final class KeyRelay implements AutoCloseable {
         second.close();
     }
 
-    /** Splits one {@link SlotRelay} into groups of slots for free workers. After a group is lost, no further group starts. Thread-safe. */
+    /** Splits one {@link SlotRelay} into slot groups for free workers. After a group is lost (outcome unknown), no further group starts. Thread-safe. */
     static final class RelayBatch {
         private final SlotRelay relay;
         private Portion portion = Portion.BESIDE_CLIENTS;
-        private final List<Group> begun = new ArrayList<>();
-        private int next;
-        private @Nullable NodeReply loss;
+        private final List<Group> startedGroups = new ArrayList<>();
+        private int nextSlotIndex;
+        private @Nullable NodeReply firstLoss;
 
         RelayBatch(SlotRelay relay) {
             this.relay = relay;
@@ -105,7 +105,7 @@ final class KeyRelay implements AutoCloseable {
         }
 
         private boolean hasMore() {
-            return loss == null && next < relay.loads().size();
+            return firstLoss == null && nextSlotIndex < relay.loads().size();
         }
 
         /** Returns the next group of slots, or empty if all slots have started or a group was lost. */
@@ -114,37 +114,39 @@ final class KeyRelay implements AutoCloseable {
                 return Optional.empty();
             }
             List<SlotRelay.Load> loads = relay.loads();
-            int end = next + 1;
-            int keys = loads.get(next).keys().size();
-            while (end < Math.min(loads.size(), next + portion.slots())
+            int end = nextSlotIndex + 1;
+            int keys = loads.get(nextSlotIndex).keys().size();
+            while (end < Math.min(loads.size(), nextSlotIndex + portion.slots())
                     && keys + loads.get(end).keys().size() <= portion.keys()) {
                 keys += loads.get(end).keys().size();
                 end++;
             }
-            Group group = new Group(loads.subList(next, end), new ArrayList<>());
-            next = end;
-            begun.add(group);
+            Group group = new Group(loads.subList(nextSlotIndex, end), new ArrayList<>());
+            nextSlotIndex = end;
+            startedGroups.add(group);
             return Optional.of(group);
         }
 
         /** Marks the remaining slots of the group as lost: their outcome is unknown. All lost slots get the reason of the first loss. */
         synchronized void lose(Group group, NodeReply why) {
-            loss = loss == null ? why : loss;
+            firstLoss = firstLoss == null ? why : firstLoss;
             while (group.outcomes().size() < group.loads().size()) {
-                group.outcomes().add(loss);
+                group.outcomes().add(firstLoss);
             }
         }
 
         /** @throws IOException if something was lost */
         synchronized void requireNoLoss() throws IOException {
-            if (loss != null) {
-                throw new IOException(loss.complaint());
+            if (firstLoss != null) {
+                throw new IOException(firstLoss.complaint());
             }
         }
 
         /** The outcome of each slot that was begun, in order. Call it when no worker is on it any more. */
         synchronized List<NodeReply> outcomes() {
-            return begun.stream().flatMap(group -> group.outcomes().stream()).toList();
+            return startedGroups.stream()
+                    .flatMap(group -> group.outcomes().stream())
+                    .toList();
         }
     }
 }

@@ -21,8 +21,8 @@ import org.clusterarium.model.topology.NodeAddress;
  * overlap only if the round trip takes more than half as long as a group.
  */
 final class MigratePipeline implements AutoCloseable {
-    private static final int MAX_AT_ONCE = 16;
-    private static final long MIN_NANOS = 50_000;
+    private static final int MAX_GROUPS_IN_FLIGHT = 16;
+    private static final long MIN_GROUP_NANOS = 50_000;
 
     private final GatewayOptions options;
     private final DirectConnector connector;
@@ -69,20 +69,21 @@ final class MigratePipeline implements AutoCloseable {
             DirectSocket socket = connector.connection();
             long roundTripNanos = socket.roundTripNanos();
             socket.timeout(options.limits().commandTimeout().toMillis() + blockingMillis);
-            int window = (int) Math.min(MAX_AT_ONCE, 1 + Math.round((double) roundTripNanos / groupNanos));
+            int window = (int) Math.min(MAX_GROUPS_IN_FLIGHT, 1 + Math.round((double) roundTripNanos / groupNanos));
             long began = System.nanoTime();
             int answered = 0;
             boolean noError = true;
-            CommandBuffer next = new CommandBuffer();
-            groups.get(0).forEach(next::add);
+            CommandBuffer nextGroup = new CommandBuffer();
+            groups.get(0).forEach(nextGroup::add);
+            // after an error, send nothing more, but read the replies to the groups in flight
             while (answered < sent || noError && sent < groups.size()) {
                 while (noError && sent < groups.size() && sent - answered < window) {
                     // count before writing: a partly written group may have arrived
                     sent++;
-                    socket.write(next);
+                    socket.write(nextGroup);
                     // encode the next group while the node is busy, so that it does not wait for us
                     if (sent < groups.size()) {
-                        groups.get(sent).forEach(next::add);
+                        groups.get(sent).forEach(nextGroup::add);
                     }
                 }
                 for (int i = groups.get(answered).size(); i > 0; i--) {
@@ -92,7 +93,7 @@ final class MigratePipeline implements AutoCloseable {
                 }
                 answered++;
             }
-            measure(answered, window, System.nanoTime() - began, roundTripNanos);
+            updateGroupNanos(answered, window, System.nanoTime() - began, roundTripNanos);
         } catch (IOException | RuntimeException e) {
             connector.disconnect();
             int expected = groups.subList(0, Math.max(1, sent)).stream()
@@ -108,10 +109,11 @@ final class MigratePipeline implements AutoCloseable {
         return replies;
     }
 
-    private void measure(int groups, int window, long nanos, long roundTripNanos) {
-        long each = nanos / groups;
-        // either the node was always busy, or it was idle while the window was full
-        groupNanos = Math.max(MIN_NANOS, Math.min(each, window * each - roundTripNanos));
+    private void updateGroupNanos(int groups, int window, long nanos, long roundTripNanos) {
+        long nanosPerGroup = nanos / groups;
+        // take the smaller estimate: either the node was always busy, or each full window also waited for one round
+        // trip
+        groupNanos = Math.max(MIN_GROUP_NANOS, Math.min(nanosPerGroup, window * nanosPerGroup - roundTripNanos));
     }
 
     /** Closes the connection. Commands in flight get a reply that marks them as lost. */

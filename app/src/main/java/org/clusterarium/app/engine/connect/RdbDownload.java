@@ -22,7 +22,7 @@ public final class RdbDownload {
 
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int MARK_BYTES = 40;
-    private static final String MARKED = "$EOF:";
+    private static final String EOF_PREFIX = "$EOF:";
 
     private final DirectSocket socket;
     private final NodeAddress node;
@@ -40,12 +40,10 @@ public final class RdbDownload {
      */
     long downloadTo(OutputStream sink, long largeBytes) throws IOException {
         socket.timeout(SILENCE_MILLIS);
-        // servers before 7.0 refuse, and send what comes after the file as well, which is not read
+        // ask for the file only. Servers before 7.0 refuse this and also send the replication stream, which is not read
         socket.ask(NodeCommand.of("REPLCONF", "rdb-only", "1"));
-        if (InfoReply.of(socket.ask(NodeCommand.of("INFO", "memory")))
-                        .number("used_memory")
-                        .orElse(0)
-                >= largeBytes) {
+        InfoReply memory = InfoReply.of(socket.ask(NodeCommand.of("INFO", "memory")));
+        if (memory.number("used_memory").orElse(0) >= largeBytes) {
             socket.ask(NodeCommand.of("REPLCONF", "capa", "eof"));
         }
         socket.write(List.of(NodeCommand.of("SYNC")));
@@ -54,25 +52,25 @@ public final class RdbDownload {
 
     /** Reads the RDB file that follows SYNC or PSYNC. Returns its size in bytes. */
     public long receive(OutputStream sink) throws IOException {
-        String announced = socket.line();
-        while (announced.isEmpty()) {
-            announced = socket.line();
+        String header = socket.line();
+        while (header.isEmpty()) {
+            header = socket.line();
         }
-        if (announced.startsWith("-")) {
-            throw new IOException(node.hostAndPort() + " does not send its data: " + announced.substring(1));
+        if (header.startsWith("-")) {
+            throw new IOException(node.hostAndPort() + " does not send its data: " + header.substring(1));
         }
-        if (announced.startsWith(MARKED) && announced.length() == MARKED.length() + MARK_BYTES) {
-            return untilMark(sink, announced.substring(MARKED.length()).getBytes(StandardCharsets.ISO_8859_1));
+        if (header.startsWith(EOF_PREFIX) && header.length() == EOF_PREFIX.length() + MARK_BYTES) {
+            return copyUntilMark(sink, header.substring(EOF_PREFIX.length()).getBytes(StandardCharsets.ISO_8859_1));
         }
         try {
-            long length = Long.parseLong(announced.startsWith("$") ? announced.substring(1) : "");
-            return exactly(sink, length);
+            long length = Long.parseLong(header.startsWith("$") ? header.substring(1) : "");
+            return copyExactly(sink, length);
         } catch (NumberFormatException e) {
-            throw new IOException(node.hostAndPort() + " does not send its data: " + announced, e);
+            throw new IOException(node.hostAndPort() + " does not send its data: " + header, e);
         }
     }
 
-    private long exactly(OutputStream sink, long length) throws IOException {
+    private long copyExactly(OutputStream sink, long length) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         long left = length;
         while (left > 0) {
@@ -87,16 +85,16 @@ public final class RdbDownload {
     }
 
     /** Copies the data up to the EOF mark and returns their size. The last bytes are held back, because they may be the mark. */
-    private long untilMark(OutputStream sink, byte[] mark) throws IOException {
+    private long copyUntilMark(OutputStream sink, byte[] mark) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES + MARK_BYTES];
         int held = 0;
         long size = 0;
         while (held < MARK_BYTES || !Arrays.equals(Arrays.copyOfRange(buffer, held - MARK_BYTES, held), mark)) {
             if (held > MARK_BYTES) {
-                int whole = held - MARK_BYTES;
-                sink.write(buffer, 0, whole);
-                size += whole;
-                System.arraycopy(buffer, whole, buffer, 0, MARK_BYTES);
+                int dataBytes = held - MARK_BYTES;
+                sink.write(buffer, 0, dataBytes);
+                size += dataBytes;
+                System.arraycopy(buffer, dataBytes, buffer, 0, MARK_BYTES);
                 held = MARK_BYTES;
             }
             int read = socket.read(buffer, held, buffer.length - held);

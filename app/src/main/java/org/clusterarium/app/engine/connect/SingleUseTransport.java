@@ -42,11 +42,14 @@ final class SingleUseTransport implements Transport {
                 throw new IOException("closed");
             }
             socket.timeout(timeout.toMillis());
-            socket.write(commands);
-            for (NodeCommand command : commands) {
-                replies.add(socket.reply(CommandPolicy.bound(command)));
+            try {
+                socket.write(commands);
+                for (NodeCommand command : commands) {
+                    replies.add(socket.reply(CommandPolicy.bound(command)));
+                }
+            } finally {
+                open.remove(socket);
             }
-            open.remove(socket);
         } catch (IOException | RuntimeException failure) {
             NodeReply lost = FailureText.reply(failure);
             while (replies.size() < commands.size()) {

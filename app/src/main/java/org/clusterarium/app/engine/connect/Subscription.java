@@ -44,22 +44,22 @@ public final class Subscription implements AutoCloseable {
 
     private void run(GatewayOptions options) {
         try (DirectSocket opened = DirectSocket.open(options, server)) {
-            if (!opened(opened)) {
+            if (!registerSocket(opened)) {
                 return;
             }
             opened.timeout(SILENCE_MILLIS);
             opened.write(List.of(command));
-            boolean isAsked = false;
+            boolean isPingPending = false;
             while (!isOver()) {
                 try {
                     handleReply(opened.reply());
-                    isAsked = false;
+                    isPingPending = false;
                 } catch (SocketTimeoutException silence) {
-                    if (isAsked) {
+                    if (isPingPending) {
                         return;
                     }
                     opened.write(PING);
-                    isAsked = true;
+                    isPingPending = true;
                 }
             }
         } catch (IOException | RuntimeException lost) {
@@ -70,7 +70,8 @@ public final class Subscription implements AutoCloseable {
         }
     }
 
-    private synchronized boolean opened(DirectSocket fresh) {
+    /** Stores the socket for {@link #close}. Returns false if the subscription was closed while it connected. */
+    private synchronized boolean registerSocket(DirectSocket fresh) {
         socket = fresh;
         return !closed;
     }

@@ -31,8 +31,8 @@ final class TlsMaterial {
         if (!tls.certificateFile().isEmpty()) {
             options.keyManager(new File(tls.certificateFile()), new File(tls.keyFile()), new char[0]);
         }
-        if (hasName(tls)) {
-            options.sslParameters(() -> named(new SSLParameters(), tls));
+        if (hasSniName(tls)) {
+            options.sslParameters(() -> withSniName(new SSLParameters(), tls));
         }
         return options.build();
     }
@@ -46,7 +46,7 @@ final class TlsMaterial {
             }
             SSLContext made = ((JdkSslContext) context.build()).context();
             SSLSocket socket = (SSLSocket) made.getSocketFactory().createSocket(plain, node.host(), node.port(), true);
-            SSLParameters parameters = named(socket.getSSLParameters(), tls);
+            SSLParameters parameters = withSniName(socket.getSSLParameters(), tls);
             if (tls.verification() == Verification.FULL) {
                 parameters.setEndpointIdentificationAlgorithm("HTTPS");
             }
@@ -66,13 +66,13 @@ final class TlsMaterial {
         };
     }
 
-    private static boolean hasName(TlsSettings tls) {
+    private static boolean hasSniName(TlsSettings tls) {
         return !tls.serverName().isEmpty() && !NetUtil.isValidIpV4Address(tls.serverName());
     }
 
     /** Adds the name for SNI. */
-    private static SSLParameters named(SSLParameters parameters, TlsSettings tls) {
-        if (hasName(tls)) {
+    private static SSLParameters withSniName(SSLParameters parameters, TlsSettings tls) {
+        if (hasSniName(tls)) {
             parameters.setServerNames(List.of(new SNIHostName(tls.serverName())));
         }
         return parameters;

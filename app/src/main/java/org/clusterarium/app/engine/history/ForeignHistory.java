@@ -30,6 +30,7 @@ public final class ForeignHistory implements History {
     private final Supplier<List<ClusterNode>> nodes;
     private final CollectorHistory collector;
     private final PrometheusFigures prometheus;
+    /** Empty until the source has answered. A source behind SSH always counts as a collector. */
     private volatile Optional<Boolean> isPrometheus = Optional.empty();
 
     /**
@@ -50,6 +51,7 @@ public final class ForeignHistory implements History {
         prometheus = new PrometheusFigures(source.base());
     }
 
+    /** Finds out the kind of source with a request for a collector. A server that rejects its path or method counts as Prometheus. */
     private boolean isPrometheus() throws IOException {
         if (isPrometheus.isEmpty() && !source.ssh().enabled()) {
             try {
@@ -65,13 +67,13 @@ public final class ForeignHistory implements History {
         return isPrometheus.orElse(false);
     }
 
-    private History events() throws IOException {
+    private History eventHistory() throws IOException {
         return isPrometheus() ? local : collector;
     }
 
     @Override
     public List<String> deployments() throws IOException {
-        return events().deployments();
+        return eventHistory().deployments();
     }
 
     @Override
@@ -95,22 +97,22 @@ public final class ForeignHistory implements History {
 
     @Override
     public List<Incident> incidents(String deployment, long fromMicros, long toMicros) throws IOException {
-        return events().incidents(deployment, fromMicros, toMicros);
+        return eventHistory().incidents(deployment, fromMicros, toMicros);
     }
 
     @Override
     public Optional<DeploymentSnapshot> snapshotAt(String deployment, long timeMicros) throws IOException {
-        return events().snapshotAt(deployment, timeMicros);
+        return eventHistory().snapshotAt(deployment, timeMicros);
     }
 
     @Override
     public List<SlotSample> slots(String deployment, long fromMicros, long toMicros) throws IOException {
-        return events().slots(deployment, fromMicros, toMicros);
+        return eventHistory().slots(deployment, fromMicros, toMicros);
     }
 
     @Override
     public List<Long> changes(String deployment, long fromMicros, long toMicros) throws IOException {
-        return events().changes(deployment, fromMicros, toMicros);
+        return eventHistory().changes(deployment, fromMicros, toMicros);
     }
 
     /** The journals are on this computer, also if a collector has the rest. */

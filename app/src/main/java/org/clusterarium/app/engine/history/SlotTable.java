@@ -27,16 +27,16 @@ final class SlotTable {
         long hour = Tier.HOUR.number(sample.timeMicros());
         long start = hour - Math.floorMod(hour, HOURS_PER_BLOCK);
         SortedMap<Long, long[]> rows = new TreeMap<>();
-        try (PreparedStatement known =
+        try (PreparedStatement selectBlock =
                         connection.prepareStatement("select data from slots where deployment = ? and start = ?");
                 PreparedStatement insert = connection.prepareStatement("insert or replace into slots values(?, ?, ?)");
-                PreparedStatement old = connection.prepareStatement(
+                PreparedStatement deleteExpired = connection.prepareStatement(
                         "delete from slots where deployment = ? and start < ? - " + Tier.HOUR.retention())) {
-            for (PreparedStatement statement : List.of(known, insert, old)) {
+            for (PreparedStatement statement : List.of(selectBlock, insert, deleteExpired)) {
                 statement.setLong(1, deployment);
                 statement.setLong(2, start);
             }
-            try (ResultSet result = known.executeQuery()) {
+            try (ResultSet result = selectBlock.executeQuery()) {
                 if (result.next()) {
                     rows.putAll(new Block(result.getBytes(1)).rows());
                 }
@@ -44,7 +44,7 @@ final class SlotTable {
             rows.put(hour, sample.keys().stream().mapToLong(Long::longValue).toArray());
             insert.setBytes(3, Block.pack(rows));
             insert.executeUpdate();
-            old.executeUpdate();
+            deleteExpired.executeUpdate();
         }
     }
 

@@ -14,8 +14,8 @@ import org.clusterarium.model.migration.MigrationRecord.Rights;
 import org.clusterarium.model.topology.NodeAddress;
 
 /**
- * Keeps the commands that undo an {@link OldServerFence}. They outlive their migration, which ends with its switch. Each side has a folder with a record, whose
- * rights are these commands.
+ * Saves the commands that undo an {@link OldServerFence}, so that the servers can accept writes again after the migration has ended.
+ * Each side has a folder with a {@link MigrationRecord}. Each command is stored as one entry of its {@code closed} list.
  */
 final class StoppedServers {
     private static final String FOLDER = "stopped";
@@ -50,16 +50,15 @@ final class StoppedServers {
     }
 
     /**
-     * Sends the saved commands. One whose counterpart never ran fails, or changes nothing. They stay saved until {@link #forget}.
+     * Sends the saved commands in reverse order. If there is nothing to undo, a command fails or changes nothing. They stay saved until {@link #forget}.
      *
      * @throws MigrationException if a server does not answer
      */
     static void reopen(Path root, Side side) {
         try (Links links = new Links(side, "CONFIG")) {
-            for (Rights saved : find(root, side)
-                    .map(found -> found.getValue().closed())
-                    .orElse(List.of())
-                    .reversed()) {
+            List<Rights> undoCommands =
+                    find(root, side).map(found -> found.getValue().closed()).orElse(List.of());
+            for (Rights saved : undoCommands.reversed()) {
                 NodeAddress server = SeedText.parse(saved.server()).seeds().getFirst();
                 NodeCommand command = NodeCommand.of((Object[]) saved.commands().split(" "));
                 side.log(server, command);

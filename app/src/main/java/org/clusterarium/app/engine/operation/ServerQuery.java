@@ -41,12 +41,15 @@ public final class ServerQuery {
     private static CompletionStage<List<NodeReply>> send(
             ClusterGateway gateway, NodeAddress server, List<NodeCommand> questions, int attempt) {
         return gateway.sendAll(server, questions)
-                .thenCompose(replies -> attempt < TRIES
-                                && firstUnreachable(replies)
-                                        .filter(lost -> TRANSIENT.contains(lost.kind()))
-                                        .isPresent()
+                .thenCompose(replies -> attempt < TRIES && hasTransientFailure(replies)
                         ? send(gateway, server, questions, attempt + 1)
                         : CompletableFuture.completedStage(replies));
+    }
+
+    private static boolean hasTransientFailure(List<NodeReply> replies) {
+        return firstUnreachable(replies)
+                .filter(lost -> TRANSIENT.contains(lost.kind()))
+                .isPresent();
     }
 
     private static Optional<NodeReply.Unreachable> firstUnreachable(List<NodeReply> replies) {

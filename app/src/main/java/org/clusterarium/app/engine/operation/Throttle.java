@@ -9,13 +9,13 @@ public final class Throttle {
     /** Minimum number of batches per second, so that a slow pace is also an even one. */
     private static final int BATCHES_PER_SECOND = 20;
     /** Maximum delay, in seconds, that is made up for afterwards, as on a busy machine. */
-    private static final double MAX_LATE = 0.5;
+    private static final double MAX_LATE_SECONDS = 0.5;
 
     private OperationPace pace = OperationPace.FULL;
     /** Keys sent ahead of schedule as of {@link #updatedNanos}; negative if behind schedule. */
-    private double ahead;
+    private double keysAhead;
 
-    private boolean isAwaited;
+    private boolean isSenderWaiting;
 
     private long updatedNanos;
 
@@ -33,14 +33,14 @@ public final class Throttle {
     /** Nanoseconds until the next batch may leave, 0 for now. */
     public long waitNanos(long nowNanos) {
         catchUp(nowNanos);
-        isAwaited = ahead > 0;
-        return isAwaited ? (long) (ahead * NANOS_PER_SECOND / pace.keysPerSecond()) : 0;
+        isSenderWaiting = keysAhead > 0;
+        return isSenderWaiting ? (long) (keysAhead * NANOS_PER_SECOND / pace.keysPerSecond()) : 0;
     }
 
     /** Counts keys that have just left. */
     public void sent(int keys, long nowNanos) {
         catchUp(nowNanos);
-        ahead += keys;
+        keysAhead += keys;
     }
 
     /** Maximum number of keys in one batch, at least 1. */
@@ -51,10 +51,10 @@ public final class Throttle {
     }
 
     private void catchUp(long nowNanos) {
-        double passed = pace.keysPerSecond() * ((nowNanos - updatedNanos) / NANOS_PER_SECOND);
-        // time in which no keys wait is not saved up
-        double min = isAwaited ? -pace.keysPerSecond() * MAX_LATE : Math.min(0, ahead);
-        ahead = pace.isLimited() ? Math.max(min, ahead - passed) : 0;
+        double keysAllowed = pace.keysPerSecond() * ((nowNanos - updatedNanos) / NANOS_PER_SECOND);
+        // fall further behind schedule only while a sender waits: idle time must not allow a burst later
+        double minKeysAhead = isSenderWaiting ? -pace.keysPerSecond() * MAX_LATE_SECONDS : Math.min(0, keysAhead);
+        keysAhead = pace.isLimited() ? Math.max(minKeysAhead, keysAhead - keysAllowed) : 0;
         updatedNanos = nowNanos;
     }
 }

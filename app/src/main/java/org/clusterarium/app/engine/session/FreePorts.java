@@ -28,7 +28,7 @@ public final class FreePorts {
                 start(wanted, options -> LabSession.start(name, options, Optional.of(OperationService::onLab)));
         int port = session.addresses().getFirst().port();
         if (isElsewhere(wanted, port)) {
-            // an earlier notice would be gone before the user sees the lab
+            // wait for the first snapshot: an earlier notice would be gone before the user sees the lab
             session.cluster().onFirstSnapshot(() -> elsewhere.accept(port));
         }
         return session;

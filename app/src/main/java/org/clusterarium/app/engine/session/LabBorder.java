@@ -17,11 +17,11 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 public final class LabBorder {
     private final Lab lab;
-    private final Function<Trouble, String> words;
+    private final Function<Trouble, String> refusalText;
 
-    /** Closes the border for as long as the lab lives. {@code words} gives the message of a refusal. */
-    public LabBorder(Lab lab, Function<Trouble, String> words) {
-        this.words = words;
+    /** Isolates the lab for as long as it lives. {@code refusalText} gives the message of a refusal. */
+    public LabBorder(Lab lab, Function<Trouble, String> refusalText) {
+        this.refusalText = refusalText;
         this.lab = lab;
         lab.isolate();
     }
@@ -39,29 +39,31 @@ public final class LabBorder {
     /** @throws IllegalArgumentException if the server is not of the lab */
     public void require(NodeAddress server) {
         if (lab.reach(server) == Lab.Reach.OUTSIDE) {
-            throw new IllegalArgumentException(words.apply(new Trouble(server, TroubleKind.OUTSIDE_LAB, "", 0)));
+            throw new IllegalArgumentException(refusalText.apply(new Trouble(server, TroubleKind.OUTSIDE_LAB, "", 0)));
         }
     }
 
     /** @throws IllegalArgumentException if the command tells a node to connect to a server that is not of the lab */
     public void require(NodeCommand command) {
-        named(command).ifPresent(this::require);
+        connectTarget(command).ifPresent(this::require);
     }
 
     /** The server that a command tells another one to connect to. */
-    private static Optional<NodeAddress> named(NodeCommand command) {
+    private static Optional<NodeAddress> connectTarget(NodeCommand command) {
         return switch (command.words()) {
-            case "MIGRATE", "REPLICAOF", "SLAVEOF" -> at(command, 1);
-            case "FAILOVER", "CLUSTER MEET" -> at(command, 2);
-            case "SENTINEL MONITOR" -> at(command, 3);
+            case "MIGRATE", "REPLICAOF", "SLAVEOF" -> addressAt(command, 1);
+            case "FAILOVER", "CLUSTER MEET" -> addressAt(command, 2);
+            case "SENTINEL MONITOR" -> addressAt(command, 3);
             default -> Optional.empty();
         };
     }
 
-    private static Optional<NodeAddress> at(NodeCommand command, int host) {
-        boolean isNamed = command.size() > host + 1 && command.text(host + 1).matches("[0-9]{1,5}");
+    private static Optional<NodeAddress> addressAt(NodeCommand command, int hostIndex) {
+        boolean isNamed =
+                command.size() > hostIndex + 1 && command.text(hostIndex + 1).matches("[0-9]{1,5}");
         return isNamed
-                ? Optional.of(new NodeAddress(command.text(host), Integer.parseInt(command.text(host + 1)), 0))
+                ? Optional.of(
+                        new NodeAddress(command.text(hostIndex), Integer.parseInt(command.text(hostIndex + 1)), 0))
                 : Optional.empty();
     }
 }

@@ -47,22 +47,24 @@ public final class MigrationSide implements AutoCloseable {
     public static Side of(Session session, Migrations.End end) {
         session.requireOneCluster();
         ConnectionSettings settings = end.connection();
-        Optional<String> master = master(session, settings, end);
+        Optional<String> master = masterName(session, settings, end);
         if (master.isEmpty() && !session.sentinels().isEmpty()) {
             throw new UnusableSideException(
                     settings.name(), "", List.of(), session.sentinels().masterNames());
         }
-        Supplier<Optional<NodeAddress>> named =
+        Supplier<Optional<NodeAddress>> currentMaster =
                 () -> master.flatMap(name -> session.watching().refresh().leading(name))
                         .filter(opinion -> opinion.sentinel().answers())
                         .map(opinion -> session.gateway()
                                 .routes()
                                 .reachable(opinion.master().instance().address()));
         List<NodeAddress> servers = session.addresses();
-        return new Side(settings.name(), settings.ssh().host(), session.gateway(), settings.seeds(), servers, named);
+        return new Side(
+                settings.name(), settings.ssh().host(), session.gateway(), settings.seeds(), servers, currentMaster);
     }
 
-    private static Optional<String> master(Session session, ConnectionSettings settings, Migrations.End end) {
+    /** Returns the requested master if the Sentinels know it. If none was requested, returns the master of a seed, or else the only one. */
+    private static Optional<String> masterName(Session session, ConnectionSettings settings, Migrations.End end) {
         List<String> names = session.sentinels().masterNames();
         if (!end.master().isEmpty()) {
             return Optional.of(end.master()).filter(names::contains);

@@ -18,10 +18,10 @@ import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.SentinelReports;
 
 /**
- * Surveys a deployment for a command, and again for a few seconds while something is found that may pass. Blocks.
+ * The health check of a command. It repeats the survey for a few seconds while it finds problems that may be transient. Blocks.
  *
  * @param session with the last answers
- * @param sentinels what the Sentinels said last, with what the servers would answer to their orders
+ * @param sentinels the latest reports of the Sentinels, and whether the servers would accept their commands
  * @param evidence of the last survey
  * @param firstFindings of the first survey; empty if it was the only one
  */
@@ -32,12 +32,12 @@ public record SettledCheck(
 
     /** Checks the servers, and waits for transient problems such as a handshake to clear. */
     public static SettledCheck ofServers(Session session) {
-        return settled(session, Session.SETTLING_NANOS, check -> check.finds(SettledCheck::isTransient));
+        return repeatWhile(session, Session.SETTLING_NANOS, check -> check.finds(SettledCheck::isTransient));
     }
 
     /** Checks the Sentinels, and waits for a few seconds while anything is wrong. No server needs to answer. */
     public static SettledCheck ofSentinels(Session session) {
-        return settled(
+        return repeatWhile(
                 session,
                 SENTINELS_SETTLING_NANOS,
                 check -> check.finds(any -> true) || !check.session.troubles().isEmpty());
@@ -54,11 +54,11 @@ public record SettledCheck(
         return new SettledCheck(session, sentinels, evidence, List.of());
     }
 
-    private static SettledCheck settled(Session session, long timeoutNanos, Predicate<SettledCheck> waits) {
+    private static SettledCheck repeatWhile(Session session, long timeoutNanos, Predicate<SettledCheck> shouldRetry) {
         SettledCheck first = once(session);
         SettledCheck last = first;
         long deadline = System.nanoTime() + timeoutNanos;
-        while (waits.test(last) && System.nanoTime() < deadline) {
+        while (shouldRetry.test(last) && System.nanoTime() < deadline) {
             LockSupport.parkNanos(Session.POLL_NANOS);
             SettledCheck next = once(last.session.refresh());
             last = new SettledCheck(

@@ -98,7 +98,10 @@ public final class Keychain {
         }
     }
 
-    /** The account names of a secret; new secrets go to the first. Windows ignores case, so there it has a tag, and the second is the name of earlier versions. */
+    /**
+     * The account names of a secret; new secrets go to the first. Windows ignores case, so there the first name has a {@link CaseTag}.
+     * The second name has none: earlier versions used it.
+     */
     private List<String> accounts(String connection, Purpose purpose) {
         String account = purpose.name().toLowerCase(Locale.ROOT) + ":" + connection;
         return system == OperatingSystem.WINDOWS

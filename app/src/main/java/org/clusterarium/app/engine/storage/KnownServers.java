@@ -99,7 +99,7 @@ public final class KnownServers {
                 others.add(known);
             }
         }
-        // missing servers must have an earlier time, even within the same second
+        // date missing servers at least a second back, so that wasJustSeen can tell them from those seen now
         group.replaceAll((server, time) -> Math.min(time, now - 1));
         seen.forEach(server -> group.put(server, now));
         others.add(group);

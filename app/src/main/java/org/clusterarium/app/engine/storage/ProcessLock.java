@@ -19,14 +19,14 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ProcessLock implements AutoCloseable {
     private static final String SUFFIX = ".lock";
-    private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
+    private static final Set<Path> HELD_BY_THIS_PROCESS = ConcurrentHashMap.newKeySet();
     /** Offset of the locked byte: far beyond the holder's text, so that other processes can read that text on every system. */
     private static final long LOCK_OFFSET = 1L << 40;
 
     private static final int MAX_BYTES = 200;
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final String HERE = "this program";
+    private static final String THIS_PROGRAM = "this program";
     private static final String HOLDER =
             "process " + ProcessHandle.current().pid() + " of user " + System.getProperty("user.name", "?");
 
@@ -41,15 +41,15 @@ public final class ProcessLock implements AutoCloseable {
     /** @throws IOException if another process has it, or it cannot be written */
     public static ProcessLock take(Path journal) throws IOException {
         Path file = fileOf(journal);
-        if (!OURS.add(file)) {
-            throw inUse(journal, HERE);
+        if (!HELD_BY_THIS_PROCESS.add(file)) {
+            throw inUse(journal, THIS_PROGRAM);
         }
         FileChannel channel = null;
         try {
             OwnerOnly.create(file);
             channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
             if (channel.tryLock(LOCK_OFFSET, 1, false) == null) {
-                throw inUse(journal, read(channel));
+                throw inUse(journal, readHolder(channel));
             }
             channel.truncate(0);
             channel.write(ByteBuffer.wrap(HOLDER.getBytes(StandardCharsets.UTF_8)), 0);
@@ -58,7 +58,7 @@ public final class ProcessLock implements AutoCloseable {
             if (channel != null) {
                 channel.close();
             }
-            OURS.remove(file);
+            HELD_BY_THIS_PROCESS.remove(file);
             throw e;
         }
     }
@@ -104,7 +104,7 @@ public final class ProcessLock implements AutoCloseable {
         }
     }
 
-    private static String read(FileChannel channel) throws IOException {
+    private static String readHolder(FileChannel channel) throws IOException {
         ByteBuffer text = ByteBuffer.allocate(MAX_BYTES);
         channel.read(text, 0);
         String holder = StandardCharsets.UTF_8.decode(text.flip()).toString();
@@ -151,7 +151,7 @@ public final class ProcessLock implements AutoCloseable {
             try {
                 channel.close();
             } finally {
-                OURS.remove(file);
+                HELD_BY_THIS_PROCESS.remove(file);
             }
         }
     }

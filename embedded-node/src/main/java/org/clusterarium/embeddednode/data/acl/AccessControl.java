@@ -53,9 +53,9 @@ public final class AccessControl implements AccessService {
      */
     public void start(CommandTable table, ConfigStore config) {
         index = new CommandIndex(table);
-        AclUser open = newDefaultUser();
-        users.put(DEFAULT, open);
-        defaultUser = open;
+        AclUser initialUser = newDefaultUser();
+        users.put(DEFAULT, initialUser);
+        defaultUser = initialUser;
         passwordChanged(config.get(Directives.REQUIREPASS));
         String path = config.get(Directives.ACLFILE);
         if (!path.isEmpty() && !config.users().isEmpty()) {
@@ -95,13 +95,13 @@ public final class AccessControl implements AccessService {
         if (rules == null) {
             throw new AclException("Unmatched parenthesis in the rules of the user '" + words.get(0) + "'");
         }
-        AclUser made = user == null ? newUser(name) : user;
-        users.put(name, made);
+        AclUser configured = user == null ? newUser(name) : user;
+        users.put(name, configured);
         if (user != null) {
-            apply(made, words.get(0), "reset");
+            apply(configured, words.get(0), "reset");
         }
-        rules.forEach(rule -> apply(made, words.get(0), rule));
-        if (!made.isEnabled()) {
+        rules.forEach(rule -> apply(configured, words.get(0), rule));
+        if (!configured.isEnabled()) {
             node.log(
                     LogLevel.NOTICE,
                     "The user '" + words.get(0) + "' is disabled (there is no 'on' modifier in the user description). "
@@ -141,10 +141,10 @@ public final class AccessControl implements AccessService {
     }
 
     CommandIndex index() {
-        return made(index);
+        return requireStarted(index);
     }
 
-    private static <T> T made(@Nullable T part) {
+    private static <T> T requireStarted(@Nullable T part) {
         if (part == null) {
             throw new IllegalStateException("users are asked for before they are made");
         }
@@ -152,7 +152,7 @@ public final class AccessControl implements AccessService {
     }
 
     AclUser defaultUser() {
-        return made(defaultUser);
+        return requireStarted(defaultUser);
     }
 
     @Nullable
@@ -228,11 +228,11 @@ public final class AccessControl implements AccessService {
         if (!requirepass.isEmpty()) {
             user.addPassword(UserRules.hash(Latin.bytes(Latin.ofUnicode(requirepass))));
         }
-        openIfNoPassword();
+        liftLimitsIfNoPassword();
     }
 
-    /** Clients that have not authenticated may send large commands when no password is needed any more. */
-    private void openIfNoPassword() {
+    /** Lifts the command size limit of unauthenticated clients if the default user no longer needs a password. */
+    private void liftLimitsIfNoPassword() {
         if (isOpen()) {
             node.clients().all().forEach(client -> node.emit(new Effect.ClientAuthenticated(client.id())));
         }
@@ -317,7 +317,7 @@ public final class AccessControl implements AccessService {
             closeSubscribersWithout(user, rules, current);
         }
         user.copyFrom(rules);
-        openIfNoPassword();
+        liftLimitsIfNoPassword();
     }
 
     private void closeSubscribersWithout(AclUser user, AclUser rules, Client current) {
@@ -329,11 +329,11 @@ public final class AccessControl implements AccessService {
         close(
                 client -> client.user == user
                         && client.isSubscriber()
-                        && (loses(channels, client, true) || loses(channels, client, false)),
+                        && (losesSubscription(channels, client, true) || losesSubscription(channels, client, false)),
                 current);
     }
 
-    private boolean loses(List<String> channels, Client client, boolean patterns) {
+    private boolean losesSubscription(List<String> channels, Client client, boolean patterns) {
         return subscribers.of(client, patterns).stream()
                 .anyMatch(name -> !Selector.allowsChannel(channels, name, patterns));
     }
@@ -375,7 +375,7 @@ public final class AccessControl implements AccessService {
             }
         }
         users.putAll(loaded);
-        openIfNoPassword();
+        liftLimitsIfNoPassword();
         return null;
     }
 

@@ -93,6 +93,7 @@ final class BitCommands {
         return at < args.length && Arguments.either(args[at], "bit", "byte");
     }
 
+    /** Converts the start and end arguments to bit offsets. They count bytes unless {@code byBit}; negative ones count from the end. */
     private static Range range(long from, long to, int length, boolean byBit, boolean endGiven) {
         long total = byBit ? length * 8L : length;
         long first = Math.max(0, from < 0 ? total + from : from);
@@ -168,10 +169,10 @@ final class BitCommands {
 
     /** The position of the first bit with the wanted value, or -1. If the range has no explicit end, the string counts as padded with zeros. */
     private static long position(StringValue value, int wanted, Range range) {
-        byte uniform = (byte) (wanted == 1 ? 0 : 0xff);
+        byte byteWithoutMatch = (byte) (wanted == 1 ? 0 : 0xff);
         long at = range.first();
         while (at <= range.last()) {
-            if ((at & 7) == 0 && value.array()[(int) (at >> 3)] == uniform) {
+            if ((at & 7) == 0 && value.array()[(int) (at >> 3)] == byteWithoutMatch) {
                 at += 8;
             } else if (bit(value, at) == wanted) {
                 return at;

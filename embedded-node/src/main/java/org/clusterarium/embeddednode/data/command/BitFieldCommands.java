@@ -126,33 +126,37 @@ final class BitFieldCommands {
         byte[][] args = call.args();
         List<Operation> operations = parsed(args);
         Database db = call.db();
-        long lastWritten = -1;
+        long lastWrittenBit = -1;
         for (Operation operation : operations) {
             if (operation.kind() != Kind.GET) {
-                lastWritten = Math.max(
-                        lastWritten, operation.offset() + operation.type().bits() - 1);
+                lastWrittenBit = Math.max(
+                        lastWrittenBit, operation.offset() + operation.type().bits() - 1);
             }
         }
-        if (readOnly && lastWritten >= 0) {
+        boolean writes = lastWrittenBit >= 0;
+        if (readOnly && writes) {
             throw new CommandError("ERR BITFIELD_RO only supports the GET subcommand");
         }
-        Entry entry = lastWritten < 0 ? db.read(args[1]) : db.find(args[1]);
+        Entry entry = writes ? db.find(args[1]) : db.read(args[1]);
         StringValue old = entry == null ? new StringValue(new byte[0]) : Strings.of(entry);
-        if (lastWritten < 0) {
+        if (!writes) {
             call.reply()
                     .array(
                             operations,
                             operation -> call.reply().integer(read(old, operation.type(), operation.offset())));
             return;
         }
-        Strings.checkLength((lastWritten >> 3) + 1);
-        BitmapValue bitmap = BitmapValue.of(old, (int) (lastWritten >> 3) + 1);
+        Strings.checkLength((lastWrittenBit >> 3) + 1);
+        BitmapValue bitmap = BitmapValue.of(old, (int) (lastWrittenBit >> 3) + 1);
         boolean grown = bitmap.length() != old.length();
         db.put(args[1], bitmap);
         call.reply().array(operations.size());
         int changes = 0;
         for (Operation operation : operations) {
-            changes += perform(call, operation, bitmap) || (grown && operation.kind() != Kind.GET) ? 1 : 0;
+            boolean valueChanged = perform(call, operation, bitmap);
+            if (valueChanged || (grown && operation.kind() != Kind.GET)) {
+                changes++;
+            }
         }
         call.changed(changes);
     }
@@ -199,7 +203,7 @@ final class BitFieldCommands {
         return increment < 0 && increment < -value ? -1 : 0;
     }
 
-    /** Checks a signed field for overflow, as {@link #unsignedOverflow} does an unsigned one (checkSignedBitfieldOverflow, whose differences wrap around too). */
+    /** 1 above the type's range, -1 below, 0 inside (checkSignedBitfieldOverflow). For i64 the room can itself overflow, so the signs are checked too. */
     private static int signedOverflow(Type type, long value, long increment) {
         boolean narrow = type.bits() < MAX_SIGNED_BITS;
         long roomAbove = type.max() - value;

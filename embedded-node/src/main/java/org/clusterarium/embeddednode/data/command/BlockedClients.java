@@ -32,7 +32,7 @@ public final class BlockedClients {
     private final Databases keyspace;
     private final Map<Long, Waiting> waiting = new LinkedHashMap<>();
     private final Map<DbKey, Set<Waiting>> byKey = new LinkedHashMap<>();
-    private final Deque<DbKey> ready = new ArrayDeque<>();
+    private final Deque<DbKey> readyKeys = new ArrayDeque<>();
     private BiConsumer<Client, byte[][]> runAgain = (client, args) -> {};
     private BiFunction<Client, byte[][], @Nullable String> redirection = (client, args) -> null;
 
@@ -65,8 +65,9 @@ public final class BlockedClients {
         private final List<DbKey> dbKeys;
         private final ValueType type;
         private final long untilMillis;
-        private final boolean onReplica;
+        private final boolean blockedOnReplica;
         private final Resumption resumption;
+        /** Set before the command runs again. If the command finds nothing, {@code await} clears it and the client stays blocked. */
         private boolean satisfied;
 
         Waiting(
@@ -74,14 +75,14 @@ public final class BlockedClients {
                 List<DbKey> dbKeys,
                 ValueType type,
                 long untilMillis,
-                boolean onReplica,
+                boolean blockedOnReplica,
                 Resumption resumption) {
             this.client = call.client();
             this.args = call.args();
             this.dbKeys = dbKeys;
             this.type = type;
             this.untilMillis = untilMillis;
-            this.onReplica = onReplica;
+            this.blockedOnReplica = blockedOnReplica;
             this.resumption = resumption;
         }
     }
@@ -146,13 +147,13 @@ public final class BlockedClients {
         long until = timeoutMillis == 0 ? Long.MAX_VALUE : node.nowMillis() + timeoutMillis;
         Set<DbKey> dbKeys = new LinkedHashSet<>();
         keys.forEach(key -> dbKeys.add(new DbKey(client.db, key)));
-        boolean onReplica = node.replication().isReplica();
-        Waiting waiter = new Waiting(call, List.copyOf(dbKeys), type, until, onReplica, resumption);
+        boolean blockedOnReplica = node.replication().isReplica();
+        Waiting waiter = new Waiting(call, List.copyOf(dbKeys), type, until, blockedOnReplica, resumption);
         waiting.put(client.id(), waiter);
         dbKeys.forEach(dbKey ->
                 byKey.computeIfAbsent(dbKey, any -> new LinkedHashSet<>()).add(waiter));
         node.clients().block(client);
-        client.endBlock = error -> endWith(waiter, error);
+        client.endBlock = error -> unblockWith(waiter, error);
     }
 
     /** Marks changed keys as ready if clients are blocked on them. */
@@ -160,14 +161,14 @@ public final class BlockedClients {
         for (byte[] key : keys) {
             DbKey dbKey = new DbKey(db, key);
             if (byKey.containsKey(dbKey)) {
-                ready.add(dbKey);
+                readyKeys.add(dbKey);
             }
         }
     }
 
     /** Marks all awaited keys of a database as ready, after it was flushed or swapped. */
     public void cleared(int db) {
-        byKey.keySet().stream().filter(dbKey -> dbKey.db == db).forEach(ready::add);
+        byKey.keySet().stream().filter(dbKey -> dbKey.db == db).forEach(readyKeys::add);
     }
 
     /** Appends {@code clients_in_timeout_table} to INFO clients. */
@@ -188,7 +189,7 @@ public final class BlockedClients {
     /** Resumes the clients blocked on changed keys. Call it after each client command, never during one. */
     public void serve() {
         DbKey dbKey;
-        while ((dbKey = ready.poll()) != null) {
+        while ((dbKey = readyKeys.poll()) != null) {
             for (Waiting waiter : List.copyOf(byKey.getOrDefault(dbKey, Set.of()))) {
                 if (waiting.get(waiter.client.id()) == waiter) {
                     resume(waiter, dbKey);
@@ -202,7 +203,7 @@ public final class BlockedClients {
         Value value = entry == null ? null : entry.value();
         String refusal = waiter.resumption.refusal(value);
         if (refusal != null) {
-            endWith(waiter, refusal);
+            unblockWith(waiter, refusal);
         } else if (value != null && value.type() == waiter.type) {
             tryAgain(waiter, waiter.resumption.again(dbKey.key));
         }
@@ -212,11 +213,11 @@ public final class BlockedClients {
         waiter.satisfied = true;
         runAgain.accept(waiter.client, command);
         if (waiter.satisfied) {
-            end(waiter);
+            unblock(waiter);
         }
     }
 
-    private void end(Waiting waiter) {
+    private void unblock(Waiting waiter) {
         forget(waiter);
         node.clients().unblock(waiter.client);
     }
@@ -237,9 +238,9 @@ public final class BlockedClients {
         for (Waiting waiter : List.copyOf(waiting.values())) {
             String refusal = refusal(waiter);
             if (refusal != null) {
-                endWith(waiter, refusal);
+                unblockWith(waiter, refusal);
             } else if (node.nowMillis() >= waiter.untilMillis) {
-                endWith(waiter, null);
+                unblockWith(waiter, null);
             }
         }
     }
@@ -249,18 +250,18 @@ public final class BlockedClients {
         if (redirect != null && (redirect.startsWith("MOVED ") || redirect.startsWith("CLUSTERDOWN "))) {
             return redirect;
         }
-        return node.replication().isReplica() && !waiter.onReplica ? BECAME_REPLICA : null;
+        return node.replication().isReplica() && !waiter.blockedOnReplica ? BECAME_REPLICA : null;
     }
 
     /** Unblocks a client with the given error, or with the timeout reply if the error is null. */
-    private void endWith(Waiting waiter, @Nullable String error) {
+    private void unblockWith(Waiting waiter, @Nullable String error) {
         if (error == null) {
             waiter.client.reply().nullArray();
         } else {
             waiter.client.reply().error(error);
             node.stats().error(error.split(" ", 2)[0]);
         }
-        end(waiter);
+        unblock(waiter);
     }
 
     /** Forgets a client that has disconnected. */

@@ -105,14 +105,15 @@ final class CommandDescription {
             int mark = reply.length();
             int count = 0;
             for (String word = words.remove(); !word.equals(")"); word = words.remove()) {
-                argument(reply, List.of(word.split(",", -1)), words);
+                writeArgument(reply, List.of(word.split(",", -1)), words);
                 count++;
             }
             reply.arrayAt(mark, count);
         }
 
-        private static void argument(ReplyWriter reply, List<String> parts, Deque<String> words) {
-            Map<Character, String> marked = new HashMap<>();
+        /** Writes one argument from its comma-separated parts. {@link ArgumentList} explains the markers, such as {@code #} and {@code !}. */
+        private static void writeArgument(ReplyWriter reply, List<String> parts, Deque<String> words) {
+            Map<Character, String> byMarker = new HashMap<>();
             List<String> flags = new ArrayList<>();
             String type = parts.stream().anyMatch(part -> part.startsWith("#")) ? "key" : "string";
             for (String part : parts.subList(1, parts.size())) {
@@ -121,19 +122,19 @@ final class CommandDescription {
                 } else if (Character.isLetter(part.charAt(0))) {
                     type = part;
                 } else {
-                    marked.put(part.charAt(0), part.substring(1));
+                    byMarker.put(part.charAt(0), part.substring(1));
                 }
             }
             boolean nested = "(".equals(words.peek());
-            reply.map(2 + marked.size() + (flags.isEmpty() ? 0 : 1) + (nested ? 1 : 0));
+            reply.map(2 + byMarker.size() + (flags.isEmpty() ? 0 : 1) + (nested ? 1 : 0));
             reply.field("name", parts.get(0));
-            reply.field("type", marked.containsKey('!') ? "pure-token" : type);
-            if (marked.containsKey('#')) {
-                reply.field("key_spec_index", Integer.parseInt(marked.get('#')));
+            reply.field("type", byMarker.containsKey('!') ? "pure-token" : type);
+            if (byMarker.containsKey('#')) {
+                reply.field("key_spec_index", Integer.parseInt(byMarker.get('#')));
             }
-            optional(reply, "token", marked.getOrDefault('!', marked.get('=')));
-            optional(reply, "since", marked.get('@'));
-            optional(reply, "deprecated_since", marked.get('~'));
+            writeIfPresent(reply, "token", byMarker.getOrDefault('!', byMarker.get('=')));
+            writeIfPresent(reply, "since", byMarker.get('@'));
+            writeIfPresent(reply, "deprecated_since", byMarker.get('~'));
             if (!flags.isEmpty()) {
                 reply.bulk("flags");
                 reply.set(flags, reply::simple);
@@ -145,7 +146,7 @@ final class CommandDescription {
             }
         }
 
-        private static void optional(ReplyWriter reply, String name, @Nullable String value) {
+        private static void writeIfPresent(ReplyWriter reply, String name, @Nullable String value) {
             if (value != null) {
                 reply.field(name, value);
             }

@@ -63,7 +63,8 @@ final class DumpCommands {
                 : ExpiryTime.PX.toUnixMillis(ttl, call.keyspace().nowMillis(), "restore");
         boolean existed = options.replace && db.remove(args[1]);
         call.reply().ok();
-        if (expireAt > 0 && expireAt <= call.keyspace().nowMillis() && !call.client().isMasterLink) {
+        boolean alreadyExpired = expireAt > 0 && expireAt <= call.keyspace().nowMillis();
+        if (alreadyExpired && !call.client().isMasterLink) {
             if (existed) {
                 call.changed(1);
                 call.propagateInstead(DEL, args[1]);

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The parsed arguments of HGETEX and HSETEX: the options before FIELDS, and the fields (with values) after it. */
 final class FieldOptions {
-    private static final int FIRST = 2;
+    private static final int FIRST_OPTION = 2;
     private static final String CONFLICTING_EXPIRY =
             "ERR Only one of EX, PX, EXAT, PXAT or KEEPTTL arguments can be specified";
 
-    private final boolean ofSet;
+    private final boolean isHsetex;
     private final boolean valkey;
     private final long nowMillis;
     private long expireAt = KeyspaceVisitor.NO_EXPIRY;
@@ -26,8 +26,8 @@ final class FieldOptions {
 
     private List<byte[]> fields = List.of();
 
-    private FieldOptions(boolean ofSet, long nowMillis, boolean valkey) {
-        this.ofSet = ofSet;
+    private FieldOptions(boolean isHsetex, long nowMillis, boolean valkey) {
+        this.isHsetex = isHsetex;
         this.nowMillis = nowMillis;
         this.valkey = valkey;
     }
@@ -35,14 +35,14 @@ final class FieldOptions {
     /** Reads HGETEX. */
     static FieldOptions ofGet(byte[][] args, long nowMillis, boolean valkey) {
         FieldOptions options = new FieldOptions(false, nowMillis, valkey);
-        int keyword = FIRST;
+        int fieldsAt = FIRST_OPTION;
         if (valkey) {
-            keyword = FieldArguments.keywordOfValkey(args, FIRST);
-            options.read(args, keyword);
-            options.fields = FieldArguments.ofValkey(args, keyword, 1).fields();
+            fieldsAt = FieldArguments.keywordOfValkey(args, FIRST_OPTION);
+            options.read(args, fieldsAt);
+            options.fields = FieldArguments.ofValkey(args, fieldsAt, 1).fields();
         } else {
-            int taken = options.option(args, keyword);
-            options.fields = FieldArguments.ofRedis(args, keyword + taken, FieldArguments.NOT_POSITIVE)
+            int taken = options.option(args, fieldsAt);
+            options.fields = FieldArguments.ofRedis(args, fieldsAt + taken, FieldArguments.NOT_POSITIVE)
                     .fields();
         }
         return options;
@@ -51,26 +51,26 @@ final class FieldOptions {
     /** Reads HSETEX. */
     static FieldOptions ofSet(byte[][] args, long nowMillis, boolean valkey) {
         FieldOptions options = new FieldOptions(true, nowMillis, valkey);
-        int keyword = FieldArguments.keywordOfValkey(args, FIRST);
-        options.read(args, keyword);
+        int fieldsAt = FieldArguments.keywordOfValkey(args, FIRST_OPTION);
+        options.read(args, fieldsAt);
         options.fields =
-                valkey ? FieldArguments.ofValkey(args, keyword, 2).fields() : options.pairsOfRedis(args, keyword);
+                valkey ? FieldArguments.ofValkey(args, fieldsAt, 2).fields() : options.pairsOfRedis(args, fieldsAt);
         return options;
     }
 
-    private List<byte[]> pairsOfRedis(byte[][] args, int keyword) {
-        long count = Arguments.integerOr(args[keyword + 1], 0);
+    private List<byte[]> pairsOfRedis(byte[][] args, int fieldsAt) {
+        long count = Arguments.integerOr(args[fieldsAt + 1], 0);
         if (count <= 0 || count > Integer.MAX_VALUE) {
             throw new CommandError("ERR invalid number of fields");
         }
-        if (2 * count != args.length - keyword - 2) {
+        if (2 * count != args.length - fieldsAt - 2) {
             throw CommandError.arity("hsetex");
         }
-        return Arguments.from(args, keyword + 2);
+        return Arguments.from(args, fieldsAt + 2);
     }
 
     private void read(byte[][] args, int end) {
-        int at = FIRST;
+        int at = FIRST_OPTION;
         while (at < end) {
             int taken = option(args, at);
             if (taken == 0 && !valkey) {
@@ -95,19 +95,19 @@ final class FieldOptions {
             }
             return 2;
         }
-        if (!ofSet && Arguments.is(args[at], "persist")) {
+        if (!isHsetex && Arguments.is(args[at], "persist")) {
             refuseConflict(unit != null || persist, CONFLICTING_EXPIRY);
             persist = true;
             return 1;
         }
-        if (ofSet && Arguments.is(args[at], "keepttl")) {
+        if (isHsetex && Arguments.is(args[at], "keepttl")) {
             refuseConflict(unit != null || keepTtl, CONFLICTING_EXPIRY);
             keepTtl = true;
             return 1;
         }
-        boolean ofFields = Arguments.is(args[at], "fnx") || Arguments.is(args[at], "fxx");
-        boolean ofKey = valkey && (Arguments.is(args[at], "nx") || Arguments.is(args[at], "xx"));
-        if (ofSet && (ofFields || ofKey)) {
+        boolean isFieldCondition = Arguments.is(args[at], "fnx") || Arguments.is(args[at], "fxx");
+        boolean isKeyCondition = valkey && (Arguments.is(args[at], "nx") || Arguments.is(args[at], "xx"));
+        if (isHsetex && (isFieldCondition || isKeyCondition)) {
             refuseConflict(!condition.isEmpty(), "ERR Only one of FXX or FNX arguments can be specified");
             condition = Arguments.lowerCase(args[at]);
             return 1;
@@ -115,8 +115,8 @@ final class FieldOptions {
         return 0;
     }
 
-    private void refuseConflict(boolean again, String error) {
-        if (again) {
+    private void refuseConflict(boolean conflicts, String error) {
+        if (conflicts) {
             throw valkey ? CommandError.syntax() : new CommandError(error);
         }
     }
@@ -124,7 +124,7 @@ final class FieldOptions {
     /** Parses the expiry time. Valkey does this only after the key lookup. */
     void readTime() {
         if (unit != null) {
-            expireAt = unit.ofFields(time, nowMillis, ofSet ? "hsetex" : "hgetex", valkey);
+            expireAt = unit.ofFields(time, nowMillis, isHsetex ? "hsetex" : "hgetex", valkey);
         }
     }
 

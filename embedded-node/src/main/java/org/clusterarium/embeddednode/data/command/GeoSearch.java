@@ -11,16 +11,21 @@ final class GeoSearch {
     private final byte[][] args;
     private final String name;
     private final @Nullable SortedSetValue set;
+    /** The index of the next argument to parse. */
     private int at;
 
-    /** The option that gave the center, and the one that gave the size; empty while there is none. */
-    private String from = "";
+    /** FROMMEMBER or FROMLONLAT, in lower case; empty until one is parsed. */
+    private String centerOption = "";
 
-    private String by = "";
+    /** BYRADIUS or BYBOX, in lower case; empty until one is parsed. */
+    private String shapeOption = "";
+
     private GeoPoint center = new GeoPoint(0, 0);
     private double halfWidth;
     private double halfHeight;
+    /** 1 for ASC, -1 for DESC, 0 if neither is given. */
     private int order;
+
     private long count;
     private boolean any;
 
@@ -40,13 +45,13 @@ final class GeoSearch {
         if (name.equals("geosearchstore")) {
             destination = args[1];
         } else if (name.startsWith("georadiusbymember") && set == null) {
-            at += 3;
+            at += 3; // skips member, radius and unit: a missing key has no member to look up
         } else if (name.startsWith("georadius")) {
-            center(name.startsWith("georadiusbymember") ? "frommember" : "fromlonlat");
-            size("byradius");
+            parseCenter(name.startsWith("georadiusbymember") ? "frommember" : "fromlonlat");
+            parseShape("byradius");
         }
         while (at < args.length) {
-            option(Arguments.lowerCase(args[at++]));
+            parseOption(Arguments.lowerCase(args[at++]));
         }
         check();
     }
@@ -77,8 +82,8 @@ final class GeoSearch {
         require(allowed && at + arguments <= args.length, "syntax error");
     }
 
-    private void option(String option) {
-        boolean searches = name.startsWith("geosearch");
+    private void parseOption(String option) {
+        boolean isGeosearch = name.startsWith("geosearch");
         switch (option) {
             case "withdist" -> withDistance = true;
             case "withhash" -> withHash = true;
@@ -93,23 +98,29 @@ final class GeoSearch {
             }
             case "store", "storedist" -> {
                 storesDistance = option.equals("storedist");
-                expect(searches ? storesDistance && destination != null : !name.endsWith("_ro"), searches ? 0 : 1);
-                destination = searches ? destination : args[at++];
+                // GEOSEARCHSTORE takes only STOREDIST, as a flag. GEORADIUS takes both options, with a key.
+                boolean allowed = isGeosearch ? storesDistance && destination != null : !name.endsWith("_ro");
+                expect(allowed, isGeosearch ? 0 : 1);
+                destination = isGeosearch ? destination : args[at++];
             }
             case "frommember", "fromlonlat" -> {
-                expect(searches && (from.isEmpty() || from.equals(option)), option.equals("frommember") ? 1 : 2);
-                center(option);
+                expect(
+                        isGeosearch && (centerOption.isEmpty() || centerOption.equals(option)),
+                        option.equals("frommember") ? 1 : 2);
+                parseCenter(option);
             }
             case "byradius", "bybox" -> {
-                expect(searches && (by.isEmpty() || by.equals(option)), option.equals("byradius") ? 2 : 3);
-                size(option);
+                expect(
+                        isGeosearch && (shapeOption.isEmpty() || shapeOption.equals(option)),
+                        option.equals("byradius") ? 2 : 3);
+                parseShape(option);
             }
             default -> throw CommandError.syntax();
         }
     }
 
-    private void center(String option) {
-        from = option;
+    private void parseCenter(String option) {
+        centerOption = option;
         if (option.equals("fromlonlat")) {
             center = GeoPoint.parse(args, at++);
         } else if (set != null) {
@@ -122,8 +133,8 @@ final class GeoSearch {
         at++;
     }
 
-    private void size(String option) {
-        by = option;
+    private void parseShape(String option) {
+        shapeOption = option;
         if (option.equals("bybox")) {
             halfWidth = Arguments.parseDouble(args[at++], "ERR need numeric width") / 2;
             halfHeight = Arguments.parseDouble(args[at++], "ERR need numeric height") / 2;
@@ -137,16 +148,16 @@ final class GeoSearch {
     }
 
     private void check() {
-        boolean searches = name.startsWith("geosearch");
+        boolean isGeosearch = name.startsWith("geosearch");
         require(
                 destination == null || !(withDistance || withHash || withCoordinates),
-                (searches ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
+                (isGeosearch ? "GEOSEARCHSTORE" : "STORE option in GEORADIUS")
                         + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
         require(
-                !searches || !from.isEmpty(),
+                !isGeosearch || !centerOption.isEmpty(),
                 "exactly one of FROMMEMBER or FROMLONLAT can be specified for " + Arguments.text(args[0]));
         require(
-                !searches || !by.isEmpty(),
+                !isGeosearch || !shapeOption.isEmpty(),
                 "exactly one of BYRADIUS and BYBOX can be specified for " + Arguments.text(args[0]));
         require(!any || count > 0, "the ANY argument requires COUNT argument");
     }
@@ -155,7 +166,8 @@ final class GeoSearch {
         if (set == null) {
             return List.of();
         }
-        GeoArea area = new GeoArea(center, halfWidth * metersPerUnit, halfHeight * metersPerUnit, by.equals("bybox"));
+        GeoArea area =
+                new GeoArea(center, halfWidth * metersPerUnit, halfHeight * metersPerUnit, shapeOption.equals("bybox"));
         List<GeoArea.Match> found = area.search(set, any ? count : Long.MAX_VALUE);
         if (order != 0 || (count > 0 && !any)) {
             Comparator<GeoArea.Match> nearest = Comparator.comparingDouble(GeoArea.Match::meters);

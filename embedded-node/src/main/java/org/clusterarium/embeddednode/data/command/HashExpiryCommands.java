@@ -26,6 +26,7 @@ final class HashExpiryCommands {
     private static final byte[] FIELDS = Arguments.bytes("FIELDS");
     private static final int FIRST_OPTION = 3;
     private static final int FIELDS_POSITION = 2;
+    // The reply codes for one field.
     private static final int NO_FIELD = -2;
     private static final int NO_EXPIRY = -1;
     private static final int NOT_ALLOWED = 0;
@@ -46,10 +47,10 @@ final class HashExpiryCommands {
                 row("hpexpire", call -> expire(call, ExpiryTime.PX, "hpexpire")),
                 row("hexpireat", call -> expire(call, ExpiryTime.EXAT, "hexpireat")),
                 row("hpexpireat", call -> expire(call, ExpiryTime.PXAT, "hpexpireat")),
-                row("httl", call -> time(call, ExpiryTime.EX)),
-                row("hpttl", call -> time(call, ExpiryTime.PX)),
-                row("hexpiretime", call -> time(call, ExpiryTime.EXAT)),
-                row("hpexpiretime", call -> time(call, ExpiryTime.PXAT)),
+                row("httl", call -> replyWithExpiries(call, ExpiryTime.EX)),
+                row("hpttl", call -> replyWithExpiries(call, ExpiryTime.PX)),
+                row("hexpiretime", call -> replyWithExpiries(call, ExpiryTime.EXAT)),
+                row("hpexpiretime", call -> replyWithExpiries(call, ExpiryTime.PXAT)),
                 row("hpersist", this::persist),
                 row("hgetex", this::getex),
                 row("hsetex", this::setex),
@@ -60,6 +61,7 @@ final class HashExpiryCommands {
         return command(valkey ? CommandList.VALKEY + name : name, handler);
     }
 
+    /** HEXPIRE and its variants. Valkey checks the arguments before the type of the key; Redis checks the type first. */
     private void expire(CommandCall call, ExpiryTime unit, String name) {
         byte[][] args = call.args();
         HashValue hash;
@@ -67,17 +69,17 @@ final class HashExpiryCommands {
         ExpiryConditions conditions;
         long when;
         if (valkey) {
-            int keyword = FieldArguments.keywordOfValkey(args, FIRST_OPTION);
-            conditions = ExpiryConditions.of(args, FIRST_OPTION, keyword < args.length - 1 ? keyword : FIRST_OPTION);
-            fields = FieldArguments.ofValkey(args, keyword, 1);
+            int fieldsAt = FieldArguments.keywordOfValkey(args, FIRST_OPTION);
+            conditions = ExpiryConditions.of(args, FIRST_OPTION, fieldsAt < args.length - 1 ? fieldsAt : FIRST_OPTION);
+            fields = FieldArguments.ofValkey(args, fieldsAt, 1);
             when = unit.ofFields(args[2], call.keyspace().nowMillis(), name, true);
             hash = TypedValues.find(call, HashValue.class);
         } else {
             hash = TypedValues.find(call, HashValue.class);
             when = unit.ofFields(args[2], call.keyspace().nowMillis(), name, false);
-            int keyword = isCondition(args[FIRST_OPTION]) ? FIRST_OPTION + 1 : FIRST_OPTION;
-            conditions = ExpiryConditions.of(args, FIRST_OPTION, keyword);
-            fields = FieldArguments.ofRedis(args, keyword, "ERR Parameter `numFields` should be greater than 0");
+            int fieldsAt = isCondition(args[FIRST_OPTION]) ? FIRST_OPTION + 1 : FIRST_OPTION;
+            conditions = ExpiryConditions.of(args, FIRST_OPTION, fieldsAt);
+            fields = FieldArguments.ofRedis(args, fieldsAt, "ERR Parameter `numFields` should be greater than 0");
         }
         applyExpiry(call, hash, fields.fields(), conditions, when);
     }
@@ -114,26 +116,23 @@ final class HashExpiryCommands {
             }
         }
         if (hash != null && expired) {
-            deleted(call, hash, changed);
+            finishDeletion(call, hash, changed);
         } else if (hash != null) {
-            expiring(call, hash, changed, when);
+            finishExpiryChange(call, hash, changed, when);
         }
     }
 
-    private void time(CommandCall call, ExpiryTime unit) {
+    private void replyWithExpiries(CommandCall call, ExpiryTime unit) {
         List<byte[]> fields = readFields(call).fields();
         HashValue hash = TypedValues.read(call, HashValue.class);
         call.reply().array(fields.size());
         for (byte[] field : fields) {
-            boolean existing = hash != null && hash.get(field) != null;
-            call.reply()
-                    .integer(
-                            existing && hash != null
-                                    ? expiryReply(
-                                            hash.expireAt(field),
-                                            unit,
-                                            call.keyspace().nowMillis())
-                                    : NO_FIELD);
+            if (hash == null || hash.get(field) == null) {
+                call.reply().integer(NO_FIELD);
+            } else {
+                long expireAt = hash.expireAt(field);
+                call.reply().integer(expiryReply(expireAt, unit, call.keyspace().nowMillis()));
+            }
         }
     }
 
@@ -142,14 +141,15 @@ final class HashExpiryCommands {
             return NO_EXPIRY;
         }
         long millis = unit.absolute() ? expireAt : Math.max(0, expireAt - nowMillis);
-        long up = valkey ? MILLIS_PER_SECOND / 2 : MILLIS_PER_SECOND - 1;
-        return unit.seconds() ? (millis + up) / MILLIS_PER_SECOND : millis;
+        // Valkey rounds to the nearest second; Redis rounds up.
+        long roundingMillis = valkey ? MILLIS_PER_SECOND / 2 : MILLIS_PER_SECOND - 1;
+        return unit.seconds() ? (millis + roundingMillis) / MILLIS_PER_SECOND : millis;
     }
 
     private FieldArguments readFields(CommandCall call) {
         byte[][] args = call.args();
         if (!valkey) {
-            TypedValues.of(call.db().peek(args[1]), HashValue.class);
+            TypedValues.of(call.db().peek(args[1]), HashValue.class); // throws WRONGTYPE before any argument error
             return FieldArguments.ofRedis(args, FIELDS_POSITION, FieldArguments.NOT_POSITIVE);
         }
         if (!Arguments.is(args[FIELDS_POSITION], "fields")
@@ -179,13 +179,13 @@ final class HashExpiryCommands {
             }
         }
         if (hash != null) {
-            persisted(call, hash, changed);
+            finishPersist(call, hash, changed);
         }
     }
 
     private void getex(CommandCall call) {
         if (!valkey) {
-            TypedValues.find(call, HashValue.class); // redis-server checks the type first, Valkey the arguments
+            TypedValues.find(call, HashValue.class); // throws WRONGTYPE before any argument error
         }
         FieldOptions options = FieldOptions.ofGet(call.args(), call.keyspace().nowMillis(), valkey);
         HashValue hash = TypedValues.find(call, HashValue.class);
@@ -200,20 +200,20 @@ final class HashExpiryCommands {
         for (byte[] field : options.fields()) {
             byte[] value = hash == null ? null : hash.get(field);
             call.reply().bulkOrNull(value);
-            if (hash != null && value != null && change(hash, field, options, expired)) {
+            if (hash != null && value != null && applyGetexOption(hash, field, options, expired)) {
                 changed.add(field);
             }
         }
         if (hash != null && expired) {
-            deleted(call, hash, changed);
+            finishDeletion(call, hash, changed);
         } else if (hash != null && options.expires()) {
-            expiring(call, hash, changed, options.expireAt());
+            finishExpiryChange(call, hash, changed, options.expireAt());
         } else if (hash != null) {
-            persisted(call, hash, changed);
+            finishPersist(call, hash, changed);
         }
     }
 
-    private static boolean change(HashValue hash, byte[] field, FieldOptions options, boolean expired) {
+    private static boolean applyGetexOption(HashValue hash, byte[] field, FieldOptions options, boolean expired) {
         if (expired) {
             return hash.remove(field);
         }
@@ -262,7 +262,7 @@ final class HashExpiryCommands {
             }
         }
         if (hash != null) {
-            deleted(call, hash, deleted);
+            finishDeletion(call, hash, deleted);
         }
     }
 
@@ -287,7 +287,7 @@ final class HashExpiryCommands {
             throw CommandError.syntax();
         }
         if (!valkey) {
-            TypedValues.find(call, HashValue.class);
+            TypedValues.find(call, HashValue.class); // throws WRONGTYPE before any argument error
         }
         List<byte[]> fields = (valkey
                         ? FieldArguments.ofValkey(args, 2, 1)
@@ -303,36 +303,36 @@ final class HashExpiryCommands {
             }
         }
         if (hash != null) {
-            deleted(call, hash, deleted);
+            finishDeletion(call, hash, deleted);
         }
     }
 
     /** Propagates deleted fields as HDEL and removes the key if the hash is now empty. Does nothing for an empty list. */
-    private static void deleted(CommandCall call, HashValue hash, List<byte[]> fields) {
+    private static void finishDeletion(CommandCall call, HashValue hash, List<byte[]> fields) {
         if (!fields.isEmpty()) {
             if (hash.size() == 0) {
                 call.db().remove(call.args()[1]);
             }
-            changed(call, hash, fields, HDEL, call.args()[1]);
+            recordAndPropagate(call, hash, fields, HDEL, call.args()[1]);
         }
     }
 
     /** Propagates the fields' new expiry, in Unix milliseconds, as HPEXPIREAT. Does nothing for an empty list. */
-    private static void expiring(CommandCall call, HashValue hash, List<byte[]> fields, long when) {
+    private static void finishExpiryChange(CommandCall call, HashValue hash, List<byte[]> fields, long when) {
         if (!fields.isEmpty()) {
             byte[] count = Arguments.bytes(fields.size());
-            changed(call, hash, fields, HPEXPIREAT, call.args()[1], Arguments.bytes(when), FIELDS, count);
+            recordAndPropagate(call, hash, fields, HPEXPIREAT, call.args()[1], Arguments.bytes(when), FIELDS, count);
         }
     }
 
     /** Propagates the removal of the fields' expiry as HPERSIST. Does nothing for an empty list. */
-    private static void persisted(CommandCall call, HashValue hash, List<byte[]> fields) {
+    private static void finishPersist(CommandCall call, HashValue hash, List<byte[]> fields) {
         if (!fields.isEmpty()) {
-            changed(call, hash, fields, HPERSIST, call.args()[1], FIELDS, Arguments.bytes(fields.size()));
+            recordAndPropagate(call, hash, fields, HPERSIST, call.args()[1], FIELDS, Arguments.bytes(fields.size()));
         }
     }
 
-    private static void changed(CommandCall call, HashValue hash, List<byte[]> fields, byte[]... command) {
+    private static void recordAndPropagate(CommandCall call, HashValue hash, List<byte[]> fields, byte[]... command) {
         updateFieldExpiry(call, hash);
         List<byte[]> words = new ArrayList<>(List.of(command));
         words.addAll(fields);

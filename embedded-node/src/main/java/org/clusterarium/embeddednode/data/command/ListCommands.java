@@ -69,19 +69,19 @@ final class ListCommands {
         long to = Arguments.integer(call.args()[3]);
         ListValue list = TypedValues.read(call, ListValue.class);
         int size = list == null ? 0 : list.size();
-        int first = first(from, size);
-        int end = end(to, size);
+        int first = startIndex(from, size);
+        int end = exclusiveEndIndex(to, size);
         call.reply().array(Math.max(0, end - first));
         for (int at = first; list != null && at < end; at++) {
             call.reply().bulk(list.get(at));
         }
     }
 
-    private static int first(long from, int size) {
+    private static int startIndex(long from, int size) {
         return (int) Math.min(size, Math.max(0, from < 0 ? size + from : from));
     }
 
-    private static int end(long to, int size) {
+    private static int exclusiveEndIndex(long to, int size) {
         return (int) Math.max(0, Math.min(size, (to < 0 ? size + to : Math.min(to, size)) + 1));
     }
 
@@ -137,11 +137,12 @@ final class ListCommands {
         long to = Arguments.integer(call.args()[3]);
         ListValue list = TypedValues.find(call, ListValue.class);
         if (list != null) {
-            int first = first(from, list.size());
-            int end = end(to, list.size());
+            int first = startIndex(from, list.size());
+            int end = exclusiveEndIndex(to, list.size());
             int before = list.size();
             list.keep(first, Math.max(first, end));
             TypedValues.removed(call, call.args()[1], list, before - list.size());
+            // Sends the event even if nothing was removed, as Redis does.
             if (before == list.size()) {
                 call.db().event(EventClass.LIST, "ltrim", call.args()[1]);
             }

@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.HashSlot;
 
 /** Channels and their subscribers (pubsub.c). */
 public final class PubSub {
-    private static final byte[] NOTHING = {};
+    private static final byte[] NO_NAME = {};
 
     /** What can be subscribed to. */
     enum Kind {
@@ -70,13 +70,13 @@ public final class PubSub {
 
     void subscribe(Client client, Kind kind, byte[] name) {
         of(kind).add(client, name);
-        count(client);
+        updateCounts(client);
         confirm(client, kind, kind.subscribe, name);
     }
 
     void unsubscribe(Client client, Kind kind, byte[] name) {
         of(kind).remove(client, name);
-        count(client);
+        updateCounts(client);
         confirm(client, kind, kind.unsubscribe, name);
     }
 
@@ -85,7 +85,7 @@ public final class PubSub {
         List<byte[]> names = of(kind).of(client);
         names.forEach(name -> unsubscribe(client, kind, name));
         if (names.isEmpty()) {
-            confirm(client, kind, kind.unsubscribe, NOTHING);
+            confirm(client, kind, kind.unsubscribe, NO_NAME);
         }
     }
 
@@ -93,7 +93,7 @@ public final class PubSub {
         ReplyWriter reply = client.reply();
         reply.push(3);
         reply.bulk(what);
-        if (name == NOTHING) {
+        if (name == NO_NAME) {
             reply.nullBulk();
         } else {
             reply.bulk(name);
@@ -101,13 +101,13 @@ public final class PubSub {
         reply.integer(kind == Kind.SHARDED ? client.shardedChannels : client.channels + client.patterns);
     }
 
-    private void count(Client client) {
-        boolean before = client.isSubscriber();
+    private void updateCounts(Client client) {
+        boolean wasSubscriber = client.isSubscriber();
         client.channels = channels.count(client);
         client.patterns = patterns.count(client);
         client.shardedChannels = sharded.count(client);
-        if (before != client.isSubscriber()) {
-            node.emit(new Effect.ClientSubscribes(client.id(), !before));
+        if (wasSubscriber != client.isSubscriber()) {
+            node.emit(new Effect.ClientSubscribes(client.id(), !wasSubscriber));
         }
     }
 
@@ -125,7 +125,7 @@ public final class PubSub {
         for (Kind kind : client.isSubscriber() ? Kind.values() : new Kind[0]) {
             of(kind).of(client).forEach(name -> of(kind).remove(client, name));
         }
-        count(client);
+        updateCounts(client);
     }
 
     /** Sends a message to the subscribers on this node. Returns the number of receivers. */

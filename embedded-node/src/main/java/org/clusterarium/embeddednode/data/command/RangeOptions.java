@@ -94,8 +94,8 @@ final class RangeOptions {
         }
         int count = (int) (limit < 0 ? all - offset : Math.min(limit, all - offset));
         boolean fromEnd = isDescending();
-        boolean mirrored = fromEnd && (kind == null || kind == SortedSetRange.Kind.RANK);
-        int last = mirrored ? size - ranks.from() : ranks.to();
-        return new Walk((int) (fromEnd ? last - 1 - offset : ranks.from() + offset), count, fromEnd);
+        boolean ranksCountFromEnd = fromEnd && (kind == null || kind == SortedSetRange.Kind.RANK);
+        int endRank = ranksCountFromEnd ? size - ranks.from() : ranks.to();
+        return new Walk((int) (fromEnd ? endRank - 1 - offset : ranks.from() + offset), count, fromEnd);
     }
 }

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.EventClass;
 import org.clusterarium.embeddednode.core.Client;
@@ -28,16 +29,21 @@ final class RunningMigrate {
     private final Database source;
     private final MigrateRequest request;
     private final List<byte[]> keys;
+    /** The keys for which RESTORE was sent. A key can expire or be deleted while the connection opens. */
+    private List<byte[]> sent = List.of();
+
     /** The keys that the target has accepted. */
     private final List<byte[]> accepted = new ArrayList<>();
 
     private PeerConnections.Peer peer;
     private PeerReplies replies = new PeerReplies();
     private boolean mayRetry = true;
-    private int repliesBeforeKeys;
-    private int received;
+    /** How many replies to the setup commands, AUTH and SELECT, precede the replies to RESTORE. */
+    private int setupReplies;
+
+    private int repliesReceived;
     private long lastActivityMillis;
-    private boolean refusedBeforeKeys;
+    private boolean setupFailed;
     private @Nullable String error;
 
     /** Starts a migration of keys that all exist. */
@@ -77,20 +83,19 @@ final class RunningMigrate {
         }
         lastActivityMillis = node.nowMillis();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        boolean selects = peer.db != request.target().db();
-        repliesBeforeKeys = (request.auth().length > 0 ? 1 : 0) + (selects ? 1 : 0);
+        List<Entry> entries =
+                keys.stream().map(source::peek).filter(Objects::nonNull).toList();
+        sent = entries.stream().map(Entry::key).toList();
+        // without a key, send SELECT all the same: its reply ends the migration
+        boolean selects = peer.db != request.target().db() || sent.isEmpty();
+        setupReplies = (request.auth().length > 0 ? 1 : 0) + (selects ? 1 : 0);
         out.writeBytes(request.auth());
         if (selects) {
             out.writeBytes(CommandEncoder.encode(
                     "SELECT", Long.toString(request.target().db())));
         }
         byte[] restore = Arguments.bytes(node.cluster() == null ? "RESTORE" : "RESTORE-ASKING");
-        for (byte[] key : keys) {
-            Entry entry = source.peek(key);
-            if (entry != null) {
-                out.writeBytes(CommandEncoder.encode(restoreCommand(restore, entry)));
-            }
-        }
+        entries.forEach(entry -> out.writeBytes(CommandEncoder.encode(restoreCommand(restore, entry))));
         node.emit(new Effect.SendPeerLink(peer.link, out.toByteArray()));
     }
 
@@ -109,27 +114,28 @@ final class RunningMigrate {
         lastActivityMillis = node.nowMillis();
         try {
             for (String line : replies.add(bytes)) {
-                reply(line);
+                handleReply(line);
             }
         } catch (IllegalStateException tooLong) {
             return lost("its reply is not one");
         }
-        if (received < repliesBeforeKeys + keys.size()) {
+        if (repliesReceived < setupReplies + sent.size()) {
             return false;
         }
+        // After an error, forgets the selected database, so that the next MIGRATE sends SELECT again.
         peer.db = error == null ? request.target().db() : -1;
         return true;
     }
 
-    private void reply(String line) {
-        int key = received++ - repliesBeforeKeys;
+    private void handleReply(String line) {
+        int keyIndex = repliesReceived++ - setupReplies;
         if (line.startsWith("-")) {
             if (error == null) {
                 error = "ERR Target instance replied with error: " + line.substring(1);
             }
-            refusedBeforeKeys = refusedBeforeKeys || key < 0;
-        } else if (key >= 0 && key < keys.size() && !refusedBeforeKeys) {
-            accepted.add(keys.get(key));
+            setupFailed = setupFailed || keyIndex < 0;
+        } else if (keyIndex >= 0 && keyIndex < sent.size() && !setupFailed) {
+            accepted.add(sent.get(keyIndex));
         }
     }
 
@@ -137,7 +143,7 @@ final class RunningMigrate {
     boolean lost(String reason) {
         connections.close(peer);
         node.log(LogLevel.WARNING, "MIGRATE to " + peer.name + ": " + reason);
-        if (received == 0 && mayRetry) {
+        if (repliesReceived == 0 && mayRetry) {
             mayRetry = false;
             replies = new PeerReplies();
             peer = connections.to(request.target());

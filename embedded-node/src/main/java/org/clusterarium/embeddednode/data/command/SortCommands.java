@@ -48,7 +48,9 @@ final class SortCommands {
         Database db = call.db();
         Entry entry = db.read(call.args()[1]);
         boolean isSet = entry != null && entry.value() instanceof SetValue;
-        if (request.keepsOrder() && isSet && (request.destination != null || call.client().scriptCaller != null)) {
+        boolean needsStableOrder = request.destination != null || call.client().scriptCaller != null;
+        if (request.keepsOrder() && isSet && needsStableOrder) {
+            // Sorts in spite of BY nosort: a set has no defined order, but STORE and scripts must be deterministic.
             request.by = null;
             request.alphabetically = true;
         }
@@ -100,6 +102,7 @@ final class SortCommands {
         if (unreadable) {
             throw new CommandError("ERR One or more scores can't be converted into double");
         }
+        // Adding 0.0 turns -0.0 into 0.0, so that the two compare as equal.
         Comparator<Item> order = request.alphabetically
                 ? Comparator.comparing(Item::text, Comparator.nullsFirst(Arrays::compareUnsigned))
                 : Comparator.comparingDouble((Item item) -> item.weight() + 0.0)
@@ -132,6 +135,7 @@ final class SortCommands {
     private static final class SortPattern {
         private final byte[] pattern;
         private final int star;
+        /** The index of the {@code ->} before a hash field; the length of the pattern if it names no field. */
         private final int keyEnd;
 
         SortPattern(byte[] pattern) {

@@ -68,9 +68,10 @@ final class SortedSetAlgebraCommands {
             throw CommandError.syntax();
         }
         Database db = call.db();
+        boolean readOnly = index == 1; // the STORE variants have their destination at index 1
         List<ScoreSource> sources = new ArrayList<>();
         for (int at = index + 1; at <= index + keys; at++) {
-            sources.add(ScoreSource.of(index == 1 ? db.read(args[at]) : db.find(args[at])));
+            sources.add(ScoreSource.of(readOnly ? db.read(args[at]) : db.find(args[at])));
         }
         return sources;
     }

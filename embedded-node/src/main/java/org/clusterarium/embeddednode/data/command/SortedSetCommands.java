@@ -92,13 +92,13 @@ final class SortedSetCommands {
      *
      * @param args the arguments in ZADD's syntax; GEOADD converts its own to it
      */
-    static void add(CommandCall call, byte[][] args, int given) {
-        int options = given;
+    static void add(CommandCall call, byte[][] args, int initialOptions) {
+        int options = initialOptions;
         int at = 2;
-        for (int option; at < args.length && (option = option(args[at])) != 0; at++) {
+        for (int option; at < args.length && (option = optionBit(args[at])) != 0; at++) {
             options |= option;
         }
-        check(options, args.length - at);
+        checkOptions(options, args.length - at);
         double[] scores = scores(args, at);
         Database db = call.db();
         SortedSetValue set = TypedValues.find(call, SortedSetValue.class);
@@ -115,14 +115,15 @@ final class SortedSetCommands {
         }
         if ((options & INCR) == 0) {
             call.reply().integer((options & CH) == 0 ? result.added : result.added + result.updated);
-        } else if (result.done) {
+        } else if (result.applied) {
             call.reply().floating(result.score);
         } else {
             call.reply().nullBulk();
         }
     }
 
-    private static int option(byte[] word) {
+    /** The bit of a ZADD option; 0 if the word is not an option. */
+    private static int optionBit(byte[] word) {
         if (word.length == 2) {
             return Arguments.is(word, "nx")
                     ? NX
@@ -135,7 +136,7 @@ final class SortedSetCommands {
         return Arguments.is(word, "incr") ? INCR : 0;
     }
 
-    private static void check(int options, int left) {
+    private static void checkOptions(int options, int left) {
         if (left == 0 || left % 2 != 0) {
             throw CommandError.syntax();
         }
@@ -162,7 +163,9 @@ final class SortedSetCommands {
     private static final class Result {
         private int added;
         private int updated;
-        private boolean done;
+        /** Whether a pair passed the NX, XX, GT and LT conditions. If so, INCR replies with {@code score}. */
+        private boolean applied;
+
         private double score;
 
         void put(SortedSetValue set, byte[] member, double wanted, int options) {
@@ -171,7 +174,7 @@ final class SortedSetCommands {
                 if ((options & XX) == 0) {
                     set.add(member, wanted);
                     added++;
-                    done(wanted);
+                    recordScore(wanted);
                 }
             } else if ((options & NX) == 0) {
                 update(set, found, wanted, options);
@@ -191,11 +194,11 @@ final class SortedSetCommands {
                 set.updateScore(found, newScore);
                 updated++;
             }
-            done(newScore);
+            recordScore(newScore);
         }
 
-        private void done(double newScore) {
-            done = true;
+        private void recordScore(double newScore) {
+            applied = true;
             score = newScore;
         }
     }

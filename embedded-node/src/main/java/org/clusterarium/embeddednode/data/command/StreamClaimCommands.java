@@ -42,8 +42,8 @@ final class StreamClaimCommands {
         }
         long minIdle = minIdle(args[4], "XCLAIM");
         ClaimOptions options = ClaimOptions.of(args, call.keyspace().nowMillis());
-        boolean moved = options.lastId.compareTo(group.lastDelivered()) > 0;
-        if (moved) {
+        boolean advancesLastId = options.lastId.compareTo(group.lastDelivered()) > 0;
+        if (advancesLastId) {
             group.readTo(options.lastId, group.entriesRead());
         }
         ReplyWriter reply = call.reply();
@@ -52,7 +52,7 @@ final class StreamClaimCommands {
         for (StreamId id : options.ids) {
             claiming.claim(id, options);
         }
-        if (moved && claiming.propagated == 0) {
+        if (advancesLastId && claiming.propagated == 0) {
             StreamPropagation.lastDelivered(call, args[1], group);
             call.changed(1);
         } else if (claiming.propagated == 0) {
@@ -141,7 +141,8 @@ final class StreamClaimCommands {
                 }
                 return;
             }
-            if (pending == null && !options.force || pending != null && isBelowMinIdle(pending)) {
+            boolean claimable = pending == null ? options.force : !isBelowMinIdle(pending);
+            if (!claimable) {
                 return;
             }
             long before = pending == null ? 1 : pending.deliveries();
@@ -229,25 +230,26 @@ final class StreamClaimCommands {
         int mark = reply.length();
         List<StreamId> deleted = new ArrayList<>();
         long left = count;
-        StreamPending at = atOrAfter(claiming.group, from);
-        for (long attempts = count * ATTEMPTS_PER_ENTRY; attempts > 0 && left > 0 && at != null; attempts--) {
-            StreamPending next = after(claiming.group, at.id());
-            if (!claiming.stream.contains(at.id())) {
-                claiming.forget(at);
-                deleted.add(at.id());
+        StreamPending pending = atOrAfter(claiming.group, from);
+        for (long attempts = count * ATTEMPTS_PER_ENTRY; attempts > 0 && left > 0 && pending != null; attempts--) {
+            StreamPending next = after(claiming.group, pending.id());
+            if (!claiming.stream.contains(pending.id())) {
+                claiming.forget(pending);
+                deleted.add(pending.id());
                 left--;
-            } else if (!claiming.isBelowMinIdle(at)) {
-                long deliveries = at.deliveries() + (claiming.justId ? 0 : 1);
-                claiming.assign(at.id(), claiming.call.keyspace().nowMillis(), deliveries);
+            } else if (!claiming.isBelowMinIdle(pending)) {
+                long deliveries = pending.deliveries() + (claiming.justId ? 0 : 1);
+                claiming.assign(pending.id(), claiming.call.keyspace().nowMillis(), deliveries);
                 left--;
             }
-            at = next;
+            pending = next;
         }
         if (claiming.propagated == 0) {
             claiming.call.propagateNothing();
         }
+        // Builds [next cursor, claimed entries, deleted ids]. Each insertion at the mark goes before the previous one.
         reply.arrayAt(mark, claiming.claimed);
-        reply.bulkAt(mark, (at == null ? StreamId.ZERO : at.id()).toString());
+        reply.bulkAt(mark, (pending == null ? StreamId.ZERO : pending.id()).toString());
         reply.arrayAt(mark, 3);
         reply.array(deleted, id -> StreamReplies.id(reply, id));
     }

@@ -60,10 +60,11 @@ final class StreamCommands {
         if (options.isTrimming() && stream.trim(options.trim()) > 0) {
             call.db().event(EventClass.STREAM, "xtrim", args[1]);
         }
-        boolean exact = given != null && given.complete();
-        if (!exact || options.isApproximate()) {
+        boolean idIsExplicit = given != null && given.complete();
+        // Propagates the generated id and the exact trim, so that replicas get the same stream.
+        if (!idIsExplicit || options.isApproximate()) {
             byte[][] command = options.isApproximate() ? options.exact(args, stream) : args.clone();
-            command[options.end] = exact ? args[options.end] : text;
+            command[options.end] = idIsExplicit ? args[options.end] : text;
             call.propagateInstead(command);
         }
     }
@@ -73,7 +74,7 @@ final class StreamCommands {
         if (last.equals(StreamId.MAX)) {
             throw new CommandError("ERR The stream has exhausted the last possible ID, unable to add more items");
         }
-        StreamId id = given == null ? automatic(last, now) : given.id();
+        StreamId id = given == null ? generateId(last, now) : given.id();
         if (given != null && !given.complete() && id.millis() == last.millis()) {
             id = new StreamId(id.millis(), last.sequence() + 1);
         }
@@ -83,7 +84,7 @@ final class StreamCommands {
         return id;
     }
 
-    private static StreamId automatic(StreamId last, long now) {
+    private static StreamId generateId(StreamId last, long now) {
         StreamId next = last.next();
         return Long.compareUnsigned(now, last.millis()) > 0 || next == null ? new StreamId(now, 0) : next;
     }

@@ -86,8 +86,8 @@ final class StreamGroupCommands {
         if (args.length > MAX_CREATE_ARGUMENTS) {
             throw CommandError.subcommandSyntax("xgroup", args[1]);
         }
-        boolean last = args[4].length == 1 && args[4][0] == '$';
-        StreamId id = last ? lastId(stream) : StreamArguments.id(args[4]);
+        boolean atLastId = args[4].length == 1 && args[4][0] == '$';
+        StreamId id = atLastId ? lastId(stream) : StreamArguments.id(args[4]);
         if (stream == null) {
             stream = TypedValues.create(call, args[2], ValueFactory::stream);
         } else {
@@ -114,17 +114,17 @@ final class StreamGroupCommands {
         if (args.length != 5 && args.length != 7) {
             throw CommandError.subcommandSyntax("xgroup", args[1]);
         }
-        boolean last = args[4].length == 1 && args[4][0] == '$';
-        group.readTo(last ? stream.lastId() : StreamArguments.idOrEdge(args[4], 0), options.entriesRead());
+        boolean atLastId = args[4].length == 1 && args[4][0] == '$';
+        group.readTo(atLastId ? stream.lastId() : StreamArguments.idOrEdge(args[4], 0), options.entriesRead());
         call.changed(1);
         call.reply().ok();
     }
 
     private static void destroy(CommandCall call) {
         call.keepWatchers();
-        boolean was = stream(call).removeGroup(call.args()[3]);
-        call.changed(was ? 1 : 0);
-        call.reply().integer(was ? 1 : 0);
+        boolean existed = stream(call).removeGroup(call.args()[3]);
+        call.changed(existed ? 1 : 0);
+        call.reply().integer(existed ? 1 : 0);
     }
 
     private static void createConsumer(CommandCall call) {
@@ -168,7 +168,7 @@ final class StreamGroupCommands {
         call.reply().integer(acknowledged);
     }
 
-    /** {@code [IDLE idle] start end count [consumer]}; an empty consumer array stands for none. */
+    /** {@code [IDLE idle] start end count [consumer]}; the consumer array holds one name, or none to list all consumers. */
     private record Range(StreamId from, StreamId to, long count, long minIdleMillis, byte[][] consumer) {
         static Range of(byte[][] args) {
             int at = 3;

@@ -43,9 +43,9 @@ final class StreamReadCommands {
             @Nullable StreamGroup group,
             StreamId after) {}
 
-    private void read(CommandCall call, boolean groups) {
+    private void read(CommandCall call, boolean isXreadgroup) {
         call.keepWatchers();
-        StreamReadOptions options = StreamReadOptions.of(call.args(), groups, node.nowMillis());
+        StreamReadOptions options = StreamReadOptions.of(call.args(), isXreadgroup, node.nowMillis());
         if (options.blockMillis >= 0
                 && call.client().scriptCaller != null
                 && !node.config().get(Directives.ANSWER_AS).isNewerThanRedis7()) {
@@ -64,12 +64,12 @@ final class StreamReadCommands {
                 served += delivery.serve(source.after()) ? 1 : 0;
                 propagates |= delivery.propagated;
             } else if (source.stream() != null && source.stream().lastEntryId().compareTo(source.after()) > 0) {
-                head(reply, source.key());
-                after(reply, source.stream(), source.after(), options.count);
+                writeStreamKey(reply, source.key());
+                writeEntriesAfter(reply, source.stream(), source.after(), options.count);
                 served++;
             }
         }
-        if (groups && !propagates) {
+        if (isXreadgroup && !propagates) {
             call.propagateNothing();
         }
         if (served > 0) {
@@ -99,13 +99,13 @@ final class StreamReadCommands {
                             StreamReplies.noGroup(args[at], options.group).text() + " in XREADGROUP with GROUP option");
                 }
             }
-            StreamId after = after(args[at + options.streams], stream, group != null);
+            StreamId after = parseAfterId(args[at + options.streams], stream, group != null);
             sources.add(new Source(args[at], stream, group, after));
         }
         return sources;
     }
 
-    private static StreamId after(byte[] argument, @Nullable StreamValue stream, boolean grouped) {
+    private static StreamId parseAfterId(byte[] argument, @Nullable StreamValue stream, boolean grouped) {
         if (argument.length == 1 && argument[0] == '$') {
             if (grouped) {
                 throw new CommandError(
@@ -126,14 +126,14 @@ final class StreamReadCommands {
     }
 
     /** Begins one stream's part of the reply with its key: a map key in RESP3, a two-element array in RESP2. */
-    private static void head(ReplyWriter reply, byte[] key) {
+    private static void writeStreamKey(ReplyWriter reply, byte[] key) {
         if (reply.protocol() == 2) {
             reply.array(2);
         }
         reply.bulk(key);
     }
 
-    private static void after(ReplyWriter reply, StreamValue stream, StreamId after, long count) {
+    private static void writeEntriesAfter(ReplyWriter reply, StreamValue stream, StreamId after, long count) {
         StreamId from = after.next();
         StreamReplies.entries(reply, stream, from == null ? StreamId.MAX : from, StreamId.MAX, count, false);
     }
@@ -155,15 +155,16 @@ final class StreamReadCommands {
             this.group = group;
         }
 
+        /** Replies with new entries for {@code >}, otherwise with the consumer's pending entries. Returns whether it wrote a reply. */
         boolean serve(StreamId after) {
             boolean isHistory = !after.equals(StreamId.MAX);
             if (!isHistory && stream.lastEntryId().compareTo(group.lastDelivered()) <= 0) {
                 return false;
             }
-            head(call.reply(), key);
+            writeStreamKey(call.reply(), key);
             StreamConsumer consumer = consumer();
             if (isHistory) {
-                history(consumer, after);
+                replyWithHistory(consumer, after);
             } else {
                 deliverNewEntries(consumer);
             }
@@ -207,7 +208,7 @@ final class StreamReadCommands {
         }
 
         /** Replies with the consumer's pending entries after the given id ({@code streamReplyWithRangeFromConsumerPEL}). */
-        private void history(StreamConsumer consumer, StreamId after) {
+        private void replyWithHistory(StreamConsumer consumer, StreamId after) {
             ReplyWriter reply = call.reply();
             int mark = reply.length();
             int shown = 0;

@@ -155,6 +155,7 @@ final class StringCommands {
             call.reply().integer(old.length());
             return;
         }
+        // Checks the offset alone first, because the sum below could overflow.
         if (offset > Strings.MAX_LENGTH) {
             Strings.checkLength(offset);
         }
@@ -209,7 +210,8 @@ final class StringCommands {
     /** The sum; an error reply if it does not fit 64 bits. */
     static long sum(long old, long amount) {
         long sum = old + amount;
-        refuseIf(((old ^ sum) & (amount ^ sum)) < 0, "ERR increment or decrement would overflow");
+        boolean overflows = ((old ^ sum) & (amount ^ sum)) < 0;
+        refuseIf(overflows, "ERR increment or decrement would overflow");
         return sum;
     }
 

@@ -28,7 +28,7 @@ public final class Tracking {
     /** The ids of the clients that have read each key, oldest key first. Keys are decoded as ISO-8859-1. */
     private final Map<String, Set<Long>> readers = new LinkedHashMap<>();
 
-    private boolean flushed;
+    private boolean flushPending;
 
     public Tracking(ServerEnvironment node) {
         this.node = node;
@@ -75,7 +75,7 @@ public final class Tracking {
         invalidate(key, byServer);
         for (Client client : clients.values()) {
             TrackingMode mode = client.tracking;
-            if (mode != null && wants(client, mode, byServer)) {
+            if (mode != null && passesNoLoop(client, mode, byServer)) {
                 mode.prefixes.forEach((prefix, keys) -> {
                     if (startsWith(key, prefix)) {
                         keys.add(key);
@@ -89,8 +89,10 @@ public final class Tracking {
         return key.length >= prefix.length && Arrays.equals(Arrays.copyOf(key, prefix.length), prefix);
     }
 
-    private static boolean wants(Client client, TrackingMode mode, boolean byServer) {
-        return byServer || !mode.noLoop || client.running.length == 0;
+    /** Whether the client is told of a change. NOLOOP hides the changes that its own running command makes. */
+    private static boolean passesNoLoop(Client client, TrackingMode mode, boolean byServer) {
+        boolean ownChange = !byServer && client.running.length > 0;
+        return !(mode.noLoop && ownChange);
     }
 
     private void invalidate(byte[] key, boolean byServer) {
@@ -98,7 +100,7 @@ public final class Tracking {
         for (long id : ids == null ? Set.<Long>of() : ids) {
             Client client = clients.get(id);
             TrackingMode mode = client == null ? null : client.tracking;
-            if (client != null && mode != null && !mode.broadcast && wants(client, mode, byServer)) {
+            if (client != null && mode != null && !mode.broadcast && passesNoLoop(client, mode, byServer)) {
                 send(client, mode, List.of(key));
             }
         }
@@ -106,13 +108,13 @@ public final class Tracking {
 
     /** Notes that a database was flushed or swapped; {@link #sendFlush} notifies the clients. */
     public void cleared() {
-        flushed = isOn();
+        flushPending = isOn();
     }
 
     /** Called after each command: sends a single invalidation for all databases that it has flushed. */
     public void sendFlush() {
-        if (flushed) {
-            flushed = false;
+        if (flushPending) {
+            flushPending = false;
             readers.clear();
             forEach((client, mode) -> send(client, mode, null));
         }
@@ -147,6 +149,7 @@ public final class Tracking {
      * @param keys null for all keys
      */
     private void send(Client client, TrackingMode mode, @Nullable Collection<byte[]> keys) {
+        // Internal client ids are negative; REDIRECT names the positive id that CLIENT ID shows.
         Client receiver = mode.redirect == 0 ? client : node.clients().byId(-mode.redirect);
         ReplyWriter frame = new ReplyWriter();
         frame.protocol((receiver == null ? client : receiver).reply().protocol());
@@ -165,7 +168,7 @@ public final class Tracking {
             frame.push(3);
             frame.field("message", CHANNEL);
         } else {
-            return;
+            return; // RESP2 can receive invalidations only as pub/sub messages, through REDIRECT
         }
         if (keys == null) {
             frame.nullBulk();

@@ -26,17 +26,19 @@ final class TrimOptions {
     boolean onlyExisting;
 
     private boolean byLength;
-    private boolean wholeNodes;
+    private boolean approximate;
     private long maxLen;
     private @Nullable StreamId minId;
-    private int threshold;
+    /** The argument index of the value of MAXLEN or MINID. */
+    private int thresholdAt;
+    /** The most entries to remove; 0 for no limit, -1 until LIMIT or {@link #resolveLimit} sets it. */
     private long limit = -1;
 
     private TrimOptions() {}
 
     /** Options of {@code XADD key … id field value …}. */
     static TrimOptions ofXadd(CommandCall call) {
-        return new TrimOptions().read(call.args(), true).checked(call);
+        return new TrimOptions().read(call.args(), true).resolveLimit(call);
     }
 
     /** Options of {@code XTRIM key …}. */
@@ -45,7 +47,7 @@ final class TrimOptions {
         if (options.limit <= 0 && !options.isTrimming()) {
             throw new CommandError("ERR syntax error, XTRIM must be called with a trimming strategy");
         }
-        return options.checked(call);
+        return options.resolveLimit(call);
     }
 
     boolean isTrimming() {
@@ -53,7 +55,7 @@ final class TrimOptions {
     }
 
     boolean isApproximate() {
-        return wholeNodes;
+        return approximate;
     }
 
     private TrimOptions read(byte[][] args, boolean xadd) {
@@ -61,12 +63,12 @@ final class TrimOptions {
         while (at < args.length && !(xadd && args[at].length == 1 && args[at][0] == '*')) {
             boolean more = at + 1 < args.length;
             if (Arguments.is(args[at], "maxlen") && more) {
-                at = strategy(args, at);
+                at = parseModifier(args, at);
                 maxLen = Arguments.integer(args[at]);
                 refuseIf(maxLen < 0, "ERR The MAXLEN argument must be >= 0.");
                 byLength = true;
             } else if (Arguments.is(args[at], "minid") && more) {
-                at = strategy(args, at);
+                at = parseModifier(args, at);
                 minId = StreamArguments.id(args[at]);
             } else if (Arguments.is(args[at], "limit") && more) {
                 limit = Arguments.integer(args[++at]);
@@ -86,24 +88,25 @@ final class TrimOptions {
     }
 
     /** Parses an optional {@code ~} or {@code =}; returns the position of the threshold. */
-    private int strategy(byte[][] args, int at) {
+    private int parseModifier(byte[][] args, int at) {
         refuseIf(isTrimming(), "ERR syntax error, MAXLEN and MINID options at the same time are not compatible");
         byte[] next = args[at + 1];
-        boolean marked = at + 2 < args.length && next.length == 1 && (next[0] == '~' || next[0] == '=');
-        wholeNodes = marked && next[0] == '~';
-        threshold = marked ? at + 2 : at + 1;
-        return threshold;
+        boolean hasModifier = at + 2 < args.length && next.length == 1 && (next[0] == '~' || next[0] == '=');
+        approximate = hasModifier && next[0] == '~';
+        thresholdAt = hasModifier ? at + 2 : at + 1;
+        return thresholdAt;
     }
 
-    private TrimOptions checked(CommandCall call) {
+    /** Validates LIMIT and sets its default. Commands from the master have no limit, because the master has made them exact. */
+    private TrimOptions resolveLimit(CommandCall call) {
         refuseIf(
                 limit > 0 && !isTrimming(),
                 "ERR syntax error, LIMIT cannot be used without specifying a trimming strategy");
         if (call.client().isMasterLink) {
             limit = 0;
         } else if (limit >= 0) {
-            refuseIf(!wholeNodes, "ERR syntax error, LIMIT cannot be used without the special ~ option");
-        } else if (wholeNodes) {
+            refuseIf(!approximate, "ERR syntax error, LIMIT cannot be used without the special ~ option");
+        } else if (approximate) {
             long entries = call.keyspace().values().limits().get(Directives.STREAM_NODE_MAX_ENTRIES);
             limit = entries <= 0
                     ? LIMIT_WITHOUT_NODES
@@ -115,14 +118,14 @@ final class TrimOptions {
     }
 
     StreamTrim trim() {
-        return new StreamTrim(maxLen, minId, wholeNodes, limit);
+        return new StreamTrim(maxLen, minId, approximate, limit);
     }
 
     /** The command with approximate trimming replaced by its exact outcome, so that replicas and the AOF get the same result. */
     byte[][] exact(byte[][] args, StreamValue stream) {
         byte[][] exact = Arrays.copyOf(args, args.length);
-        exact[threshold - 1] = EXACT;
-        exact[threshold] = byLength
+        exact[thresholdAt - 1] = EXACT;
+        exact[thresholdAt] = byLength
                 ? Arguments.bytes(stream.length())
                 : Arguments.bytes(stream.oldestId().toString());
         return exact;

@@ -105,6 +105,7 @@ public final class Database {
         return table.find(key) != null;
     }
 
+    /** Whether commands must treat the entry as expired. In mode DELETE, this also deletes it. */
     private boolean hideExpired(Entry entry) {
         if (entry.heapIndex < 0 || all.mode() == ExpiryMode.IGNORE || expiries.timeOf(entry) >= all.nowMillis()) {
             return false;
@@ -125,7 +126,7 @@ public final class Database {
         expiringHashes.schedule(entry, hash);
     }
 
-    private void noteHash(Entry entry, Value value) {
+    private void updateExpiringHashes(Entry entry, Value value) {
         if (value.getClass() == HashValue.class) {
             expiringHashes.schedule(entry, (HashValue) value);
         } else {
@@ -169,7 +170,7 @@ public final class Database {
             return set(key, value);
         }
         beforeChange(entry);
-        noteHash(entry, value);
+        updateExpiringHashes(entry, value);
         entry.value(value);
         return entry;
     }
@@ -198,7 +199,7 @@ public final class Database {
             return add(key, value);
         }
         beforeChange(entry);
-        noteHash(entry, value);
+        updateExpiringHashes(entry, value);
         entry.value(value);
         touch(entry);
         if (entry.heapIndex >= 0) {
@@ -220,7 +221,7 @@ public final class Database {
     /** Replaces the value of an entry of this database. */
     public void replace(Entry entry, Value value) {
         beforeChange(entry);
-        noteHash(entry, value);
+        updateExpiringHashes(entry, value);
         entry.value(value);
     }
 
@@ -307,15 +308,16 @@ public final class Database {
 
     /** The estimated bytes of all keys and values. Large databases are extrapolated from the first entries in hash order, which is an unbiased sample. */
     public long memoryBytes() {
-        long[] sum = new long[2];
+        long[] bytes = {0};
+        long[] samples = {0};
         long cursor = 0;
         do {
             cursor = table.scan(cursor, entry -> {
-                sum[0] += entry.memoryBytes();
-                sum[1]++;
+                bytes[0] += entry.memoryBytes();
+                samples[0]++;
             });
-        } while (cursor != 0 && sum[1] < MAX_SAMPLES && sum[0] < MAX_SAMPLED_BYTES);
-        return sum[1] == 0 ? 0 : Math.round((double) sum[0] / sum[1] * table.size());
+        } while (cursor != 0 && samples[0] < MAX_SAMPLES && bytes[0] < MAX_SAMPLED_BYTES);
+        return samples[0] == 0 ? 0 : Math.round((double) bytes[0] / samples[0] * table.size());
     }
 
     /** Unix milliseconds at which some of the keys expire, for estimates. */

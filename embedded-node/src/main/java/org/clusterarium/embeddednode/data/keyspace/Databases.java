@@ -37,9 +37,9 @@ public final class Databases implements Keyspace {
     private final Lookahead lookahead = new Lookahead();
     private final ValueFactory values;
     private final @Nullable SlotIndex slots;
-    private KeyListener listener = (db, key) -> {};
+    private KeyListener expiredOrEvictedListener = (db, key) -> {};
     private FieldsListener fieldsListener = (db, key, fields) -> {};
-    private IntConsumer cleared = db -> {};
+    private IntConsumer clearedListener = db -> {};
     private KeyListener storedListener = (db, key) -> {};
     private ExpiryMode mode = ExpiryMode.DELETE;
     private @Nullable KeyspaceSnapshot snapshot;
@@ -84,7 +84,7 @@ public final class Databases implements Keyspace {
 
     /** Sets the listener for expired keys; it also receives evicted keys. */
     public void onExpired(KeyListener callback) {
-        listener = callback;
+        expiredOrEvictedListener = callback;
     }
 
     public void onExpiredFields(FieldsListener callback) {
@@ -93,7 +93,7 @@ public final class Databases implements Keyspace {
 
     /** Sets the listener that gets a database's number before it is emptied, and before and after it is swapped. */
     public void onCleared(IntConsumer callback) {
-        cleared = callback;
+        clearedListener = callback;
     }
 
     /** Exchanges the contents of two databases. */
@@ -102,16 +102,16 @@ public final class Databases implements Keyspace {
             return;
         }
         finishSnapshot();
-        cleared.accept(one);
-        cleared.accept(other);
+        clearedListener.accept(one);
+        clearedListener.accept(other);
         Database first = db(one);
         Database second = db(other);
         first.number(other);
         second.number(one);
         databases[one] = second;
         databases[other] = first;
-        cleared.accept(one);
-        cleared.accept(other);
+        clearedListener.accept(one);
+        clearedListener.accept(other);
     }
 
     /**
@@ -180,7 +180,7 @@ public final class Databases implements Keyspace {
     }
 
     void clearing(int db) {
-        cleared.accept(db);
+        clearedListener.accept(db);
     }
 
     /** Sets the time of the current step, in Unix milliseconds. */
@@ -214,7 +214,7 @@ public final class Databases implements Keyspace {
 
     void expired(int db, byte[] key) {
         expired++;
-        listener.accept(db, key);
+        expiredOrEvictedListener.accept(db, key);
         event(db, EventClass.EXPIRED, "expired", key);
     }
 
@@ -225,7 +225,7 @@ public final class Databases implements Keyspace {
 
     void evicted(int db, byte[] key) {
         evicted++;
-        listener.accept(db, key);
+        expiredOrEvictedListener.accept(db, key);
         event(db, EventClass.EVICTED, "evicted", key);
     }
 
@@ -351,7 +351,7 @@ public final class Databases implements Keyspace {
     @Override
     public void forEachInSlot(int slot, KeyspaceVisitor visitor) {
         if (slots != null) {
-            slots.forEach(slot, entry -> show(db(0), entry, visitor));
+            slots.forEach(slot, entry -> visitIfLive(db(0), entry, visitor));
         }
     }
 
@@ -381,7 +381,7 @@ public final class Databases implements Keyspace {
         for (int number = 0; number < databases.length; number++) {
             Database database = databases[number];
             if (database != null) {
-                database.forEach(entry -> show(database, entry, visitor));
+                database.forEach(entry -> visitIfLive(database, entry, visitor));
             }
         }
     }
@@ -397,7 +397,7 @@ public final class Databases implements Keyspace {
         return found[0];
     }
 
-    private static void show(Database database, Entry entry, KeyspaceVisitor visitor) {
+    private static void visitIfLive(Database database, Entry entry, KeyspaceVisitor visitor) {
         if (!database.isExpired(entry)) {
             visitor.entry(database.number(), entry.key(), entry.value(), database.expireAt(entry));
         }

@@ -13,7 +13,7 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.config.NodeConfig;
 import org.jspecify.annotations.Nullable;
 
-/** A hash: while small an array of fields and values in order of arrival (redis' listpack), then a table. */
+/** A hash. A small one is an array of fields and values in insertion order (Redis's listpack); a large one is a hash table. */
 public final class HashValue implements CollectionValue {
     private static final int FIRST_PAIRS = 4;
     private static final int PAIR_BYTES = 40;
@@ -23,7 +23,7 @@ public final class HashValue implements CollectionValue {
     /** Field, value, field, value…; empty once there is a table. */
     private byte[][] pairs = new byte[2 * FIRST_PAIRS][];
 
-    private int small;
+    private int pairCount;
     private @Nullable MemberTable<Field> table;
 
     /** The expiries of fields; null until the first field gets one, because most hashes never do. */
@@ -51,16 +51,16 @@ public final class HashValue implements CollectionValue {
 
     @Override
     public int size() {
-        return table == null ? small : table.size();
+        return table == null ? pairCount : table.size();
     }
 
     /** The value of a field, null when there is none; not to be modified. */
     public byte @Nullable [] get(byte[] field) {
-        byte[] kept = kept(field);
+        byte[] kept = storedValue(field);
         return kept == null ? null : OwnBytes.safeToShare(kept);
     }
 
-    private byte @Nullable [] kept(byte[] field) {
+    private byte @Nullable [] storedValue(byte[] field) {
         if (table != null) {
             Field found = table.find(field);
             return found == null ? null : found.value;
@@ -70,7 +70,7 @@ public final class HashValue implements CollectionValue {
     }
 
     private int indexOf(byte[] field) {
-        for (int at = 0; at < 2 * small; at += 2) {
+        for (int at = 0; at < 2 * pairCount; at += 2) {
             byte[] candidate = pairs[at];
             if (candidate.length == field.length && Arrays.equals(candidate, field)) {
                 return at;
@@ -98,13 +98,13 @@ public final class HashValue implements CollectionValue {
             pairs[at + 1] = OwnBytes.keep(pairs[at + 1], value);
             return false;
         }
-        if (2 * small == pairs.length) {
+        if (2 * pairCount == pairs.length) {
             pairs = Arrays.copyOf(pairs, 2 * pairs.length);
         }
-        pairs[2 * small] = field;
-        pairs[2 * small + 1] = OwnBytes.keep(null, value);
-        small++;
-        if (small > limits.get(Directives.HASH_MAX_LISTPACK_ENTRIES)) {
+        pairs[2 * pairCount] = field;
+        pairs[2 * pairCount + 1] = OwnBytes.keep(null, value);
+        pairCount++;
+        if (pairCount > limits.get(Directives.HASH_MAX_LISTPACK_ENTRIES)) {
             toTable();
         }
         return true;
@@ -126,12 +126,12 @@ public final class HashValue implements CollectionValue {
             return;
         }
         MemberTable<Field> made = new MemberTable<>(factory.hash);
-        for (int at = 0; at < 2 * small; at += 2) {
+        for (int at = 0; at < 2 * pairCount; at += 2) {
             made.add(new Field(pairs[at], made.hashOf(pairs[at]), pairs[at + 1]));
         }
         table = made;
         pairs = new byte[0][];
-        small = 0;
+        pairCount = 0;
     }
 
     /** Removes a field; false when there is none. */
@@ -151,8 +151,8 @@ public final class HashValue implements CollectionValue {
         if (at < 0) {
             return false;
         }
-        System.arraycopy(pairs, at + 2, pairs, at, 2 * small - at - 2);
-        small--;
+        System.arraycopy(pairs, at + 2, pairs, at, 2 * pairCount - at - 2);
+        pairCount--;
         return true;
     }
 
@@ -212,7 +212,7 @@ public final class HashValue implements CollectionValue {
 
     /** Visits all fields with values, which the visitor must not modify or keep, in order of arrival while small, otherwise in no particular but deterministic order. */
     public void forEachField(BiConsumer<byte[], byte[]> visitor) {
-        for (int at = 0; at < 2 * small; at += 2) {
+        for (int at = 0; at < 2 * pairCount; at += 2) {
             visitor.accept(pairs[at], pairs[at + 1]);
         }
         if (table != null) {
@@ -232,7 +232,7 @@ public final class HashValue implements CollectionValue {
     /** Passes a random field and its value to the visitor. The hash must not be empty. */
     public void random(IntUnaryOperator random, BiConsumer<byte[], byte[]> visitor) {
         if (table == null) {
-            int at = 2 * random.applyAsInt(small);
+            int at = 2 * random.applyAsInt(pairCount);
             visitor.accept(pairs[at], pairs[at + 1]);
             return;
         }
@@ -249,8 +249,8 @@ public final class HashValue implements CollectionValue {
 
     @Override
     public String encoding() {
-        String small = expiries == null ? "listpack" : "listpackex";
-        return table == null ? small : "hashtable";
+        String packed = expiries == null ? "listpack" : "listpackex";
+        return table == null ? packed : "hashtable";
     }
 
     @Override

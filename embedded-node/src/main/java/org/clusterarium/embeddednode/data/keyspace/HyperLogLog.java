@@ -16,10 +16,10 @@ public final class HyperLogLog {
     private static final int REGISTER_BITS = 6;
     private static final int REGISTER_MASK = 63;
     private static final int DENSE_BYTES = HEADER + REGISTERS * REGISTER_BITS / 8;
-    private static final int ENCODING = 4;
+    private static final int ENCODING_OFFSET = 4;
     private static final int DENSE = 0;
     private static final int SPARSE = 1;
-    private static final int CARDINALITY = 8;
+    private static final int CARDINALITY_OFFSET = 8;
     private static final int STALE = 0x80;
     private static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
 
@@ -34,7 +34,7 @@ public final class HyperLogLog {
     /** An empty HyperLogLog in the sparse encoding. */
     public static HyperLogLog empty() {
         byte[] bytes = Arrays.copyOf(MAGIC, HEADER + 2);
-        bytes[ENCODING] = SPARSE;
+        bytes[ENCODING_OFFSET] = SPARSE;
         SparseRegisters.writeZeros(bytes, HEADER, REGISTERS);
         return new HyperLogLog(bytes, true);
     }
@@ -43,7 +43,8 @@ public final class HyperLogLog {
     public static @Nullable HyperLogLog of(byte[] string) {
         boolean fits = string.length >= HEADER
                 && Arrays.equals(string, 0, MAGIC.length, MAGIC, 0, MAGIC.length)
-                && (string[ENCODING] == SPARSE || (string[ENCODING] == DENSE && string.length == DENSE_BYTES));
+                && (string[ENCODING_OFFSET] == SPARSE
+                        || (string[ENCODING_OFFSET] == DENSE && string.length == DENSE_BYTES));
         return fits ? new HyperLogLog(string, false) : null;
     }
 
@@ -59,7 +60,7 @@ public final class HyperLogLog {
     }
 
     public boolean isDense() {
-        return bytes[ENCODING] == DENSE;
+        return bytes[ENCODING_OFFSET] == DENSE;
     }
 
     private void copyOnWrite() {
@@ -85,6 +86,7 @@ public final class HyperLogLog {
     /** Raises a register to a value; false when it is as high already. */
     private boolean raise(int index, int value, long sparseBytes) {
         if (!isDense()) {
+            // The result is the same array if nothing changed, and null if only the dense encoding can hold the value.
             byte[] changed = SparseRegisters.raise(bytes, index, value, sparseBytes);
             if (changed == bytes) {
                 return false;
@@ -96,7 +98,7 @@ public final class HyperLogLog {
             }
             toDense();
         }
-        if (dense(index) >= value) {
+        if (getDense(index) >= value) {
             return false;
         }
         copyOnWrite();
@@ -104,7 +106,7 @@ public final class HyperLogLog {
         return true;
     }
 
-    private int dense(int index) {
+    private int getDense(int index) {
         int at = HEADER + index * REGISTER_BITS / 8;
         int shift = index * REGISTER_BITS & 7;
         int next = at + 1 < bytes.length ? bytes[at + 1] & 0xff : 0;
@@ -126,7 +128,7 @@ public final class HyperLogLog {
         byte[] registers = new byte[REGISTERS];
         mergeInto(registers);
         bytes = Arrays.copyOf(Arrays.copyOf(bytes, HEADER), DENSE_BYTES);
-        bytes[ENCODING] = DENSE;
+        bytes[ENCODING_OFFSET] = DENSE;
         ownsBytes = true;
         for (int index = 0; index < REGISTERS; index++) {
             setDense(index, registers[index]);
@@ -149,7 +151,7 @@ public final class HyperLogLog {
             return;
         }
         for (int index = 0; index < REGISTERS; index++) {
-            registers[index] = (byte) Math.max(registers[index], dense(index));
+            registers[index] = (byte) Math.max(registers[index], getDense(index));
         }
     }
 
@@ -171,12 +173,12 @@ public final class HyperLogLog {
 
     /** The estimate cached in the header; -1 if it is stale. */
     public long cachedCardinality() {
-        if ((bytes[CARDINALITY + Long.BYTES - 1] & STALE) != 0) {
+        if ((bytes[CARDINALITY_OFFSET + Long.BYTES - 1] & STALE) != 0) {
             return -1;
         }
         long cardinality = 0;
         for (int at = Long.BYTES - 1; at >= 0; at--) {
-            cardinality = cardinality << Byte.SIZE | (bytes[CARDINALITY + at] & 0xff);
+            cardinality = cardinality << Byte.SIZE | (bytes[CARDINALITY_OFFSET + at] & 0xff);
         }
         return cardinality;
     }
@@ -201,14 +203,14 @@ public final class HyperLogLog {
     public void cacheCardinality(long cardinality) {
         copyOnWrite();
         for (int at = 0; at < Long.BYTES; at++) {
-            bytes[CARDINALITY + at] = (byte) (cardinality >>> (Byte.SIZE * at));
+            bytes[CARDINALITY_OFFSET + at] = (byte) (cardinality >>> (Byte.SIZE * at));
         }
     }
 
     /** Marks the estimate of the header as out of date. */
     public void invalidateCardinality() {
         copyOnWrite();
-        bytes[CARDINALITY + Long.BYTES - 1] |= (byte) STALE;
+        bytes[CARDINALITY_OFFSET + Long.BYTES - 1] |= (byte) STALE;
     }
 
     /** MurmurHash2 by Austin Appleby in the form for 64-bit machines, little endian, with the seed of redis' HyperLogLog (hyperloglog.c). */

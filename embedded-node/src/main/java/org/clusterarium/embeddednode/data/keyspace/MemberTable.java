@@ -153,11 +153,11 @@ final class MemberTable<E extends Member> {
         if (to == null) {
             return;
         }
-        int empty = buckets * EMPTY_BUCKETS_PER_STEP;
+        int emptyVisitsLeft = buckets * EMPTY_BUCKETS_PER_STEP;
         for (int moved = 0; moved < buckets && rehashAt < table.length; rehashAt++) {
             Member at = table[rehashAt];
             if (at == null) {
-                if (--empty == 0) {
+                if (--emptyVisitsLeft == 0) {
                     return;
                 }
                 continue;
@@ -213,12 +213,12 @@ final class MemberTable<E extends Member> {
 
     /** Visits all entries in table order. The table must not be changed meanwhile. */
     void forEach(Consumer<? super E> visitor) {
-        boolean outer = walking;
+        boolean wasWalking = walking;
         walking = true;
         try {
             visitAll(visitor);
         } finally {
-            walking = outer;
+            walking = wasWalking;
         }
     }
 

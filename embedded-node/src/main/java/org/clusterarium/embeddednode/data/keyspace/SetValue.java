@@ -8,7 +8,7 @@ import org.clusterarium.embeddednode.config.Directives;
 import org.clusterarium.embeddednode.resp.Decimal;
 import org.jspecify.annotations.Nullable;
 
-/** A set: while it has few members that are all integers a sorted array (redis' intset), then a table. */
+/** A set. A small set of integers is a sorted array (Redis's intset); any other set is a hash table. */
 public final class SetValue implements CollectionValue {
     private static final int FIRST_INTEGERS = 4;
     private static final int NODE_BYTES = 48;
@@ -16,7 +16,7 @@ public final class SetValue implements CollectionValue {
 
     private final ValueFactory factory;
     private long[] integers = new long[FIRST_INTEGERS];
-    private int small;
+    private int integerCount;
     private @Nullable MemberTable<Member> table;
 
     SetValue(ValueFactory factory) {
@@ -39,7 +39,7 @@ public final class SetValue implements CollectionValue {
 
     @Override
     public int size() {
-        return table == null ? small : table.size();
+        return table == null ? integerCount : table.size();
     }
 
     public boolean contains(byte[] member) {
@@ -50,7 +50,7 @@ public final class SetValue implements CollectionValue {
     }
 
     private int find(long number) {
-        return Arrays.binarySearch(integers, 0, small, number);
+        return Arrays.binarySearch(integers, 0, integerCount, number);
     }
 
     /** Adds a member; false when it is there already. */
@@ -70,13 +70,13 @@ public final class SetValue implements CollectionValue {
             return false;
         }
         int at = -place - 1;
-        if (small == integers.length) {
-            integers = Arrays.copyOf(integers, 2 * small);
+        if (integerCount == integers.length) {
+            integers = Arrays.copyOf(integers, 2 * integerCount);
         }
-        System.arraycopy(integers, at, integers, at + 1, small - at);
+        System.arraycopy(integers, at, integers, at + 1, integerCount - at);
         integers[at] = number;
-        small++;
-        if (small > Math.min(factory.limits.get(Directives.SET_MAX_INTSET_ENTRIES), 1 << 30)) {
+        integerCount++;
+        if (integerCount > Math.min(factory.limits.get(Directives.SET_MAX_INTSET_ENTRIES), 1 << 30)) {
             toTable();
         }
         return true;
@@ -97,12 +97,12 @@ public final class SetValue implements CollectionValue {
             return table;
         }
         MemberTable<Member> made = new MemberTable<>(factory.hash);
-        for (int at = 0; at < small; at++) {
+        for (int at = 0; at < integerCount; at++) {
             byte[] member = text(integers[at]);
             made.add(new Member(member, made.hashOf(member)));
         }
         integers = new long[0];
-        small = 0;
+        integerCount = 0;
         table = made;
         return made;
     }
@@ -121,14 +121,14 @@ public final class SetValue implements CollectionValue {
         if (at < 0) {
             return false;
         }
-        System.arraycopy(integers, at + 1, integers, at, small - at - 1);
-        small--;
+        System.arraycopy(integers, at + 1, integers, at, integerCount - at - 1);
+        integerCount--;
         return true;
     }
 
     /** Visits all members: integers in ascending order, otherwise in no particular but deterministic order. */
     public void forEachMember(Consumer<byte[]> visitor) {
-        for (int at = 0; at < small; at++) {
+        for (int at = 0; at < integerCount; at++) {
             visitor.accept(text(integers[at]));
         }
         if (table != null) {
@@ -148,7 +148,7 @@ public final class SetValue implements CollectionValue {
     /** A random member. The set must not be empty. */
     public byte[] random(IntUnaryOperator random) {
         if (table == null) {
-            return text(integers[random.applyAsInt(small)]);
+            return text(integers[random.applyAsInt(integerCount)]);
         }
         Member member = table.random(random);
         if (member == null) {

@@ -9,7 +9,9 @@ import java.util.Arrays;
 public final class StreamNode {
     static final int DELETED = 1;
     static final int SAME_FIELDS = 2;
+    /** The elements that begin every entry: its flags, and the deltas of its id's milliseconds and sequence number. */
     private static final int FIXED_WORDS = 3;
+
     private static final int OBJECT_BYTES = 144;
     private static final int ARRAY_BYTES = 24;
 
@@ -49,9 +51,9 @@ public final class StreamNode {
      */
     public static StreamNode read(StreamId first, byte[] listpack) {
         PackedCursor head = PackedCursor.of(listpack);
-        long present = number(head);
-        long deleted = number(head);
-        long count = number(head);
+        long present = nextNumber(head);
+        long deleted = nextNumber(head);
+        long count = nextNumber(head);
         if (present < 0 || deleted < 0 || count < 0 || Math.max(Math.max(present, deleted), count) > listpack.length) {
             throw new MalformedListpackException("Stream node with a wrong number of entries");
         }
@@ -60,43 +62,43 @@ public final class StreamNode {
             head.next();
             fields[i] = head.word();
         }
-        if (number(head) != 0) {
+        if (nextNumber(head) != 0) {
             throw new MalformedListpackException("Stream node without end of its first part");
         }
         byte[] rest = Arrays.copyOfRange(listpack, head.position(), listpack.length - 1);
-        int elements = check(fields.length, rest);
+        int elements = validateEntries(fields.length, rest);
         PackedCursor.checkCount(listpack, elements + fields.length + FIXED_WORDS + 1);
         StreamNode node = new StreamNode(first, fields, new PackedElements(rest, elements));
-        node.count();
+        node.countEntries();
         if (node.present != present || node.deleted != deleted) {
             throw new MalformedListpackException("Stream node with a wrong number of entries");
         }
         return node;
     }
 
-    private static long number(PackedCursor cursor) {
+    private static long nextNumber(PackedCursor cursor) {
         cursor.next();
         return cursor.number();
     }
 
     /** Validates the encoded entries; returns their number of listpack elements. */
-    private static int check(int common, byte[] entries) {
+    private static int validateEntries(int commonFields, byte[] entries) {
         PackedCursor cursor = new PackedCursor(entries, 0, entries.length);
         int elements = 0;
         while (cursor.hasNext()) {
-            long flags = number(cursor);
-            number(cursor);
-            number(cursor);
-            boolean same = (flags & SAME_FIELDS) != 0;
-            long words = same ? common : 2 * number(cursor);
+            long flags = nextNumber(cursor);
+            nextNumber(cursor); // milliseconds delta
+            nextNumber(cursor); // sequence delta
+            boolean sameFields = (flags & SAME_FIELDS) != 0;
+            long words = sameFields ? commonFields : 2 * nextNumber(cursor);
             if (flags < 0 || flags > (DELETED | SAME_FIELDS) || words < 0 || words > entries.length) {
                 throw new MalformedListpackException("Stream entry of an unknown form");
             }
             for (long left = words; left > 0; left--) {
                 cursor.next();
             }
-            long length = words + FIXED_WORDS + (same ? 0 : 1);
-            if (number(cursor) != length) {
+            long length = words + FIXED_WORDS + (sameFields ? 0 : 1);
+            if (nextNumber(cursor) != length) {
                 throw new MalformedListpackException("Stream entry with a wrong length");
             }
             elements += (int) length + 1;
@@ -104,7 +106,7 @@ public final class StreamNode {
         return elements;
     }
 
-    private void count() {
+    private void countEntries() {
         StreamEntry entry = new StreamEntry(this);
         while (entry.next()) {
             int order = entry.compareId(last);
@@ -126,16 +128,16 @@ public final class StreamNode {
 
     /** The whole listpack. */
     public byte[] listpack() {
-        PackedElements totalEntries = new PackedElements(bytes());
-        totalEntries.add(present);
-        totalEntries.add(deleted);
-        totalEntries.add(fields.length);
+        PackedElements elements = new PackedElements(bytes());
+        elements.add(present);
+        elements.add(deleted);
+        elements.add(fields.length);
         for (byte[] field : fields) {
-            totalEntries.add(field);
+            elements.add(field);
         }
-        totalEntries.add(0);
-        totalEntries.addAll(entries);
-        return totalEntries.listpack();
+        elements.add(0);
+        elements.addAll(entries);
+        return elements.listpack();
     }
 
     /** Bytes of the whole listpack. */
@@ -187,20 +189,21 @@ public final class StreamNode {
 
     /** Appends an entry with the fields and values {@code words[from..]}. */
     void append(StreamId id, byte[][] words, int from) {
-        boolean same = hasFields(words, from);
+        boolean sameFields = hasFields(words, from);
         int count = (words.length - from) / 2;
-        entries.add(same ? SAME_FIELDS : 0);
+        entries.add(sameFields ? SAME_FIELDS : 0);
         entries.add(id.millis() - first.millis());
         entries.add(id.sequence() - first.sequence());
-        if (!same) {
+        if (!sameFields) {
             entries.add(count);
         }
         for (int i = from; i < words.length; i++) {
-            if (!same || (i - from) % 2 == 1) {
+            if (!sameFields || (i - from) % 2 == 1) {
                 entries.add(words[i]);
             }
         }
-        entries.add(FIXED_WORDS + (same ? count : 2 * count + 1));
+        // Ends the entry with its element count, which Redis needs to read backwards.
+        entries.add(FIXED_WORDS + (sameFields ? count : 2 * count + 1));
         present++;
         last = id;
     }

@@ -63,15 +63,15 @@ final class StreamNodes {
     void backward(StreamId from, StreamId to, Visitor visitor) {
         for (int at = floor(to); at >= 0; at--) {
             StreamNode node = nodes.get(at);
-            List<Integer> places = new ArrayList<>();
+            List<Integer> offsets = new ArrayList<>();
             StreamEntry entry = new StreamEntry(node);
             while (entry.next() && entry.compareId(to) <= 0) {
                 if (!entry.isDeleted() && entry.compareId(from) >= 0) {
-                    places.add(entry.offsetInNode());
+                    offsets.add(entry.offsetInNode());
                 }
             }
-            for (int i = places.size() - 1; i >= 0; i--) {
-                StreamEntry found = new StreamEntry(node, places.get(i));
+            for (int i = offsets.size() - 1; i >= 0; i--) {
+                StreamEntry found = new StreamEntry(node, offsets.get(i));
                 if (!found.next() || !visitor.visit(found)) {
                     return;
                 }
@@ -104,11 +104,11 @@ final class StreamNodes {
 
     /** Removes the oldest entries; returns how many ({@code streamTrim}). */
     long trim(StreamTrim how, long length) {
-        int whole = 0;
+        int droppedNodes = 0;
         long removed = 0;
         StreamId minId = how.minId();
-        while (whole < nodes.size() && (minId != null || length - removed > how.maxLen())) {
-            StreamNode node = nodes.get(whole);
+        while (droppedNodes < nodes.size() && (minId != null || length - removed > how.maxLen())) {
+            StreamNode node = nodes.get(droppedNodes);
             int present = node.present();
             if (how.limit() > 0 && removed + present > how.limit()) {
                 break;
@@ -116,17 +116,17 @@ final class StreamNodes {
             boolean removable =
                     minId != null ? node.last().compareTo(minId) < 0 : length - removed - present >= how.maxLen();
             if (!removable) {
-                removed += how.wholeNodes() ? 0 : trim(node, minId, length - removed - how.maxLen());
+                removed += how.wholeNodes() ? 0 : trimWithinNode(node, minId, length - removed - how.maxLen());
                 break;
             }
             removed += present;
-            whole++;
+            droppedNodes++;
         }
-        nodes.subList(0, whole).clear();
+        nodes.subList(0, droppedNodes).clear();
         return removed;
     }
 
-    private static long trim(StreamNode node, @Nullable StreamId minId, long count) {
+    private static long trimWithinNode(StreamNode node, @Nullable StreamId minId, long count) {
         long removed = 0;
         StreamEntry entry = new StreamEntry(node);
         while (entry.next() && (minId != null ? entry.compareId(minId) < 0 : removed < count)) {
@@ -143,16 +143,17 @@ final class StreamNodes {
         return nodes.isEmpty() ? 1 : radixTreeNodes(0, nodes.size(), 0);
     }
 
+    /** Counts the tree nodes for the stream nodes {@code from..to-1}, whose ids share their first {@code depth} bytes. */
     private int radixTreeNodes(int from, int to, int depth) {
         int common = depth;
         while (common < ID_BYTES && keyByte(from, common) == keyByte(to - 1, common)) {
             common++;
         }
-        int chain = common > depth ? 1 : 0;
+        int prefixNodes = common > depth ? 1 : 0;
         if (common == ID_BYTES) {
-            return chain + 1;
+            return prefixNodes + 1;
         }
-        int count = chain + 1;
+        int count = prefixNodes + 1;
         for (int at = from; at < to; ) {
             int begin = at;
             while (at < to && keyByte(at, common) == keyByte(begin, common)) {

@@ -21,14 +21,16 @@ final class AppendOnlyFile {
     private final NodeEnvironment node;
     private final ImageProducer images;
     private State state = State.OFF;
-    private int database = -1;
+    /** The database of the last SELECT in the AOF; -1 makes the next command write a SELECT. */
+    private int selectedDb = -1;
+
     private long size;
     private long baseSize;
-    private boolean scheduled;
+    private boolean rewriteScheduled;
     private boolean lastRewriteSucceeded = true;
     private long lastRewriteSeconds = -1;
     private long rewrites;
-    private long failures;
+    private long consecutiveFailures;
     private long mayRewriteAtMillis;
     private @Nullable String writeFailure;
 
@@ -45,9 +47,10 @@ final class AppendOnlyFile {
     }
 
     void append(int db, byte[][] command) {
-        if (state == State.ON || state == State.OPENING && images.isBusyWith(ImageProducer.Purpose.AOF)) {
-            if (db != database) {
-                database = db;
+        boolean inFirstRewrite = state == State.OPENING && images.isBusyWith(ImageProducer.Purpose.AOF);
+        if (state == State.ON || inFirstRewrite) {
+            if (db != selectedDb) {
+                selectedDb = db;
                 append(CommandEncoder.encode("SELECT", Integer.toString(db)));
             }
             append(CommandEncoder.encode(command));
@@ -88,7 +91,7 @@ final class AppendOnlyFile {
         if (images.isBusyWith(ImageProducer.Purpose.AOF)) {
             images.abandon();
         }
-        scheduled = false;
+        rewriteScheduled = false;
         state = State.OFF;
     }
 
@@ -123,7 +126,7 @@ final class AppendOnlyFile {
     }
 
     void schedule() {
-        scheduled = true;
+        rewriteScheduled = true;
         mayRewriteAtMillis = 0;
     }
 
@@ -131,7 +134,7 @@ final class AppendOnlyFile {
         if (images.isBusy() || node.nowMillis() < mayRewriteAtMillis) {
             return;
         }
-        if (scheduled || state == State.OPENING) {
+        if (rewriteScheduled || state == State.OPENING) {
             rewrite(false);
         } else if (state == State.ON && hasGrown()) {
             node.log(LogLevel.NOTICE, "Starting automatic rewriting of AOF on " + growth() + "% growth");
@@ -151,20 +154,20 @@ final class AppendOnlyFile {
     }
 
     private void rewrite(boolean synchronous) {
-        scheduled = false;
-        database = -1;
-        boolean image = node.config().get(Directives.AOF_USE_RDB_PREAMBLE);
+        rewriteScheduled = false;
+        selectedDb = -1;
+        boolean rdbPreamble = node.config().get(Directives.AOF_USE_RDB_PREAMBLE);
         AofIncrement increment = state == State.ON
                 ? AofIncrement.CONTINUED
                 : state == State.OPENING ? AofIncrement.AFTERWARDS : AofIncrement.NONE;
-        DatasetParts parts = image ? DatasetImage.base(node) : new AofCommands();
+        DatasetParts parts = rdbPreamble ? DatasetImage.base(node) : new AofCommands();
         node.functions().code().forEach(parts::library);
         long began = node.nowMillis();
-        long before = increment == AofIncrement.AFTERWARDS ? 0 : size;
-        size = before;
+        long sizeBefore = increment == AofIncrement.AFTERWARDS ? 0 : size;
+        size = sizeBefore;
         images.start(
                 ImageProducer.Purpose.AOF,
-                number -> new Effect.BeginAof(number, image, increment),
+                number -> new Effect.BeginAof(number, rdbPreamble, increment),
                 parts,
                 synchronous,
                 failure -> {
@@ -173,7 +176,7 @@ final class AppendOnlyFile {
                         rewrites += failure == null ? 1 : 0;
                     }
                     if (failure == null) {
-                        succeeded(before);
+                        succeeded(sizeBefore);
                     } else {
                         failed(failure, synchronous);
                     }
@@ -182,10 +185,11 @@ final class AppendOnlyFile {
 
     private void succeeded(long sizeBefore) {
         node.log(LogLevel.NOTICE, "Background AOF rewrite finished successfully");
+        // The new AOF is the new base plus the commands appended during the rewrite.
         size = images.bytes() + size - sizeBefore;
         baseSize = images.bytes();
         lastRewriteSucceeded = true;
-        failures = 0;
+        consecutiveFailures = 0;
         if (state == State.OPENING) {
             state = State.ON;
         }
@@ -194,12 +198,12 @@ final class AppendOnlyFile {
     private void failed(String reason, boolean synchronous) {
         node.log(LogLevel.WARNING, "Error trying to rewrite the append only file: " + reason);
         lastRewriteSucceeded = false;
-        failures++;
+        consecutiveFailures++;
         if (synchronous) {
             node.log(LogLevel.WARNING, "The AOF of the dataset can't be written. Exiting...");
             node.emit(new Effect.Exit(1));
-        } else if (failures >= FAILURES_WITHOUT_DELAY) {
-            long doublings = Math.min(failures - FAILURES_WITHOUT_DELAY, 10);
+        } else if (consecutiveFailures >= FAILURES_WITHOUT_DELAY) {
+            long doublings = Math.min(consecutiveFailures - FAILURES_WITHOUT_DELAY, 10);
             mayRewriteAtMillis = node.nowMillis() + Math.min(LONGEST_DELAY_MILLIS, FIRST_DELAY_MILLIS << doublings);
         }
     }
@@ -208,12 +212,12 @@ final class AppendOnlyFile {
         boolean rewriting = images.isBusyWith(ImageProducer.Purpose.AOF);
         field(text, "aof_enabled", state == State.OFF ? 0 : 1);
         field(text, "aof_rewrite_in_progress", rewriting ? 1 : 0);
-        field(text, "aof_rewrite_scheduled", scheduled ? 1 : 0);
+        field(text, "aof_rewrite_scheduled", rewriteScheduled ? 1 : 0);
         field(text, "aof_last_rewrite_time_sec", lastRewriteSeconds);
         field(text, "aof_current_rewrite_time_sec", images.seconds(ImageProducer.Purpose.AOF));
         field(text, "aof_last_bgrewrite_status", lastRewriteSucceeded ? "ok" : "err");
         field(text, "aof_rewrites", rewrites);
-        field(text, "aof_rewrites_consecutive_failures", failures);
+        field(text, "aof_rewrites_consecutive_failures", consecutiveFailures);
         field(text, "aof_last_write_status", writeFailure == null ? "ok" : "err");
         field(text, "aof_last_cow_size", 0);
     }

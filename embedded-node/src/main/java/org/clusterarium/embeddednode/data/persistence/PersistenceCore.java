@@ -33,8 +33,8 @@ public final class PersistenceCore implements PersistenceService {
     private final ConfigFileRewrites configFile;
     private final Reload reload;
     private boolean loading;
-    private boolean started;
-    private DatasetLoader.Counts loaded = new DatasetLoader.Counts(0, 0);
+    private boolean aofInitialized;
+    private DatasetLoader.Counts lastLoadCounts = new DatasetLoader.Counts(0, 0);
 
     /** Only stores the environment; its services are not used until after construction. */
     public PersistenceCore(NodeEnvironment node) {
@@ -97,7 +97,7 @@ public final class PersistenceCore implements PersistenceService {
     @Override
     public void handle(Input input) {
         if (input instanceof Input.Tick) {
-            start();
+            createAofOnce();
             aof.tick();
             saver.tick();
             shutdown.tick();
@@ -116,9 +116,9 @@ public final class PersistenceCore implements PersistenceService {
         }
     }
 
-    private void start() {
-        if (!started) {
-            started = true;
+    private void createAofOnce() {
+        if (!aofInitialized) {
+            aofInitialized = true;
             if (node.config().get(Directives.APPENDONLY)) {
                 aof.startOver();
             }
@@ -138,12 +138,12 @@ public final class PersistenceCore implements PersistenceService {
         if (outcome == DatasetLoader.Outcome.FAILED) {
             return;
         }
-        loaded = loader.counts();
+        lastLoadCounts = loader.counts();
         if (outcome == DatasetLoader.Outcome.LOADED) {
-            started = true;
+            aofInitialized = true;
             aof.loaded(dataset);
         } else {
-            start();
+            createAofOnce();
         }
         ClusterService cluster = node.cluster();
         if (cluster != null) {
@@ -166,8 +166,8 @@ public final class PersistenceCore implements PersistenceService {
         field(text, "current_cow_size_age", 0);
         field(text, "current_fork_perc", "0.00");
         saver.info(text);
-        field(text, "rdb_last_load_keys_expired", loaded.expired());
-        field(text, "rdb_last_load_keys_loaded", loaded.keys());
+        field(text, "rdb_last_load_keys_expired", lastLoadCounts.expired());
+        field(text, "rdb_last_load_keys_loaded", lastLoadCounts.keys());
         aof.info(text);
         field(text, "module_fork_in_progress", 0);
         field(text, "module_fork_last_cow_size", 0);

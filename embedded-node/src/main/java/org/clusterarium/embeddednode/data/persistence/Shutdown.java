@@ -24,7 +24,7 @@ final class Shutdown {
     private boolean force;
     private boolean waitingForReplicas;
     private boolean saving;
-    private long offset;
+    private long offsetToReach;
     private long giveUpMillis;
 
     Shutdown(NodeEnvironment node, RdbSaver saver) {
@@ -68,7 +68,7 @@ final class Shutdown {
             mode = save ? Mode.SAVE : nosave ? Mode.NOSAVE : Mode.BY_SAVE_POINTS;
             requester = call.client();
             node.clients().block(call.client());
-            // no timer runs during a script, so the node cannot wait for replicas
+            // Does not wait for replicas during a script, because no timer runs then.
             begin("User requested shutdown...", now || busy != null);
         }
     }
@@ -82,8 +82,8 @@ final class Shutdown {
 
     void tick() {
         if (waitingForReplicas
-                && (node.nowMillis() >= giveUpMillis || node.replication().replicasReached(offset))) {
-            finish();
+                && (node.nowMillis() >= giveUpMillis || node.replication().replicasReached(offsetToReach))) {
+            saveAndExit();
         }
     }
 
@@ -95,10 +95,10 @@ final class Shutdown {
 
     private void begin(String reason, boolean now) {
         node.log(LogLevel.WARNING, reason);
-        offset = node.replication().offset();
+        offsetToReach = node.replication().offset();
         long timeout = node.config().get(Directives.SHUTDOWN_TIMEOUT);
-        if (now || timeout == 0 || node.replication().replicasReached(offset)) {
-            finish();
+        if (now || timeout == 0 || node.replication().replicasReached(offsetToReach)) {
+            saveAndExit();
             return;
         }
         waitingForReplicas = true;
@@ -116,11 +116,11 @@ final class Shutdown {
         waitingForReplicas = false;
         node.clients().unpause();
         node.log(LogLevel.NOTICE, "Shutdown manually aborted.");
-        refuse();
+        failRequester();
         call.reply().ok();
     }
 
-    private void finish() {
+    private void saveAndExit() {
         waitingForReplicas = false;
         boolean save = mode == Mode.SAVE || mode == Mode.BY_SAVE_POINTS && saver.hasSavePoints();
         if (!save) {
@@ -140,7 +140,7 @@ final class Shutdown {
         }
         node.log(LogLevel.WARNING, "Error trying to save the DB, can't exit: " + failure);
         node.clients().unpause();
-        refuse();
+        failRequester();
     }
 
     private void exit() {
@@ -148,7 +148,7 @@ final class Shutdown {
         node.emit(new Effect.Exit(0));
     }
 
-    private void refuse() {
+    private void failRequester() {
         Client waiting = requester;
         requester = null;
         if (waiting != null) {

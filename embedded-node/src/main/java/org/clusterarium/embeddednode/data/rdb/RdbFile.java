@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RdbFile {
     /** Part of a long value that is read at once. */
-    private static final int PIECE = 1 << 20;
+    private static final int PIECE_BYTES = 1 << 20;
 
     private static final int TYPICAL_NAME = 256;
     private static final int VERSION_BYTES = 2;
     private static final int FOOTER = VERSION_BYTES + Long.BYTES;
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final String MODULE_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    private static final int MODULE_NAME = 9;
+    private static final int MODULE_NAME_LENGTH = 9;
     private static final int MODULE_VERSION_BITS = 10;
 
     private static final int GZIP = 0x1f;
@@ -48,10 +48,10 @@ public final class RdbFile {
     private int nameLength;
     private final ValueSize size = new ValueSize();
     private long expireAtMillis = KeyspaceVisitor.NO_EXPIRY;
-    /** Where the value begins in the file, and where it ends. */
-    private long start;
+    /** The file offset of the current value. */
+    private long valueStart;
 
-    private long end;
+    private long valueEnd;
     /** Where the file became unreadable. */
     private long failedAt = Long.MAX_VALUE;
 
@@ -94,6 +94,7 @@ public final class RdbFile {
                 return advance();
             } catch (RdbFormatException unread) {
                 failedAt = in.offset();
+                // Reports a newer format instead of damage if the checksum is right.
                 boolean isIntact = verifiesChecksum && in.reachesChecksum(!RdbFormat.isKnown(version));
                 throw isIntact ? new RdbFormatException(Kind.NEWER, String.valueOf(unread.getMessage())) : unread;
             }
@@ -174,11 +175,11 @@ public final class RdbFile {
         type = opcode;
         readName();
         in.keep();
-        start = in.offset();
+        valueStart = in.offset();
         skipper.skip(type);
-        end = in.offset();
+        valueEnd = in.offset();
         if (type == RdbFormat.TYPE_MODULE) {
-            size.pack(end - start, 0);
+            size.pack(valueEnd - valueStart, 0);
         }
     }
 
@@ -263,7 +264,7 @@ public final class RdbFile {
 
     /** Bytes of the value in the file. */
     public long valueBytes() {
-        return end - start;
+        return valueEnd - valueStart;
     }
 
     /** The name of the value's module type; null for a built-in type. */
@@ -271,11 +272,11 @@ public final class RdbFile {
         if (type != RdbFormat.TYPE_MODULE) {
             return null;
         }
-        byte[] head = new byte[(int) Math.min(MODULE_NAME, end - start)];
-        in.read(start, head, head.length);
+        byte[] head = new byte[(int) Math.min(MODULE_NAME_LENGTH, valueEnd - valueStart)];
+        in.read(valueStart, head, head.length);
         long id = new RdbInput(head, 0).readUnsigned() >>> MODULE_VERSION_BITS;
         StringBuilder name = new StringBuilder();
-        for (int i = 0; i < MODULE_NAME; i++) {
+        for (int i = 0; i < MODULE_NAME_LENGTH; i++) {
             name.append(MODULE_LETTERS.charAt((int) id & 63));
             id >>>= 6;
         }
@@ -284,10 +285,10 @@ public final class RdbFile {
 
     /** The value if it is a string of at most {@code maxBytes} bytes in the file; otherwise null. */
     public byte @Nullable [] text(int maxBytes) {
-        if (type != RdbFormat.TYPE_STRING || end - start > maxBytes || !in.isKept()) {
+        if (type != RdbFormat.TYPE_STRING || valueEnd - valueStart > maxBytes || !in.isKept()) {
             return null;
         }
-        int from = in.indexOf(start);
+        int from = in.indexOf(valueStart);
         return new RdbInput(in.bytes, from, from + (int) valueBytes()).readString();
     }
 
@@ -295,9 +296,9 @@ public final class RdbFile {
     public byte[] payload() throws IOException {
         byte[] value = new byte[(int) valueBytes()];
         if (in.isKept()) {
-            System.arraycopy(in.bytes, in.indexOf(start), value, 0, value.length);
+            System.arraycopy(in.bytes, in.indexOf(valueStart), value, 0, value.length);
         } else {
-            in.read(start, value, value.length);
+            in.read(valueStart, value, value.length);
         }
         return DumpPayload.of(type, value, 0, value.length);
     }
@@ -321,14 +322,14 @@ public final class RdbFile {
         to.part(footer, 0, 1);
         long checksum = Crc64.of(footer, 0, 1);
         if (in.isKept()) {
-            int from = in.indexOf(start);
+            int from = in.indexOf(valueStart);
             int length = (int) valueBytes();
             checksum = Crc64.of(checksum, in.bytes, from, length);
             to.part(in.bytes, from, length);
         } else {
-            byte[] piece = new byte[PIECE];
-            for (long at = start; at < end; at += PIECE) {
-                int length = (int) Math.min(PIECE, end - at);
+            byte[] piece = new byte[PIECE_BYTES];
+            for (long at = valueStart; at < valueEnd; at += PIECE_BYTES) {
+                int length = (int) Math.min(PIECE_BYTES, valueEnd - at);
                 in.read(at, piece, length);
                 checksum = Crc64.of(checksum, piece, 0, length);
                 to.part(piece, 0, length);

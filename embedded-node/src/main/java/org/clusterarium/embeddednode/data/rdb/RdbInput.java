@@ -50,7 +50,7 @@ class RdbInput {
 
     long readLittleEndian(int count) {
         need(count);
-        long value = number(bytes, position, count);
+        long value = littleEndian(bytes, position, count);
         position += count;
         return value;
     }
@@ -108,7 +108,7 @@ class RdbInput {
     byte[] readString() {
         need(1);
         int first = bytes[position] & 0xff;
-        if (first >>> 6 != 3) {
+        if (!isEncodedString(first)) {
             return readRaw(readLength());
         }
         position++;
@@ -172,7 +172,7 @@ class RdbInput {
     long skipString() {
         need(1);
         int first = bytes[position] & 0xff;
-        if (first >>> 6 != 3) {
+        if (!isEncodedString(first)) {
             long length = readLength();
             skip(length);
             return length;
@@ -184,7 +184,7 @@ class RdbInput {
             case RdbFormat.INT32 -> Decimal.digits((int) readLittleEndian(4));
             case RdbFormat.LZF -> {
                 long compressed = readLength();
-                long plain = plainLength(compressed);
+                long plain = readDecompressedLength(compressed);
                 skip(compressed);
                 yield plain;
             }
@@ -207,7 +207,7 @@ class RdbInput {
     }
 
     /** Reads the decompressed length of an LZF string, and rejects a length that LZF could not produce. */
-    private long plainLength(long compressed) {
+    private long readDecompressedLength(long compressed) {
         long plain = readLength();
         if (plain / Lzf.LONGEST_COPY > compressed) {
             throw new RdbFormatException("Invalid LZF compressed string", offset());
@@ -242,23 +242,23 @@ class RdbInput {
         boolean isCompressed = (bytes[position] & 0xff) == RdbFormat.LZF;
         position += isCompressed ? 1 : 0;
         long length = readLength();
-        long plain = isCompressed ? plainLength(length) : length;
+        long plain = isCompressed ? readDecompressedLength(length) : length;
         need(Math.min(length, 1 + at + width));
         if (!isCompressed) {
-            entries = plain < at + width ? 0 : number(bytes, position + at, width);
+            entries = plain < at + width ? 0 : littleEndian(bytes, position + at, width);
         } else if (length > at + width && bytes[position] >= at + width - 1 && bytes[position] < Lzf.FIRST_COPY) {
             // the compressed data begin with a literal run that covers the count
-            entries = number(bytes, position + 1 + at, width);
+            entries = littleEndian(bytes, position + 1 + at, width);
         } else {
             need(length);
             byte[] value = Lzf.decompress(bytes, position, (int) length, (int) Math.min(Integer.MAX_VALUE - 8, plain));
-            entries = plain < at + width ? 0 : number(value, at, width);
+            entries = plain < at + width ? 0 : littleEndian(value, at, width);
         }
         skip(length);
         return plain;
     }
 
-    private static long number(byte[] from, int at, int width) {
+    private static long littleEndian(byte[] from, int at, int width) {
         long value = 0;
         for (int i = width - 1; i >= 0; i--) {
             value = value << 8 | from[at + i] & 0xff;
@@ -273,7 +273,7 @@ class RdbInput {
      */
     int plainLength() {
         need(1);
-        if ((bytes[position] & 0xff) >>> 6 == 3) {
+        if (isEncodedString(bytes[position] & 0xff)) {
             return -1;
         }
         long length = readLength();
@@ -282,6 +282,11 @@ class RdbInput {
         }
         need(length);
         return (int) length;
+    }
+
+    /** Whether the first byte of a string announces an integer or LZF instead of a length: its two highest bits are set. */
+    private static boolean isEncodedString(int first) {
+        return first >>> 6 == 3;
     }
 
     private RdbFormatException unknownEncoding(int first) {

@@ -57,9 +57,9 @@ final class ValueReader {
             case RdbFormat.TYPE_HASH_ZIPMAP -> hash(Ziplist.zipmap(in.readString()));
             case RdbFormat.TYPE_HASH_ZIPLIST -> hash(Ziplist.elements(in.readString()));
             case RdbFormat.TYPE_HASH_LISTPACK -> hash(Listpack.elements(in.readString()));
-            case RdbFormat.TYPE_HASH_2 -> fieldsThenExpiry();
-            case RdbFormat.TYPE_HASH_FIELD_TTL -> fieldsWithExpiry();
-            case RdbFormat.TYPE_HASH_LISTPACK_FIELD_TTL -> packedFieldsWithExpiry();
+            case RdbFormat.TYPE_HASH_2 -> valkeyHashWithExpiry();
+            case RdbFormat.TYPE_HASH_FIELD_TTL -> redisHashWithExpiry();
+            case RdbFormat.TYPE_HASH_LISTPACK_FIELD_TTL -> listpackHashWithExpiry();
             case RdbFormat.TYPE_ZSET_TEXT -> sortedSet(ScoreText::read);
             case RdbFormat.TYPE_ZSET -> sortedSet(from -> Double.longBitsToDouble(from.readLittleEndian(8)));
             case RdbFormat.TYPE_ZSET_ZIPLIST -> packedSortedSet(Ziplist.elements(in.readString()));
@@ -76,7 +76,7 @@ final class ValueReader {
         };
     }
 
-    /** The format of Valkey has no arrays, so a node that answers as Valkey could not save one. */
+    /** Reads an array. A node that emulates Valkey refuses it, because Valkey's RDB format could not save it again. */
     private @Nullable Value array() {
         if (values.limits().get(Directives.ANSWER_AS).isValkey()) {
             throw in.damaged("Arrays are not supported");
@@ -91,7 +91,7 @@ final class ValueReader {
         return switch (type) {
             case RdbFormat.TYPE_LIST_ZIPLIST -> Ziplist.elements(in.readString());
             case RdbFormat.TYPE_QUICKLIST_ZIPLISTS -> quicklist(() -> Ziplist.elements(in.readString()));
-            case RdbFormat.TYPE_QUICKLIST -> quicklist(this::node);
+            case RdbFormat.TYPE_QUICKLIST -> quicklist(this::quicklistNode);
             default -> strings(1);
         };
     }
@@ -115,7 +115,7 @@ final class ValueReader {
         return elements;
     }
 
-    private List<byte[]> node() {
+    private List<byte[]> quicklistNode() {
         long container = in.readLength();
         if (container == NODE_PLAIN) {
             return List.of(in.readString());
@@ -170,22 +170,22 @@ final class ValueReader {
     }
 
     /** Reads a hash with field expiry in redis-server's format: each time is stored as its offset from the earliest expiry plus 1; 0 means none. */
-    private @Nullable Value fieldsWithExpiry() {
-        long first = in.readLittleEndian(8);
+    private @Nullable Value redisHashWithExpiry() {
+        long earliestExpiry = in.readLittleEndian(8);
         long items = in.readItemCount();
         List<byte[]> pairs = new ArrayList<>();
         List<Long> expiries = new ArrayList<>();
         for (long i = 0; i < items; i++) {
-            long after = in.readUnsigned();
-            expiries.add(after == 0 ? KeyspaceVisitor.NO_EXPIRY : first + after - 1);
+            long offset = in.readUnsigned();
+            expiries.add(offset == 0 ? KeyspaceVisitor.NO_EXPIRY : earliestExpiry + offset - 1);
             pairs.add(in.readString());
             pairs.add(in.readString());
         }
         return hash(pairs, expiries);
     }
 
-    private @Nullable Value packedFieldsWithExpiry() {
-        in.readLittleEndian(8);
+    private @Nullable Value listpackHashWithExpiry() {
+        in.readLittleEndian(8); // skips the earliest expiry: the listpack has absolute times
         List<byte[]> triples = Listpack.elements(in.readString());
         if (triples.size() % 3 != 0) {
             throw in.damaged("Hash field without value or expiry");
@@ -206,7 +206,7 @@ final class ValueReader {
     }
 
     /** Reads a hash as Valkey writes it: the time follows each field. */
-    private @Nullable Value fieldsThenExpiry() {
+    private @Nullable Value valkeyHashWithExpiry() {
         long items = in.readItemCount();
         List<byte[]> pairs = new ArrayList<>();
         List<Long> expiries = new ArrayList<>();

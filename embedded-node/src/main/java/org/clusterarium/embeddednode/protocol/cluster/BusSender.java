@@ -180,7 +180,7 @@ final class BusSender {
         KnownNode myself = state.myself;
         KnownNode master = myself.isReplica() ? myself.master : null;
         KnownNode claimant = master == null ? myself : master;
-        // a paused master's offset must be final, so do not report the pause while a MIGRATE still has keys to delete
+        // do not report the pause while a MIGRATE still has keys to delete: a paused master's offset must be final
         boolean paused = myself.isMaster()
                 && state.manualFailover.active()
                 && !state.env.clients().isHeld();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The cluster part of a node: wires the protocol components together and routes each input to the responsible one. */
 public final class ClusterCore implements ClusterService {
-    private static final int MAX_ROUNDS = 4;
+    private static final int MAX_FAILOVER_STEPS = 4;
 
     private final ClusterState state;
     private final BusLinks links;
@@ -94,9 +94,9 @@ public final class ClusterCore implements ClusterService {
 
     @Override
     public void handle(Input input) {
-        boolean round = false;
+        boolean ranCronRound = false;
         if (input instanceof Input.Tick) {
-            round = cron.tick();
+            ranCronRound = cron.tick();
             migrations.tick();
             manualFailover.step();
             state.todo.failover |= election.isDue();
@@ -114,10 +114,10 @@ public final class ClusterCore implements ClusterService {
         } else {
             migrations.handle(input);
         }
-        if (round) {
+        if (ranCronRound) {
             state.todo.endRound();
         }
-        settle(round);
+        settle(ranCronRound);
     }
 
     /** Sends the first message on a new link: MEET if the node has the MEET flag, otherwise PING ({@code clusterLinkConnectHandler}). */
@@ -128,7 +128,7 @@ public final class ClusterCore implements ClusterService {
             return;
         }
         links.connected(link, connected.localIp());
-        long pendingMillis = node.pingSentMillis();
+        long earlierPingMillis = node.pingSentMillis();
         boolean meet = node.has(BusFlags.MEET);
         if (meet) {
             sender.meet(link);
@@ -136,16 +136,13 @@ public final class ClusterCore implements ClusterService {
         } else {
             sender.ping(node);
         }
-        if (pendingMillis != 0) {
-            node.pingSent(pendingMillis);
+        // keep the time of an unanswered ping, so that a reconnect does not restart the node timeout
+        if (earlierPingMillis != 0) {
+            node.pingSent(earlierPingMillis);
         }
     }
 
-    /**
-     * Forgets the link; {@link ReconnectTimer} opens the next one.
-     * An unreachable node is pinged too: the ping waits for the next connection, and the node timeout runs from then on.
-     * This matches redis-server, which learns of a refused connection only asynchronously.
-     */
+    /** Forgets the link; {@link ReconnectTimer} opens the next one. */
     private void closed(long number) {
         ClusterLink link = links.link(number);
         if (link != null) {
@@ -164,7 +161,7 @@ public final class ClusterCore implements ClusterService {
             state.log(LogLevel.NOTICE, state.startupNote);
             state.startupNote = "";
         }
-        for (int round = 0; round < MAX_ROUNDS && (state.todo.failover || state.todo.manualFailover); round++) {
+        for (int step = 0; step < MAX_FAILOVER_STEPS && (state.todo.failover || state.todo.manualFailover); step++) {
             if (state.todo.manualFailover) {
                 manualFailover.step();
             }

@@ -10,7 +10,7 @@ import org.clusterarium.embeddednode.protocol.bus.BusFlags;
 final class ElectionOrder {
     private static final long FIXED_MILLIS = 500;
     private static final long PER_RANK_MILLIS = 1000;
-    private static final int TIMEOUT_PARTS = 30;
+    private static final int NODE_TIMEOUT_DIVISOR = 30;
     private static final long WITHOUT_DATA_MILLIS = 500;
 
     private final ClusterState state;
@@ -33,29 +33,28 @@ final class ElectionOrder {
     Place place() {
         int rank = rank();
         int shardRank = state.isValkey() ? shardRank() : 0;
-        return new Place(
-                rank,
-                shardRank,
-                state.isValkey() && rank == 0 && shardRank == 0 && offset() > 0 && allSiblingsKnowOfFailure());
+        boolean isImmediate =
+                state.isValkey() && rank == 0 && shardRank == 0 && offset() > 0 && allSiblingsKnowOfFailure();
+        return new Place(rank, shardRank, isImmediate);
     }
 
     /** The delay in milliseconds before a replica in this position requests votes, including random jitter. */
     long delay(Place place) {
         return place.isImmediate()
                 ? 0
-                : rankDelay(place) + base() + state.env.random().nextInt((int) base());
+                : rankDelay(place) + baseDelay() + state.env.random().nextInt((int) baseDelay());
     }
 
     /** The extra delay of this position compared with the first, in milliseconds. */
     long rankDelay(Place place) {
-        long newcomer = state.isValkey() && offset() == 0 ? WITHOUT_DATA_MILLIS : 0;
-        long perRank = state.isValkey() ? 2 * base() : PER_RANK_MILLIS;
-        return place.rank() * perRank + place.shardRank() * base() + newcomer;
+        long noDataDelay = state.isValkey() && offset() == 0 ? WITHOUT_DATA_MILLIS : 0;
+        long perRank = state.isValkey() ? 2 * baseDelay() : PER_RANK_MILLIS;
+        return place.rank() * perRank + place.shardRank() * baseDelay() + noDataDelay;
     }
 
-    private long base() {
+    private long baseDelay() {
         return state.isValkey()
-                ? Math.max(1, Math.min(FIXED_MILLIS, state.nodeTimeoutMillis() / TIMEOUT_PARTS))
+                ? Math.max(1, Math.min(FIXED_MILLIS, state.nodeTimeoutMillis() / NODE_TIMEOUT_DIVISOR))
                 : FIXED_MILLIS;
     }
 

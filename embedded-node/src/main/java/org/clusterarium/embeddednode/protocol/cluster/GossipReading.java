@@ -52,7 +52,9 @@ final class GossipReading {
                 failures.reportWithdrawn(subject, sender);
             }
         }
-        if (!failing && subject.pingSentMillis() == 0 && failures.reports(subject) == 0) {
+        boolean isHealthy = !failing && subject.pingSentMillis() == 0 && failures.reports(subject) == 0;
+        if (isHealthy) {
+            // adopt the sender's newer pong time, which saves us a ping
             long pongMillis = entry.pongReceivedSeconds() * 1000;
             if (pongMillis > subject.pongReceivedMillis()
                     && entry.pongReceivedSeconds() <= state.quiet().latestSecond()) {

@@ -95,6 +95,7 @@ final class HeartbeatProcessing {
         }
         roles.observe(sender, header.master());
         learnOfFailure(sender, header.has(BusFlags.MY_PRIMARY_FAIL));
+        // give up our election if another node already has its epoch, or a later one
         if (state.isValkey() && header.configEpoch() >= state.election.epoch) {
             state.election.lose();
         }

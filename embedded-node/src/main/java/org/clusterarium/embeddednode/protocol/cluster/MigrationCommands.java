@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** CLUSTER MIGRATESLOTS, GETSLOTMIGRATIONS, CANCELSLOTMIGRATIONS and SYNCSLOTS, by which source and target talk (Valkey 9). */
 final class MigrationCommands {
-    private static final int FIRST = 2;
+    private static final int AFTER_SUBCOMMAND = 2;
 
     private final ClusterState state;
     private final SlotMigrations migrations;
@@ -47,10 +47,12 @@ final class MigrationCommands {
     void migrate(CommandCall call) {
         requireMasterWithoutOpenSlots();
         List<ExportRequest> all = new ArrayList<>();
-        for (int at = FIRST;
-                at < call.args().length;
-                at = all.get(all.size() - 1).slots().end() + 2) {
-            all.add(parseRequest(call.args(), at, all));
+        int at = AFTER_SUBCOMMAND;
+        while (at < call.args().length) {
+            ExportRequest request = parseRequest(call.args(), at, all);
+            all.add(request);
+            // skip NODE and the id of the target
+            at = request.slots().end() + 2;
         }
         all.forEach(one -> migrations.export(one.slots().ranges(), one.target()));
         call.reply().ok();
@@ -72,7 +74,7 @@ final class MigrationCommands {
         if (!Arguments.is(args[from], "slotsrange")) {
             throw CommandError.syntax();
         }
-        Ranges slots = ranges(args, from + 1);
+        Ranges slots = parseRanges(args, from + 1);
         if (!slots.owner().equals(state.myself)) {
             throw new CommandError("ERR Slots are not served by this node.");
         }
@@ -104,7 +106,7 @@ final class MigrationCommands {
     }
 
     /** Reads pairs of slots up to the first word that is no number ({@code parseSlotRangesOrReply}). */
-    private Ranges ranges(byte[][] args, int from) {
+    private Ranges parseRanges(byte[][] args, int from) {
         List<SlotRange> ranges = new ArrayList<>();
         KnownNode owner = null;
         int at = from;
@@ -119,7 +121,7 @@ final class MigrationCommands {
                         "ERR Start slot number " + first + " is greater than end slot number " + last + ".");
             }
             SlotRange range = new SlotRange(first, last);
-            owner = owner(range, owner);
+            owner = commonOwner(range, owner);
             mustNotOverlap(range, ranges);
             ranges.add(range);
         }
@@ -129,7 +131,7 @@ final class MigrationCommands {
         return new Ranges(ranges, owner, at);
     }
 
-    private KnownNode owner(SlotRange range, @Nullable KnownNode previousOwner) {
+    private KnownNode commonOwner(SlotRange range, @Nullable KnownNode previousOwner) {
         KnownNode owner = previousOwner;
         for (int slot = range.first(); slot <= range.last(); slot++) {
             KnownNode found = state.owner(slot);
@@ -167,7 +169,7 @@ final class MigrationCommands {
         } else if (Arguments.is(word, "finish")) {
             finish(call);
         } else if (!replayed && !Arguments.is(word, "capa")) {
-            step(client, word);
+            advanceImport(client, word);
         }
     }
 
@@ -184,7 +186,7 @@ final class MigrationCommands {
         String name = "";
         KnownNode source = null;
         Ranges slots = null;
-        int at = FIRST + 1;
+        int at = AFTER_SUBCOMMAND + 1;
         while (at < args.length) {
             boolean isId = at + 1 < args.length && args[at + 1].length == NodeId.LENGTH;
             if (Arguments.is(args[at], "source") && isId) {
@@ -194,7 +196,7 @@ final class MigrationCommands {
                 name = Arguments.text(args[at + 1]);
                 at += 2;
             } else if (Arguments.is(args[at], "slotsrange") && slots == null) {
-                slots = ranges(args, at + 1);
+                slots = parseRanges(args, at + 1);
                 at = slots.end();
             } else {
                 throw CommandError.syntax();
@@ -233,7 +235,7 @@ final class MigrationCommands {
         String end = "";
         String message = "";
         byte[][] args = call.args();
-        for (int at = FIRST + 1; at < args.length; at += 2) {
+        for (int at = AFTER_SUBCOMMAND + 1; at < args.length; at += 2) {
             if (at + 1 == args.length) {
                 throw CommandError.syntax();
             }
@@ -257,7 +259,7 @@ final class MigrationCommands {
     }
 
     /** Advances an import on a SYNCSLOTS sub-command from its source. */
-    private void step(Client client, byte[] word) {
+    private void advanceImport(Client client, byte[] word) {
         String name = Arguments.text(word).toUpperCase(java.util.Locale.ROOT);
         if (!List.of("ACK", "SNAPSHOT-EOF", "PAUSED", "FAILOVER-GRANTED", "REQUEST-PAUSE", "REQUEST-FAILOVER")
                 .contains(name)) {

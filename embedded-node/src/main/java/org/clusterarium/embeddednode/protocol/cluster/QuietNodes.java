@@ -28,8 +28,8 @@ final class QuietNodes {
     /** With a longer node timeout nothing is cached: detecting a silent node takes up to 1.5 timeouts, which must fit into the stored time bits. */
     private static final long LONGEST_TIMEOUT_MILLIS = 1_800_000;
 
-    private static final int TIME = (1 << TIME_BITS) - 1;
-    private static final int WORDING = NodeNumbers.MAX_VARIANTS << TIME_BITS;
+    private static final int TIME_MASK = (1 << TIME_BITS) - 1;
+    private static final int VARIANT_MASK = NodeNumbers.MAX_VARIANTS << TIME_BITS;
     private static final int LINKLESS = 1 << 14;
     private static final int PING_PENDING = 1 << 15;
 
@@ -66,8 +66,8 @@ final class QuietNodes {
     /** The gossip subject of a quiet node; null if we do not gossip about it or if it is not quiet. */
     @Nullable
     GossipSubject subject(int number) {
-        int wording = (state(number) & WORDING) >> TIME_BITS;
-        return wording == 0 ? null : numbers.byVariant(number, wording);
+        int variant = (state(number) & VARIANT_MASK) >> TIME_BITS;
+        return variant == 0 ? null : numbers.byVariant(number, variant);
     }
 
     /** When a quiet node last answered, in seconds of Unix time. */
@@ -77,11 +77,12 @@ final class QuietNodes {
 
     /** @param latest as {@link #latestSecond()}; callers that ask for many nodes compute it once */
     long pongSeconds(int number, long latest) {
-        return time(states[number], latest);
+        return decodeTime(states[number], latest);
     }
 
-    private static long time(int state, long latest) {
-        return (state & TIME) == 0 ? 0 : latest - (latest - state & TIME);
+    /** Restores a pong time from its stored low bits: the last second up to {@code latest} that has these bits. 0 means never. */
+    private static long decodeTime(int state, long latest) {
+        return (state & TIME_MASK) == 0 ? 0 : latest - ((latest - state) & TIME_MASK);
     }
 
     /** The latest plausible pong time in seconds of Unix time: now plus the allowed clock skew. */
@@ -91,7 +92,8 @@ final class QuietNodes {
 
     /** When the ping was sent that a quiet node has not answered yet, in seconds of Unix time; 0 if there is none. */
     long pingSeconds(int number) {
-        return states[number] < 0 ? pingSeconds[number] & UNSIGNED : 0;
+        boolean isPingPending = (states[number] & PING_PENDING) != 0;
+        return isPingPending ? pingSeconds[number] & UNSIGNED : 0;
     }
 
     /**
@@ -101,7 +103,7 @@ final class QuietNodes {
      */
     boolean hasAnsweredSince(int number, long second, long latest) {
         int state = state(number);
-        return state != 0 && time(state, latest) >= second;
+        return state != 0 && decodeTime(state, latest) >= second;
     }
 
     /** Caches the gossip data of a node if it is quiet. */
@@ -111,9 +113,9 @@ final class QuietNodes {
                 states = Arrays.copyOf(states, Math.max(node.number + 1, 2 * states.length));
                 pingSeconds = Arrays.copyOf(pingSeconds, states.length);
             }
-            int wording = numbers.variant(subject) << TIME_BITS;
-            int kind = node.link != null ? wording : LINKLESS | (node.slotCount() > 0 ? wording : 0);
-            set(node.number, wording == 0 ? 0 : kind, node.pingSentMillis(), node.pongReceivedMillis());
+            int variant = numbers.variant(subject) << TIME_BITS;
+            int variantAndLink = node.link != null ? variant : LINKLESS | (node.slotCount() > 0 ? variant : 0);
+            set(node.number, variant == 0 ? 0 : variantAndLink, node.pingSentMillis(), node.pongReceivedMillis());
         }
     }
 
@@ -134,23 +136,24 @@ final class QuietNodes {
     /** Updates the ping and pong times of a cached node. */
     void heartbeat(int number, long pingMillis, long pongMillis) {
         if (state(number) != 0) {
-            set(number, states[number] & (WORDING | LINKLESS), pingMillis, pongMillis);
+            set(number, states[number] & (VARIANT_MASK | LINKLESS), pingMillis, pongMillis);
         }
     }
 
-    private void set(int number, int kind, long pingMillis, long pongMillis) {
+    private void set(int number, int variantAndLink, long pingMillis, long pongMillis) {
         long pong = pongMillis / 1000;
-        boolean isKept = kind != 0
-                && (pong == 0 || latestSecond() - pong < TIME)
+        boolean isKept = variantAndLink != 0
+                && (pong == 0 || latestSecond() - pong < TIME_MASK)
                 && env.config().get(Directives.CLUSTER_NODE_TIMEOUT) <= LONGEST_TIMEOUT_MILLIS;
         pingSeconds[number] = (int) (pingMillis / 1000);
-        states[number] = (short) (isKept ? kind | time(pong) | (pingMillis == 0 ? 0 : PING_PENDING) : 0);
+        states[number] =
+                (short) (isKept ? variantAndLink | encodeTime(pong) | (pingMillis == 0 ? 0 : PING_PENDING) : 0);
     }
 
-    /** The bits of a time; a second that would be written as 0 counts as the one before. */
-    private static int time(long seconds) {
-        int time = (int) seconds & TIME;
-        return time == 0 && seconds != 0 ? TIME : time;
+    /** The low bits of a time. 0 means never, so a second whose low bits are 0 is stored as the second before. */
+    private static int encodeTime(long seconds) {
+        int time = (int) seconds & TIME_MASK;
+        return time == 0 && seconds != 0 ? TIME_MASK : time;
     }
 
     /**
@@ -165,8 +168,9 @@ final class QuietNodes {
         if (state == 0 || gossiped.has(FAILING)) {
             return false;
         }
-        if (state > 0 && pong > time(state, latest) && pong <= latest) {
-            states[number] = (short) (state & (WORDING | LINKLESS) | time(pong));
+        boolean isPingPending = (state & PING_PENDING) != 0;
+        if (!isPingPending && pong > decodeTime(state, latest) && pong <= latest) {
+            states[number] = (short) (state & (VARIANT_MASK | LINKLESS) | encodeTime(pong));
         }
         return true;
     }

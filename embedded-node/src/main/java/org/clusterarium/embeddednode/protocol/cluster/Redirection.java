@@ -36,16 +36,17 @@ final class Redirection {
             }
         }
         boolean pubsub = command.is(CommandFlag.PUBSUB);
-        String down = state.ok || pubsub ? null : whileDown(command);
+        String down = state.ok || pubsub ? null : refusalWhileDown(command);
         if (down != null) {
             return down;
         }
         KnownNode target = owner.equals(state.myself) ? state.migrating.get(slot) : null;
         boolean importing = state.importing.containsKey(slot);
-        if ((target != null || importing) && command.name().equals("migrate")) {
+        boolean isSlotOpen = target != null || importing;
+        if (isSlotOpen && command.name().equals("migrate")) {
             return null;
         }
-        int missing = target == null && !importing || pubsub ? 0 : missing(keys);
+        int missing = isSlotOpen && !pubsub ? countMissingKeys(keys) : 0;
         if (target != null && missing > 0 && missing < keys.size()) {
             return TRY_AGAIN;
         }
@@ -55,25 +56,25 @@ final class Redirection {
         if (importing && (client.asking || command.is(CommandFlag.ASKING))) {
             return missing > 0 && hasSeveralKeys(keys) ? TRY_AGAIN : null;
         }
-        return owner.equals(state.myself) || mayRead(client, command, owner)
+        return owner.equals(state.myself) || mayServeAsReplica(client, command, owner)
                 ? null
                 : "MOVED " + slot + " " + endpoint(owner, client);
     }
 
-    private @Nullable String whileDown(CommandSpec command) {
+    private @Nullable String refusalWhileDown(CommandSpec command) {
         if (!state.config(Directives.CLUSTER_ALLOW_READS_WHEN_DOWN)) {
             return "CLUSTERDOWN The cluster is down";
         }
         return command.is(CommandFlag.WRITE) ? "CLUSTERDOWN The cluster is down and only accepts read commands" : null;
     }
 
-    private boolean mayRead(Client client, CommandSpec command, KnownNode owner) {
+    private boolean mayServeAsReplica(Client client, CommandSpec command, KnownNode owner) {
         boolean pubsub = command.is(CommandFlag.PUBSUB);
         boolean harmless = pubsub || (client.readOnly && !command.is(CommandFlag.WRITE));
         return harmless && state.myself.isReplica() && owner.equals(state.myself.master);
     }
 
-    private int missing(List<byte[]> keys) {
+    private int countMissingKeys(List<byte[]> keys) {
         int missing = 0;
         for (byte[] key : keys) {
             missing += state.env.keyspace().exists(key) ? 0 : 1;

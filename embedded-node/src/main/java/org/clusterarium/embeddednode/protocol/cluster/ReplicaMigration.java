@@ -8,11 +8,12 @@ import org.jspecify.annotations.Nullable;
 /** A spare replica moves to a master that lost all of its own ({@code clusterHandleSlaveMigration}). */
 final class ReplicaMigration {
     private static final long ORPHANED_MILLIS = 5000;
-    private static final int SPARE = 2;
+    private static final int MIN_REPLICAS_TO_GIVE_ONE = 2;
 
     private final ClusterState state;
     private final Roles roles;
-    private long settledAt = -1;
+    /** The change count of nodes.conf when a check last found no orphaned master; -1 before that. */
+    private long changesAtLastCheck = -1;
 
     ReplicaMigration(ClusterState state, Roles roles) {
         this.state = state;
@@ -25,17 +26,21 @@ final class ReplicaMigration {
         if (master == null || !state.config(Directives.CLUSTER_ALLOW_REPLICA_MIGRATION)) {
             return;
         }
-        // replicas are added, removed or marked failed only together with a change of nodes.conf
-        if (settledAt == state.todo.changes()) {
+        // skip the check until nodes.conf changes: only then are replicas added, removed or marked failed
+        if (changesAtLastCheck == state.todo.changes()) {
             return;
         }
         if (!someMasterOrphaned()) {
-            settledAt = state.todo.changes();
+            changesAtLastCheck = state.todo.changes();
             return;
         }
         int maxReplicas = mostReplicas();
-        boolean needed = maxReplicas >= SPARE && !master.isFailed() && master.workingReplicas() == maxReplicas;
-        if (needed && state.ok && reachableReplicas(master) > state.config(Directives.CLUSTER_MIGRATION_BARRIER)) {
+        boolean hasMostReplicas = maxReplicas >= MIN_REPLICAS_TO_GIVE_ONE
+                && !master.isFailed()
+                && master.workingReplicas() == maxReplicas;
+        if (hasMostReplicas
+                && state.ok
+                && reachableReplicas(master) > state.config(Directives.CLUSTER_MIGRATION_BARRIER)) {
             KnownNode target = findTarget();
             if (target != null
                     && candidate(maxReplicas).equals(state.myself)

@@ -33,7 +33,7 @@ final class SetSlotCommand {
             state.importing.remove(slot);
             state.migrating.remove(slot);
         } else if (Arguments.is(args[3], "node") && args.length == WITH_NODE) {
-            assign(slot, master(ClusterArguments.node(state, args[4])));
+            assign(slot, requireMaster(ClusterArguments.node(state, args[4])));
         } else {
             throw new CommandError("ERR Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP");
         }
@@ -60,10 +60,10 @@ final class SetSlotCommand {
         if (node == null) {
             throw new CommandError("ERR I don't know about node " + Arguments.text(id));
         }
-        return master(node);
+        return requireMaster(node);
     }
 
-    private static KnownNode master(KnownNode node) {
+    private static KnownNode requireMaster(KnownNode node) {
         if (node.isReplica()) {
             throw new CommandError("ERR Target node is not a master");
         }
@@ -83,8 +83,8 @@ final class SetSlotCommand {
             state.migrating.remove(slot);
         }
         state.assign(slot, owner);
-        boolean lastOne = wasMine && !becomesMine && myself.slotCount() == 0;
-        if (lastOne && state.config(Directives.CLUSTER_ALLOW_REPLICA_MIGRATION)) {
+        boolean gaveAwayLastSlot = wasMine && !becomesMine && myself.slotCount() == 0;
+        if (gaveAwayLastSlot && state.config(Directives.CLUSTER_ALLOW_REPLICA_MIGRATION)) {
             core.roles().reconfigure(owner);
         }
         if (becomesMine && state.importing.containsKey(slot)) {

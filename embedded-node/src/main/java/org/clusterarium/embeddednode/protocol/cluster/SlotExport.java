@@ -35,9 +35,10 @@ final class SlotExport extends Migration {
     private final KnownNode receiver;
     private final long link;
     private final RequestDecoder decoder = new RequestDecoder();
-    private final StringBuilder reply = new StringBuilder();
-    private final BitSet sent = new BitSet();
+    private final StringBuilder handshakeReply = new StringBuilder();
+    private final BitSet sentSlots = new BitSet();
     private final BitSet unsent;
+    /** When the write pause of this migration ends; 0 while it has not paused writes. */
     private long pausedUntilMillis;
 
     /** @param link a unique number for the link to the target */
@@ -114,10 +115,10 @@ final class SlotExport extends Migration {
         boolean inHandshake =
                 state() == MigrationState.READING_AUTH_RESPONSE || state() == MigrationState.READING_ESTABLISH_RESPONSE;
         if (inHandshake) {
-            reply.append(new String(bytes, StandardCharsets.ISO_8859_1));
-            if (reply.indexOf("\r\n") >= 0) {
-                String line = reply.toString();
-                reply.setLength(0);
+            handshakeReply.append(new String(bytes, StandardCharsets.ISO_8859_1));
+            if (handshakeReply.indexOf("\r\n") >= 0) {
+                String line = handshakeReply.toString();
+                handshakeReply.setLength(0);
                 handleHandshakeReply(line);
             }
             return;
@@ -215,7 +216,7 @@ final class SlotExport extends Migration {
                 slot = unsent.nextSetBit(slot)) {
             cluster.env.keyspace().forEachInSlot(slot, writer);
             unsent.clear(slot);
-            sent.set(slot);
+            sentSlots.set(slot);
         }
         if (out.size() > 0) {
             send(out.toByteArray());
@@ -228,7 +229,7 @@ final class SlotExport extends Migration {
 
     /** Forwards a write to the target if its slot was already sent. Other slots will include the write when they are sent. */
     void written(int slot, byte[][] command) {
-        if (!isOver() && sent.get(slot)) {
+        if (!isOver() && sentSlots.get(slot)) {
             send(CommandEncoder.encode(command));
         }
     }

@@ -146,6 +146,7 @@ final class SlotMigrations {
         add(new SlotImport(state.env, name, ranges, source, state.myself.id, client));
     }
 
+    /** Records an import that our master runs, or that a loaded file contains. */
     void follow(String name, List<SlotRange> ranges) {
         add(new SlotImport(state.env, name, ranges));
     }
@@ -227,13 +228,13 @@ final class SlotMigrations {
         }
         long timeout = state.config(Directives.REPL_TIMEOUT) * MILLIS_PER_SECOND;
         for (Migration job : runningJobs()) {
-            boolean waits = job.state() == MigrationState.FAILOVER_GRANTED
+            boolean isPassive = job.state() == MigrationState.FAILOVER_GRANTED
                     || job.state() == MigrationState.OCCURRING_ON_PRIMARY;
-            if (!waits && state.now() - job.silentSinceMillis() > timeout) {
+            if (!isPassive && state.now() - job.silentSinceMillis() > timeout) {
                 fail(job, "Timed out after too long with no interaction");
             } else if (job instanceof SlotExport export) {
                 export.tick();
-            } else if (!waits && job.state() != MigrationState.WAITING_FOR_ACK) {
+            } else if (!isPassive && job.state() != MigrationState.WAITING_FOR_ACK) {
                 job.acknowledgeEachSecond();
             }
         }

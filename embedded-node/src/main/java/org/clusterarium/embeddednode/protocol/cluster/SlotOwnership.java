@@ -25,13 +25,13 @@ final class SlotOwnership {
         if (claimant.equals(myself)) {
             return;
         }
-        @Nullable KnownNode affected = myself.isMaster() ? myself : myself.master;
+        @Nullable KnownNode shardMaster = myself.isMaster() ? myself : myself.master;
         List<Integer> lostWithKeys = new ArrayList<>();
-        int lost = 0;
+        int lostByShard = 0;
         BitSet claims = claimed.toBits();
-        BitSet news = newClaims(claimant, claimed);
+        BitSet newlyClaimed = newClaims(claimant, claimed);
         BitSet taken = new BitSet();
-        for (int slot = news.nextSetBit(0); slot >= 0; slot = news.nextSetBit(slot + 1)) {
+        for (int slot = newlyClaimed.nextSetBit(0); slot >= 0; slot = newlyClaimed.nextSetBit(slot + 1)) {
             if (!mayTake(claimant, epoch, slot)) {
                 continue;
             }
@@ -39,7 +39,7 @@ final class SlotOwnership {
             if (myself.equals(former) && state.env.keyspace().countKeysInSlot(slot) > 0) {
                 lostWithKeys.add(slot);
             }
-            lost += former != null && former.equals(affected) ? 1 : 0;
+            lostByShard += former != null && former.equals(shardMaster) ? 1 : 0;
             taken.set(slot);
         }
         if (!taken.isEmpty()) {
@@ -50,9 +50,10 @@ final class SlotOwnership {
         if (!lostWithKeys.isEmpty()) {
             state.todo.saveDurably();
         }
-        noteUnclaimed(claimant, claims);
-        boolean lostEverything = lost > 0 && affected != null && affected.slotCount() == 0;
-        boolean mayFollow = state.config(Directives.CLUSTER_ALLOW_REPLICA_MIGRATION) || claims.cardinality() == lost;
+        markUnclaimed(claimant, claims);
+        boolean lostEverything = lostByShard > 0 && shardMaster != null && shardMaster.slotCount() == 0;
+        boolean mayFollow =
+                state.config(Directives.CLUSTER_ALLOW_REPLICA_MIGRATION) || claims.cardinality() == lostByShard;
         if (lostEverything && mayFollow) {
             roles.reconfigure(claimant);
         } else if (!followMasterOfMaster()) {
@@ -73,13 +74,14 @@ final class SlotOwnership {
         return owner == null || state.isUnclaimed(slot) || owner.configEpoch < epoch;
     }
 
-    /** Slots stay bound to an owner that gave them up, so that clients are not refused; but any master may take them. */
-    private void noteUnclaimed(KnownNode claimant, BitSet claims) {
-        BitSet given = claimant.slots().toBits();
-        given.andNot(claims);
-        given.stream().forEach(state::ownerStoppedClaiming);
+    /** Marks the slots that their owner no longer claims, so that any master may take them. They keep their owner meanwhile, so clients are not refused. */
+    private void markUnclaimed(KnownNode claimant, BitSet claims) {
+        BitSet givenUp = claimant.slots().toBits();
+        givenUp.andNot(claims);
+        givenUp.stream().forEach(state::ownerStoppedClaiming);
     }
 
+    /** If our master has become a replica of another node, follows that node and returns true. */
     private boolean followMasterOfMaster() {
         KnownNode master = state.myself.master;
         KnownNode above = master == null ? null : master.master;

@@ -12,7 +12,7 @@ import org.clusterarium.model.topology.HashSlot;
 
 /** CLUSTER SLOT-STATS ({@code clusterSlotStatsCommand} of Valkey 8). */
 final class SlotStatsReply {
-    private static final int OPTIONS = 4;
+    private static final int FIRST_OPTION_INDEX = 4;
     private static final int WITH_RANGE = 5;
 
     private final ClusterState state;
@@ -33,7 +33,7 @@ final class SlotStatsReply {
             }
             write(
                     call.reply(),
-                    mine().stream()
+                    shardSlots().stream()
                             .filter(slot -> slot >= first && slot <= last)
                             .toList());
         } else if (Arguments.is(args[2], "orderby")) {
@@ -44,7 +44,7 @@ final class SlotStatsReply {
     }
 
     /** Slots of our shard. */
-    private List<Integer> mine() {
+    private List<Integer> shardSlots() {
         KnownNode master = state.myself.master == null ? state.myself : state.myself.master;
         return master.slots().stream().boxed().toList();
     }
@@ -55,7 +55,7 @@ final class SlotStatsReply {
         boolean descending = true;
         int limits = 0;
         int directions = 0;
-        for (int at = OPTIONS; at < args.length; at++) {
+        for (int at = FIRST_OPTION_INDEX; at < args.length; at++) {
             if (Arguments.is(args[at], "limit") && at + 1 < args.length) {
                 limit = limit(args[++at]);
                 limits++;
@@ -70,7 +70,7 @@ final class SlotStatsReply {
             }
         }
         Comparator<Integer> order = Comparator.comparingLong(metric::applyAsLong);
-        return mine().stream()
+        return shardSlots().stream()
                 .sorted((descending ? order.reversed() : order).thenComparing(Comparator.naturalOrder()))
                 .limit(limit)
                 .toList();

@@ -137,18 +137,18 @@ final class CoordinatedFailover {
         if (state != State.WAITING) {
             return;
         }
-        Target known = target;
+        Target requested = target;
         if (node.nowMillis() >= endsAtMillis) {
-            if (forced && known != null) {
-                node.log(LogLevel.NOTICE, "Failover to " + known + " time out exceeded, failing over.");
-                handOver(known);
+            if (forced && requested != null) {
+                node.log(LogLevel.NOTICE, "Failover to " + requested + " time out exceeded, failing over.");
+                handOver(requested);
             } else {
                 abort("Replica never caught up before timeout");
             }
             return;
         }
         for (AttachedReplica replica : replicas.online()) {
-            boolean isTarget = known == null || replica.equals(find(known));
+            boolean isTarget = requested == null || replica.equals(find(requested));
             if (isTarget && replica.acknowledgedOffset == history.offset()) {
                 handOver(new Target(replica.ip(), replica.listeningPort));
                 return;
@@ -181,9 +181,9 @@ final class CoordinatedFailover {
 
     private void abort(String reason) {
         node.log(LogLevel.NOTICE, "FAILOVER to " + (target == null ? "any replica" : target) + " aborted: " + reason);
-        boolean follows = state == State.HANDING_OVER;
+        boolean isAlreadyReplica = state == State.HANDING_OVER;
         end();
-        if (follows) {
+        if (isAlreadyReplica) {
             node.replication().becomeMaster();
         }
     }

@@ -20,7 +20,7 @@ final class HandshakeState implements MasterLinkState {
 
     private final MasterFollower follower;
     private final LineBuffer lines = new LineBuffer();
-    private final Deque<Consumer<String>> awaited = new ArrayDeque<>();
+    private final Deque<Consumer<String>> replyHandlers = new ArrayDeque<>();
     private long lastIoMillis;
 
     HandshakeState(MasterFollower follower) {
@@ -47,12 +47,12 @@ final class HandshakeState implements MasterLinkState {
     }
 
     private void accept(String line) {
-        Consumer<String> step = awaited.peek();
+        Consumer<String> step = replyHandlers.peek();
         boolean keepAlive = line.isEmpty();
         if (step == null || keepAlive) {
             return;
         }
-        awaited.remove();
+        replyHandlers.remove();
         step.accept(line);
     }
 
@@ -66,10 +66,10 @@ final class HandshakeState implements MasterLinkState {
             return;
         }
         follower.log(LogLevel.NOTICE, "Master replied to PING, replication can continue...");
-        introduce(follower.config());
+        sendAuthAndReplconf(follower.config());
     }
 
-    private void introduce(NodeConfig config) {
+    private void sendAuthAndReplconf(NodeConfig config) {
         String password = config.get(Directives.MASTERAUTH);
         if (!password.isEmpty()) {
             String user = config.get(Directives.MASTERUSER);
@@ -82,15 +82,15 @@ final class HandshakeState implements MasterLinkState {
         }
         long announced = config.get(Directives.REPLICA_ANNOUNCE_PORT);
         long port = announced == 0 ? Directives.TLS.portFor(Directives.TLS.replication, config) : announced;
-        ask(uncritical("listening-port"), "REPLCONF", "listening-port", Long.toString(port));
+        ask(logIfRefused("listening-port"), "REPLCONF", "listening-port", Long.toString(port));
         String ip = config.get(Directives.REPLICA_ANNOUNCE_IP);
         if (!ip.isEmpty()) {
-            ask(uncritical("ip-address"), "REPLCONF", "ip-address", ip);
+            ask(logIfRefused("ip-address"), "REPLCONF", "ip-address", ip);
         }
         ServerVersion version = config.get(Directives.ANSWER_AS);
         if (version.isValkey()) {
             // without it a Valkey master takes us for an older server, and sends no hash with fields that expire
-            ask(uncritical("version"), "REPLCONF", "version", version.version());
+            ask(logIfRefused("version"), "REPLCONF", "version", version.version());
         }
         ask(this::capabilitiesReply, "REPLCONF", "capa", "eof", "capa", "psync2");
     }
@@ -101,7 +101,7 @@ final class HandshakeState implements MasterLinkState {
         }
     }
 
-    private Consumer<String> uncritical(String option) {
+    private Consumer<String> logIfRefused(String option) {
         return reply -> {
             if (reply.startsWith("-")) {
                 follower.log(
@@ -111,7 +111,7 @@ final class HandshakeState implements MasterLinkState {
     }
 
     private void capabilitiesReply(String reply) {
-        uncritical("capa").accept(reply);
+        logIfRefused("capa").accept(reply);
         ReplicationHistory history = follower.history();
         if (follower.canResyncPartially()) {
             String from = Long.toString(history.offset() + 1);
@@ -194,7 +194,7 @@ final class HandshakeState implements MasterLinkState {
     }
 
     private void ask(Consumer<String> onReply, String... command) {
-        awaited.add(onReply);
+        replyHandlers.add(onReply);
         follower.send(CommandEncoder.encode(command));
     }
 

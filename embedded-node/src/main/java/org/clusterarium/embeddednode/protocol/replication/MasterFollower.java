@@ -24,14 +24,18 @@ final class MasterFollower {
     private final AttachedReplicas replicas;
     private final CoordinatedFailover failover;
     private final Client masterClient = new Client(0, "", "");
+    /** The master's host; null while this node is a master. */
     private @Nullable String host;
+
     private int port;
+    /** The phase of the link to the master; null while there is no link. */
     private @Nullable MasterLinkState state;
+
     private long link;
     private long linksOpened;
     private boolean canResyncPartially;
     private long lastAttemptMillis;
-    private long attemptMicros;
+    private long syncStartMicros;
     private long downSinceMillis;
 
     MasterFollower(
@@ -177,7 +181,7 @@ final class MasterFollower {
             return;
         }
         lastAttemptMillis = nowMillis();
-        attemptMicros = node.nowMicros();
+        syncStartMicros = node.nowMicros();
         linksOpened++;
         link = linksOpened;
         log(LogLevel.NOTICE, "Connecting to MASTER " + host + ":" + port);
@@ -303,7 +307,7 @@ final class MasterFollower {
                     new NodeId(cluster.myId()),
                     new NodeId(master),
                     full,
-                    node.nowMicros() - attemptMicros)));
+                    node.nowMicros() - syncStartMicros)));
         }
     }
 

@@ -115,12 +115,12 @@ final class ReplicationCommands {
             if (option.equals("getack")) {
                 return;
             }
-            introduce(call.client(), option, text(call, i + 1));
+            applyReplconfOption(call.client(), option, text(call, i + 1));
         }
         call.reply().ok();
     }
 
-    private void introduce(Client client, String option, String value) {
+    private void applyReplconfOption(Client client, String option, String value) {
         AttachedReplica replica = replicas.introduce(client);
         switch (option) {
             case "listening-port" -> {

@@ -40,7 +40,7 @@ final class ConfigurationReading {
     /** @throws ConfigException with redis-server's report about the first wrong line */
     void read(List<SentinelLine> lines) throws ConfigException {
         List<SentinelLine> masters = new ArrayList<>();
-        List<SentinelLine> details = new ArrayList<>();
+        List<SentinelLine> masterOptions = new ArrayList<>();
         for (SentinelLine line : lines) {
             String option = option(line);
             if (option.equals(MONITOR)) {
@@ -48,14 +48,14 @@ final class ConfigurationReading {
             } else if (GLOBAL.contains(option)) {
                 read(line, this::global);
             } else {
-                details.add(line);
+                masterOptions.add(line);
             }
         }
         for (SentinelLine line : masters) {
             read(line, this::monitor);
         }
-        for (SentinelLine line : details) {
-            read(line, this::detail);
+        for (SentinelLine line : masterOptions) {
+            read(line, this::masterOption);
         }
     }
 
@@ -127,13 +127,13 @@ final class ConfigurationReading {
         register.addMaster(name, address, quorum);
     }
 
-    private void detail(List<String> words) {
+    private void masterOption(List<String> words) {
         String option = words.isEmpty() ? "" : words.get(0).toLowerCase(Locale.ROOT);
-        int values = options.valueCount(option);
-        boolean known = (values > 0 && !option.equals("quorum"))
+        int valueCount = options.valueCount(option);
+        boolean known = (valueCount > 0 && !option.equals("quorum"))
                 || Set.of("config-epoch", "leader-epoch", "known-replica", "known-slave", "known-sentinel")
                         .contains(option);
-        if (!known || words.size() < 3 || (values > 0 && words.size() != 2 + values)) {
+        if (!known || words.size() < 3 || (valueCount > 0 && words.size() != 2 + valueCount)) {
             throw unknown();
         }
         MonitoredMaster master = state.masters.get(words.get(1));
@@ -141,7 +141,7 @@ final class ConfigurationReading {
             throw new CommandError("No such master with specified name.");
         }
         List<String> rest = words.subList(2, words.size());
-        if (values > 0) {
+        if (valueCount > 0) {
             if (!options.set(master.settings, option, rest)) {
                 throw new CommandError("Invalid value for " + option + ".");
             }
@@ -161,14 +161,14 @@ final class ConfigurationReading {
             case "known-sentinel" -> {
                 // a line without id is from a Sentinel that never answered; it is found again by its messages
                 if (words.size() == 3 && !master.sentinels.containsKey(words.get(2))) {
-                    register.addSentinel(master, words.get(2), instance(words));
+                    register.addSentinel(master, words.get(2), instanceAddress(words));
                 }
             }
-            default -> register.addReplica(master, instance(words));
+            default -> register.addReplica(master, instanceAddress(words));
         }
     }
 
-    private InstanceAddress instance(List<String> words) {
+    private InstanceAddress instanceAddress(List<String> words) {
         InstanceAddress address = words.size() < 2
                 ? null
                 : register.resolvedOrName(

@@ -27,7 +27,7 @@ final class RoleWatch {
         if (server.reportsMaster != isMaster) {
             server.reportsMaster = isMaster;
             server.roleReportedAt = sentinel.now();
-            boolean asExpected = isMaster == server instanceof MonitoredMaster;
+            boolean asExpected = isMaster == (server instanceof MonitoredMaster);
             sentinel.events.detail(
                     asExpected ? "+role-change" : "-role-change",
                     server,
@@ -38,15 +38,15 @@ final class RoleWatch {
         }
         if (server instanceof KnownReplica replica && !sentinel.tilt.isOn()) {
             if (isMaster) {
-                correctMaster(replica);
+                convertToReplica(replica);
             } else {
-                correctFollower(replica);
-                followProgress(replica);
+                fixWrongMaster(replica);
+                trackReconfiguration(replica);
             }
         }
     }
 
-    private void correctMaster(KnownReplica replica) {
+    private void convertToReplica(KnownReplica replica) {
         long wait = HELLO_ROUNDS * sentinel.millis(Timing.PUBLISH_PERIOD);
         if (!replica.isPromoted()
                 && isSane(replica.master())
@@ -56,7 +56,7 @@ final class RoleWatch {
         }
     }
 
-    private void correctFollower(KnownReplica replica) {
+    private void fixWrongMaster(KnownReplica replica) {
         MonitoredMaster master = replica.master();
         long wait = master.settings.failoverTimeoutMillis;
         if (!replica.follows(master.address)
@@ -87,7 +87,7 @@ final class RoleWatch {
     }
 
     /** Tracks the progress of a replica that is being reconfigured to follow the promoted one. */
-    private void followProgress(KnownReplica replica) {
+    private void trackReconfiguration(KnownReplica replica) {
         Failover failover = replica.master().failover;
         KnownReplica promoted = failover == null ? null : failover.promoted();
         if (replica.reconfState == ReconfState.TOLD && promoted != null && replica.follows(promoted.address)) {

@@ -95,7 +95,7 @@ final class PageLab {
             writes = new WriteCheck(lab::verifyWrites);
             experiment = Optional.empty();
         }
-        // other events of this microsecond come first, as they will when the scenario is repeated
+        // advance by a microsecond, so that the events of this one come first, as they will in a replay
         lab.runFor(1);
     }
 

@@ -41,30 +41,32 @@ final class PagePicture {
         long now = player.momentMicros();
         boolean changesAlways = isExact || scene.filter(LiveScene::isSwinging).isPresent();
         long tick = changesAlways ? now : now / TICK_MICROS * TICK_MICROS;
-        List<Object> wanted = List.of(
+        List<Object> key = List.of(
                 viewport,
                 lab.timeline(),
                 tick,
                 lab.timeline().events(tick, now + 1).size());
-        if (wanted.equals(cacheKey)) {
+        if (key.equals(cacheKey)) {
             return "";
         }
-        cacheKey = wanted;
+        cacheKey = key;
         LiveScene made = new LiveScene(lab.moment(now), Focus.NONE, viewport);
         scene = Optional.of(made);
         JsonText json = new JsonText().begin('{').put("svg", SceneSvg.of(made));
         json.name("switches").begin('[');
         Messages texts = Messages.of(ClientLine.class, "Topology", viewport.language());
-        made.switches().stream().filter(one -> one.kind() != Switch.Kind.CUT).forEach(one -> write(json, one, texts));
+        made.switches().stream()
+                .filter(one -> one.kind() != Switch.Kind.CUT)
+                .forEach(one -> writeButton(json, one, texts));
         return json.end(']').end('}').toString();
     }
 
-    private void write(JsonText json, Switch one, Messages texts) {
+    private void writeButton(JsonText json, Switch one, Messages texts) {
         Fault fault = fault(one);
         boolean isPower = one.kind() == Switch.Kind.KILL || one.kind() == Switch.Kind.BOOT;
         json.begin('{')
                 .put("id", id(one))
-                .put("icon", isPower ? "power" : joins(one) ? "join" : "cut")
+                .put("icon", isPower ? "power" : reconnects(one) ? "join" : "cut")
                 .put("text", isPower ? texts.get("switch." + one.kind()) : "")
                 .put("label", new FaultWords(texts.locale()).of(fault))
                 .put("left", Math.round(one.box().left()))
@@ -84,7 +86,7 @@ final class PagePicture {
         return place + one.host();
     }
 
-    private boolean joins(Switch one) {
+    private boolean reconnects(Switch one) {
         return one.kind() == Switch.Kind.CONNECT || faults().cutOff().contains(one.host());
     }
 
@@ -92,7 +94,7 @@ final class PagePicture {
         return LastingFaults.at(lab.timeline(), player.momentMicros());
     }
 
-    /** A page has no menu of faults. Its button cuts the host off, or connects it. */
+    /** The fault that a button injects. A page has no fault menu, so the menu button cuts the host off or reconnects it. */
     private Fault fault(Switch one) {
         return one.fault().orElseGet(() -> faults().toggleCutOff(one.host()));
     }

@@ -61,30 +61,31 @@ final class PagePlayer {
             messageMicros += Math.round(wallMicros * speed);
             lab.runTo(messageMicros);
             isLive = messageMicros >= lab.nowMicros() - 1_000;
-            momentMicros = speed <= 1 && isSlowed() ? SlowMotion.moment(lab.timeline(), messageMicros) : messageMicros;
+            momentMicros =
+                    speed <= 1 && allowsSlowMotion() ? SlowMotion.moment(lab.timeline(), messageMicros) : messageMicros;
             pace = new StepPace(momentMicros + 1);
         }
     }
 
     private void explain(long wallMicros) {
-        long reach = momentMicros + wallMicros;
+        long targetMicros = momentMicros + wallMicros;
         if (pace.pausedStep().isEmpty()) {
-            lab.runTo(reach);
-            isLive |= reach >= lab.nowMicros();
+            lab.runTo(targetMicros);
+            isLive |= targetMicros >= lab.nowMicros();
         }
         momentMicros = pace.advance(
                 () -> explained.since(lab.timeline(), pace.lastStepMicros()),
-                Math.min(reach, lab.nowMicros()),
+                Math.min(targetMicros, lab.nowMicros()),
                 wallMicros);
         messageMicros = pace.pausedStep().isPresent() ? messageTime() : momentMicros;
     }
 
-    private boolean isSlowed() {
+    private boolean allowsSlowMotion() {
         return lab.timeline().snapshotAt(momentMicros).nodes().size() <= SlowMotion.MAX_NODES;
     }
 
     private long messageTime() {
-        return isSlowed() ? SlowMotion.messageTime(lab.timeline(), momentMicros) : momentMicros;
+        return allowsSlowMotion() ? SlowMotion.messageTime(lab.timeline(), momentMicros) : momentMicros;
     }
 
     /** Shows a moment, clamped to the start and end of the run. */
@@ -98,9 +99,9 @@ final class PagePlayer {
 
     /** Prepares for an action of the reader. If a past moment is shown, the run forks there. */
     void prepareMove() {
-        boolean waits = isLive && pace.pausedStep().isPresent();
+        boolean isPausedAtStep = isLive && pace.pausedStep().isPresent();
         lab.forkAt(isLive ? lab.nowMicros() : momentMicros);
-        if (!isLive || !waits && momentMicros == messageMicros) {
+        if (!isLive || (!isPausedAtStep && momentMicros == messageMicros)) {
             seek(lab.nowMicros());
             pace = new StepPace(momentMicros);
         }
@@ -121,14 +122,15 @@ final class PagePlayer {
         goTo(currentLine(lines()) + lines);
     }
 
-    /** Goes to a line of the story, from 0. One that is not known yet is simulated. */
+    /** Goes to a line of the story, from 0. If the story is still shorter, the simulation runs on until the line appears or nothing more can happen. */
     void goTo(int line) {
         for (long end = lab.timeoutMicros(); line >= lines().size() && lab.nowMicros() < end; ) {
             lab.runTo(lab.nowMicros() + SEARCH_STEP_MICROS);
         }
         List<Narrator.Line> lines = lines();
         boolean isThere = line >= 0 && line < lines.size();
-        seek(isThere ? lines.get(line).timeMicros() : line < 0 ? Long.MIN_VALUE : Long.MAX_VALUE);
+        long startOrEnd = line < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
+        seek(isThere ? lines.get(line).timeMicros() : startOrEnd);
         chosenLine = isThere ? line : -1;
     }
 

@@ -39,11 +39,11 @@ final class PageWords {
     /** The lines of the story. They are cached and rebuilt only after new events. */
     private List<Narrator.Line> lines() {
         long lastMicros = lab.timeline().snapshotAt(Long.MAX_VALUE).timeMicros();
-        boolean isFresh =
+        boolean hasRecentEvents =
                 !lab.timeline().events(lastMicros - 1_000_000, Long.MAX_VALUE).isEmpty();
-        List<Object> wanted = List.of(lab.timeline(), lab.timeline().eventCount(), isFresh ? lastMicros : 0);
-        if (!wanted.equals(cacheKey)) {
-            cacheKey = wanted;
+        List<Object> key = List.of(lab.timeline(), lab.timeline().eventCount(), hasRecentEvents ? lastMicros : 0);
+        if (!key.equals(cacheKey)) {
+            cacheKey = key;
             lines = narrator.lines(lab.timeline(), lab.startMicros());
         }
         return lines;

@@ -47,8 +47,9 @@ public final class PageBuild {
 
     private void update(boolean compiles, String address) throws IOException {
         Path stamp = target.resolve("page/stamp");
-        List<String> last = Files.exists(stamp) ? Files.readAllLines(stamp) : List.of("");
-        if (!last.getFirst().equals(hash(last.subList(1, last.size())))) {
+        // the stamp holds the hash of the sources, and then the names of the compiled classes
+        List<String> stampLines = Files.exists(stamp) ? Files.readAllLines(stamp) : List.of("");
+        if (!stampLines.getFirst().equals(hash(stampLines.subList(1, stampLines.size())))) {
             delete(target.resolve(RESULT));
             delete(target.resolve("page"));
             if (!compiles) {

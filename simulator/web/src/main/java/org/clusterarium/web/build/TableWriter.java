@@ -39,16 +39,16 @@ final class TableWriter {
     static String source(List<Class<?>> roots, List<String> bundles) {
         TableWriter writer = new TableWriter();
         roots.forEach(writer::add);
-        writer.sealed.forEach(writer::sealed);
-        writer.records.forEach(writer::record);
+        writer.sealed.forEach(writer::writeSealed);
+        writer.records.forEach(writer::writeRecord);
         for (String bundle : bundles) {
             Map<String, String> english = texts(bundle);
-            writer.texts(bundle, english);
+            writer.writeTexts(bundle, english);
             Map<String, String> chinese = new TreeMap<>(english);
             chinese.putAll(texts(bundle + "_zh_CN"));
-            writer.texts(bundle + "_zh_CN", chinese);
+            writer.writeTexts(bundle + "_zh_CN", chinese);
         }
-        return writer.whole();
+        return writer.classSource();
     }
 
     private void add(Class<?> type) {
@@ -80,21 +80,22 @@ final class TableWriter {
                 : literal((Class<?>) type);
     }
 
-    private void sealed(Class<?> type) {
+    private void writeSealed(Class<?> type) {
         statements.add("Tables.sealed(" + literal(type) + ", "
                 + Stream.of(type.getPermittedSubclasses())
                         .map(TableWriter::literal)
                         .collect(Collectors.joining(", ")) + ");");
     }
 
-    private void record(Class<?> type) {
+    private void writeRecord(Class<?> type) {
         RecordComponent[] components = type.getRecordComponents();
-        List<String> made = new ArrayList<>();
-        StringBuilder read = new StringBuilder();
+        List<String> arguments = new ArrayList<>();
+        StringBuilder accessors = new StringBuilder();
         for (RecordComponent component : components) {
             Class<?> declared = component.getType();
-            made.add("(" + BOXES.getOrDefault(declared, declared).getCanonicalName() + ") c[" + made.size() + "]");
-            read.append(",\n    new RecordComponent(%s, %s, %s, %s, r -> ((%s) r).%s())"
+            arguments.add(
+                    "(" + BOXES.getOrDefault(declared, declared).getCanonicalName() + ") c[" + arguments.size() + "]");
+            accessors.append(",\n    new RecordComponent(%s, %s, %s, %s, r -> ((%s) r).%s())"
                     .formatted(
                             quoted(component.getName()),
                             literal(declared),
@@ -106,10 +107,10 @@ final class TableWriter {
                             component.getName()));
         }
         statements.add("Tables.record(%s, c -> new %s(%s)%s);"
-                .formatted(literal(type), type.getCanonicalName(), String.join(", ", made), read));
+                .formatted(literal(type), type.getCanonicalName(), String.join(", ", arguments), accessors));
     }
 
-    private void texts(String bundle, Map<String, String> texts) {
+    private void writeTexts(String bundle, Map<String, String> texts) {
         statements.add("Tables.texts(" + quoted(bundle)
                 + texts.entrySet().stream()
                         .map(text -> ",\n    " + quoted(text.getKey()) + ", " + quoted(text.getValue()))
@@ -144,7 +145,7 @@ final class TableWriter {
         for (char letter : text.toCharArray()) {
             switch (letter) {
                 case '"', '\\' -> quoted.append('\\').append(letter);
-                // the compiler would turn the usual escape into the end of the line
+                // not a Unicode escape, which the compiler would read as the end of the line
                 case '\n' -> quoted.append("\\n");
                 default -> {
                     if (letter < ' ' || letter > '~') {
@@ -159,7 +160,7 @@ final class TableWriter {
     }
 
     /** Assembles the class with one method per statement: a single method would be too long for a class file. */
-    private String whole() {
+    private String classSource() {
         StringBuilder source = new StringBuilder(
                 "package org.clusterarium.web.jdk;\npublic final class " + NAME + " implements Tables.Source {\n");
         StringBuilder calls = new StringBuilder();

@@ -49,7 +49,7 @@ public final class NotificationsViewModel {
     }
 
     void save() {
-        typed().ifPresent(channels -> {
+        validateChannels().ifPresent(channels -> {
             notifications.use(channels);
             cancel();
         });
@@ -58,7 +58,7 @@ public final class NotificationsViewModel {
     /** Sends a test notification to the entered channels, and shows the result. */
     void test() {
         testRequest.cancel();
-        typed().ifPresent(channels -> {
+        validateChannels().ifPresent(channels -> {
             if (channels.equals(new Notifications.Channels(false, "", ""))) {
                 result.set(texts.get("nowhere"));
                 return;
@@ -70,11 +70,11 @@ public final class NotificationsViewModel {
         });
     }
 
-    private Optional<Notifications.Channels> typed() {
-        Notifications.Channels typed = new Notifications.Channels(
+    private Optional<Notifications.Channels> validateChannels() {
+        Notifications.Channels entered = new Notifications.Channels(
                 desktop.get(), webhook.get().strip(), command.get().strip());
-        result.set(typed.hasUsableWebhook() ? "" : texts.get("badWebhook"));
-        return Optional.of(typed).filter(Notifications.Channels::hasUsableWebhook);
+        result.set(entered.hasUsableWebhook() ? "" : texts.get("badWebhook"));
+        return Optional.of(entered).filter(Notifications.Channels::hasUsableWebhook);
     }
 
     String text(String key) {

@@ -29,13 +29,13 @@ public final class CreateViewModel extends WizardRequest {
 
     private final StringProperty addresses = new SimpleStringProperty("");
     private final ObjectProperty<Integer> replicas = new SimpleObjectProperty<>(0);
-    private final AddressInputParser words;
+    private final AddressInputParser parser;
     private List<EmptyNode> nodes = List.of();
 
     /** @param servers the addresses that are filled in at first */
     public CreateViewModel(List<NodeAddress> servers, Locale language) {
         super("create", 2, Messages.of(CreateViewModel.class, "Create", language));
-        words = new AddressInputParser(language);
+        parser = new AddressInputParser(language);
         addresses.set(servers.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining("\n")));
         watch(() -> nodes = List.of(), addresses);
         watch(replicas);
@@ -43,20 +43,20 @@ public final class CreateViewModel extends WizardRequest {
 
     @Override
     protected CompletionStage<Void> checkFirstPage() {
-        List<NodeAddress> typed = words.all(addresses.get());
-        if (typed.size() < ReplicaPlacementPlanner.MIN_MASTERS) {
-            throw new IllegalArgumentException(texts().get("few", ReplicaPlacementPlanner.MIN_MASTERS, typed.size()));
+        List<NodeAddress> entered = parser.all(addresses.get());
+        if (entered.size() < ReplicaPlacementPlanner.MIN_MASTERS) {
+            throw new IllegalArgumentException(texts().get("few", ReplicaPlacementPlanner.MIN_MASTERS, entered.size()));
         }
         String text = addresses.get();
         Inspection inspection = subject().orElseThrow().inspection();
-        List<CompletableFuture<EmptyNode>> asked = typed.stream()
+        List<CompletableFuture<EmptyNode>> checks = entered.stream()
                 .map(address -> inspection.candidate(address).toCompletableFuture())
                 .toList();
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
+        return CompletableFuture.allOf(checks.toArray(CompletableFuture[]::new))
                 .thenAcceptAsync(
                         all -> {
                             if (text.equals(addresses.get())) {
-                                useNodes(asked.stream()
+                                useNodes(checks.stream()
                                         .map(CompletableFuture::join)
                                         .toList());
                             }
@@ -67,6 +67,7 @@ public final class CreateViewModel extends WizardRequest {
     private void useNodes(List<EmptyNode> found) {
         nodes = found;
         List<Integer> possible = possibleReplicas();
+        // propose one replica for each master, or none if there are too few servers
         replicas.set(possible.get(Math.min(1, possible.size() - 1)));
         changed();
     }

@@ -55,7 +55,7 @@ public final class NewLabView extends StackPane {
                         viewModel.replicas()));
         form = new DialogForm("new-lab", texts::get);
         Node kind = form.choice("kind", NewLab.Kind.values(), viewModel.kind()).getLabelFor();
-        fill();
+        addFields();
         HBox buttons = Parts.row(
                 "dialog-buttons",
                 Parts.gap(),
@@ -91,7 +91,7 @@ public final class NewLabView extends StackPane {
                         : "hint." + viewModel.kind().get().name());
     }
 
-    private void fill() {
+    private void addFields() {
         number("hosts", viewModel.hosts(), 1, MAX_HOSTS);
         Spinner<Integer> masters = number("masters", viewModel.masters(), 1, MAX_MASTERS);
         range(masters).minProperty().bind(viewModel.minMasters());

@@ -50,14 +50,15 @@ public final class ReplicateViewModel extends WizardRequest {
 
     @Override
     protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
-        Optional<NodeId> moves = node.chosen().map(NodeOption::id);
-        Optional<NodeId> to = masterSelection.get() == MasterSelection.POOREST
+        Optional<NodeId> replica = node.chosen().map(NodeOption::id);
+        Optional<NodeId> newMaster = masterSelection.get() == MasterSelection.POOREST
                 ? Optional.empty()
                 : master.chosen().map(NodeOption::id);
-        if (moves.isEmpty() || masterSelection.get() == MasterSelection.CHOSEN && to.isEmpty()) {
+        boolean lacksMaster = masterSelection.get() == MasterSelection.CHOSEN && newMaster.isEmpty();
+        if (replica.isEmpty() || lacksMaster) {
             return missing();
         }
-        return planned(() -> ReplicatePlanner.plan(surveyed.picture(), moves.get(), to));
+        return planned(() -> ReplicatePlanner.plan(surveyed.picture(), replica.get(), newMaster));
     }
 
     @Override

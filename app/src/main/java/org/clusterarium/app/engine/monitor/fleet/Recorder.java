@@ -37,7 +37,7 @@ public final class Recorder implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("recorder").daemon().factory());
 
-    private final ExecutorService counter = Executors.newSingleThreadExecutor(
+    private final ExecutorService slotCensusThread = Executors.newSingleThreadExecutor(
             Thread.ofVirtual().name("slot-census").factory());
 
     private boolean hasComplained;
@@ -66,7 +66,7 @@ public final class Recorder implements AutoCloseable {
 
     /** Records a session from now on. */
     public void follow(RemoteSession session) {
-        recorders.put(session.name(), new DeploymentRecorder(session, store, file, counter));
+        recorders.put(session.name(), new DeploymentRecorder(session, store, file, slotCensusThread));
     }
 
     /** Receives a status from {@link FleetWatch}. Never blocks. */
@@ -114,7 +114,7 @@ public final class Recorder implements AutoCloseable {
     public void close() {
         thread.close();
         Set.copyOf(recorders.keySet()).forEach(this::leave);
-        counter.shutdownNow();
+        slotCensusThread.shutdownNow();
         store.close();
     }
 }

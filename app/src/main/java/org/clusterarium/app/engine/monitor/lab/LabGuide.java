@@ -91,7 +91,7 @@ record LabGuide(
         poll.run();
     }
 
-    /** A node that a plan has removed and stopped must not come back with the next boot of its host. */
+    /** Removes from the lab the nodes and Sentinels that a finished plan has taken out. Otherwise they would come back with the next boot of their host. */
     @Override
     public void stopped(OperationState operation) {
         if (operation.phase() != OperationState.OperationPhase.DONE) {

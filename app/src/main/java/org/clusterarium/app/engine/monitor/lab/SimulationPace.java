@@ -17,17 +17,18 @@ final class SimulationPace implements SimulationClock {
     private static final long SEARCH_MICROS = 600_000_000;
 
     private final AtomicReference<Goal> goal = new AtomicReference<>(new Goal(1, Long.MAX_VALUE, lab -> false));
+    /** Virtual time that is due at the chosen speed, but not simulated yet. */
     private double owedMicros;
 
     /**
      * How fast to run, and when to pause.
      *
-     * @param untilMicros pauses when the lab's clock reaches this time
+     * @param untilMicros pauses when the lab's clock reaches this time; if negative, a duration that {@link SimulationPace#advance} turns into a time
      * @param isReached pauses when this is true; checked after each event
      */
     private record Goal(double speed, long untilMicros, Predicate<VirtualLab> isReached) {}
 
-    private static final Goal NOTHING = new Goal(0, Long.MAX_VALUE, lab -> false);
+    private static final Goal PAUSED = new Goal(0, Long.MAX_VALUE, lab -> false);
 
     @Override
     public double speed() {
@@ -36,7 +37,7 @@ final class SimulationPace implements SimulationClock {
 
     @Override
     public void run(double speed) {
-        goal.set(speed > 0 ? new Goal(speed, Long.MAX_VALUE, lab -> false) : NOTHING);
+        goal.set(speed > 0 ? new Goal(speed, Long.MAX_VALUE, lab -> false) : PAUSED);
     }
 
     @Override
@@ -100,7 +101,7 @@ final class SimulationPace implements SimulationClock {
             owedMicros -= step;
             if (left <= 0 || lab.tryRunUntil(now.isReached(), step)) {
                 owedMicros = 0;
-                goal.compareAndSet(now, NOTHING);
+                goal.compareAndSet(now, PAUSED);
                 return;
             }
             if (System.nanoTime() >= sliceEnd) {

@@ -9,8 +9,8 @@ import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualRun;
 
 /**
- * The standby runs from which a branch of a simulation can start quickly. A run cannot go back in time, and users mostly go back into the last failover. So one run
- * follows the moment that is shown, and another one waits at the last fault. Thread-safe.
+ * Keeps two background copies of a simulation, so that the user can quickly continue from an earlier moment (a branch). A run cannot go back in time.
+ * One copy follows the moment that is shown. The other waits at the last fault, because users mostly go back into the last failover. Thread-safe.
  */
 final class StandbyRuns implements AutoCloseable {
     private final StandbyRun follower;
@@ -30,7 +30,8 @@ final class StandbyRuns implements AutoCloseable {
      */
     void stayAt(long shownMicros, OptionalLong faultMicros) {
         faultMicros.ifPresent(atFault::stayAt);
-        // restarting the follower would only take CPU time from the other run
+        // leave a follower that is too far ahead while a run waits at the fault: restarting it would only take CPU time
+        // from that run
         if (faultMicros.isEmpty() || follower.reachedMicros() <= shownMicros) {
             follower.stayAt(shownMicros);
         }

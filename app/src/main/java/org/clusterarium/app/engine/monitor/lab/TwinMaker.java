@@ -48,7 +48,7 @@ public final class TwinMaker {
                 .filter(values -> !values.isEmpty())
                 .findFirst()
                 .orElse(Map.of());
-        // a simulated node has no use for the large buffers of a real one
+        // drop the buffer sizes: a simulated node has no use for the large buffers of a real one
         Map<String, String> copied = new HashMap<>(settings);
         ReplicaSettingCheck.PARAMETERS.forEach(copied::remove);
         return new Scenario.ClusterCopy(Twin.of(shown, copied));

@@ -16,29 +16,30 @@ final class AnswerDeadlines {
     /** A request that was sent this much later than another did not wait in the same queue of this program. */
     private static final long LATER_MICROS = 500_000;
 
-    private final Map<NodeAddress, Long> open = new HashMap<>();
-    private final Map<NodeAddress, Long> usual = new HashMap<>();
+    private final Map<NodeAddress, Long> pendingSinceMicros = new HashMap<>();
+    private final Map<NodeAddress, Long> usualResponseMicros = new HashMap<>();
     /** Send time of the newest request that got a reply. */
-    private long newestAnswered = Long.MIN_VALUE;
+    private long newestAnsweredMicros = Long.MIN_VALUE;
 
     synchronized void asked(NodeAddress node, long nowMicros) {
-        open.put(node, nowMicros);
+        pendingSinceMicros.put(node, nowMicros);
     }
 
     /** Records that the request to a node has ended, with or without a reply. */
     synchronized void ended(NodeAddress node, boolean isAnswered, long nowMicros) {
-        Long asked = open.remove(node);
+        Long asked = pendingSinceMicros.remove(node);
         if (asked != null && isAnswered) {
-            newestAnswered = Math.max(newestAnswered, asked);
-            usual.merge(node, nowMicros - asked, (before, last) -> (before + last) / 2);
+            newestAnsweredMicros = Math.max(newestAnsweredMicros, asked);
+            usualResponseMicros.merge(node, nowMicros - asked, (before, last) -> (before + last) / 2);
         } else {
-            usual.remove(node);
+            usualResponseMicros.remove(node);
         }
     }
 
     /** Whether one of these nodes takes more than twice its usual time. */
     synchronized boolean isAnyLate(Set<NodeAddress> answering, long nowMicros) {
-        return open.keySet().stream().anyMatch(node -> answering.contains(node) && delay(node, nowMicros) > 0);
+        return pendingSinceMicros.keySet().stream()
+                .anyMatch(node -> answering.contains(node) && microsBeyondTwiceUsual(node, nowMicros) > 0);
     }
 
     /**
@@ -48,14 +49,16 @@ final class AnswerDeadlines {
      * @param answering the nodes that currently count as answering
      */
     synchronized Map<NodeAddress, Long> overdue(Set<NodeAddress> answering, long nowMicros) {
-        return open.entrySet().stream()
-                .filter(question ->
-                        answering.contains(question.getKey()) && delay(question.getKey(), nowMicros) >= GRACE_MICROS)
-                .filter(question -> answering.size() == 1 || newestAnswered >= question.getValue() + LATER_MICROS)
+        return pendingSinceMicros.entrySet().stream()
+                .filter(question -> answering.contains(question.getKey())
+                        && microsBeyondTwiceUsual(question.getKey(), nowMicros) >= GRACE_MICROS)
+                .filter(question -> answering.size() == 1 || newestAnsweredMicros >= question.getValue() + LATER_MICROS)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    private long delay(NodeAddress node, long nowMicros) {
-        return nowMicros - open.getOrDefault(node, nowMicros) - 2 * usual.getOrDefault(node, 0L);
+    private long microsBeyondTwiceUsual(NodeAddress node, long nowMicros) {
+        return nowMicros
+                - pendingSinceMicros.getOrDefault(node, nowMicros)
+                - 2 * usualResponseMicros.getOrDefault(node, 0L);
     }
 }

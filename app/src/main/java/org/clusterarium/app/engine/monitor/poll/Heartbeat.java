@@ -26,10 +26,10 @@ import org.clusterarium.model.topology.NodeAddress;
  */
 final class Heartbeat {
     private static final NodeCommand INFO = NodeCommand.of("INFO");
-    private static final List<NodeCommand> OF_MEMBERS = List.of(INFO, NodeCommand.of("CLUSTER", "INFO"));
+    private static final List<NodeCommand> CLUSTER_NODE_COMMANDS = List.of(INFO, NodeCommand.of("CLUSTER", "INFO"));
 
     /** Beginnings of the fields that stay the same while nothing happens. */
-    private static final List<String> STEADY = List.of(
+    private static final List<String> STEADY_FIELD_PREFIXES = List.of(
             "cluster_state",
             "cluster_slots_",
             "cluster_known_nodes",
@@ -53,7 +53,7 @@ final class Heartbeat {
 
     /** Whether all servers reply in time, with the same state as at the last heartbeat. Blocks for at most {@code timeout}. */
     boolean isSteady(Collection<NodeObservation> servers, Duration timeout) {
-        // INFO does not show how many replicas min-replicas-to-write asks for. Only a poll reads that
+        // force a poll if a server uses min-replicas-to-write: INFO does not show how many replicas it asks for
         if (servers.stream().anyMatch(server -> server.info().goodReplicas() >= 0)) {
             return false;
         }
@@ -74,7 +74,8 @@ final class Heartbeat {
     }
 
     private CompletableFuture<Void> ask(NodeObservation server, Map<NodeAddress, State> states) {
-        return gateway.sendAll(server.address(), server.shape().has(Capability.BUS) ? OF_MEMBERS : List.of(INFO))
+        return gateway.sendAll(
+                        server.address(), server.shape().has(Capability.BUS) ? CLUSTER_NODE_COMMANDS : List.of(INFO))
                 .thenAccept(replies -> {
                     if (replies.stream().allMatch(NodeReply::answered)) {
                         states.put(
@@ -88,10 +89,10 @@ final class Heartbeat {
     private static State state(List<InfoReply> replies) {
         Map<String, String> fields = new HashMap<>();
         replies.forEach(reply -> fields.putAll(reply.fields()));
-        fields.keySet().removeIf(name -> STEADY.stream().noneMatch(name::startsWith));
+        fields.keySet().removeIf(name -> STEADY_FIELD_PREFIXES.stream().noneMatch(name::startsWith));
         Set<WriteObstacle> obstacles =
                 new HashSet<>(NodeInfo.of(replies.getFirst()).obstacles());
-        // workers that wait for jobs come and go all the time
+        // ignore blocked clients: workers that wait for jobs come and go all the time
         obstacles.remove(WriteObstacle.CLIENTS_WAIT);
         return new State(fields, obstacles);
     }

@@ -72,18 +72,18 @@ final class PermissionCheck {
                         blocked.isEmpty() ? denied() : CompletableFuture.completedFuture(Optional.of(blocked)));
     }
 
-    /** COMMAND INFO answers nil for a command that the server does not have. Redis 4.0 knows REPLICAOF only as SLAVEOF. */
+    /** Returns MIGRATE and REPLICAOF if the server lacks them: COMMAND INFO then answers nil. SLAVEOF counts as REPLICAOF, for Redis 4.0. */
     private CompletionStage<List<Permission>> notOffered() {
         return gateway.send(node, NodeCommand.of("COMMAND", "INFO", "migrate", "replicaof", "slaveof"))
                 .thenApply(reply -> {
-                    List<Boolean> lacks = reply.items().stream()
+                    List<Boolean> isMissing = reply.items().stream()
                             .map(command -> command.items().isEmpty())
                             .toList();
                     List<Permission> blocked = new ArrayList<>();
-                    if (lacks.size() == 3 && lacks.get(0)) {
+                    if (isMissing.size() == 3 && isMissing.get(0)) {
                         blocked.add(new Permission("migrate", Purpose.NOT_OFFERED));
                     }
-                    if (lacks.size() == 3 && lacks.get(1) && lacks.get(2)) {
+                    if (isMissing.size() == 3 && isMissing.get(1) && isMissing.get(2)) {
                         blocked.add(new Permission("replicaof", Purpose.NOT_OFFERED));
                     }
                     return blocked;

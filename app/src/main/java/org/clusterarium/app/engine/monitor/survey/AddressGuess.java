@@ -21,7 +21,7 @@ import org.clusterarium.model.topology.NodeId;
 /**
  * Guesses the addresses of nodes that are not reachable at their announced ones, as is usual with published container ports. On the seeds' hosts it tries the
  * announced port, the port offsets of nodes already found, and the ports next to the seeds'. Only a node with the expected id counts. A server there may belong to
- * others, so for the password it is treated like an address that only one server lists.
+ * others, so the gateway restricts sending the password to it ({@link ClusterGateway#markGuessed}).
  */
 public final class AddressGuess {
     private static final int MAX_TRIES = 64;
@@ -61,11 +61,11 @@ public final class AddressGuess {
     private Set<NodeAddress> candidates(
             Map<NodeId, ClusterNode> members, Map<NodeId, NodeAddress> found, Set<NodeId> sought) {
         Set<NodeAddress> candidates = new LinkedHashSet<>();
-        Set<Integer> distances = new LinkedHashSet<>(Set.of(0));
+        Set<Integer> portOffsets = new LinkedHashSet<>(Set.of(0));
         found.forEach((id, address) -> {
             ClusterNode member = members.get(id);
             if (member != null) {
-                distances.add(address.port() - member.address().port());
+                portOffsets.add(address.port() - member.address().port());
             }
         });
         Set<String> hosts = new LinkedHashSet<>();
@@ -74,7 +74,7 @@ public final class AddressGuess {
             for (NodeId id : sought) {
                 int announced =
                         Objects.requireNonNull(members.get(id)).address().port();
-                distances.forEach(distance -> add(candidates, host, announced + distance));
+                portOffsets.forEach(offset -> add(candidates, host, announced + offset));
             }
         }
         for (int step = 1; step < members.size(); step++) {

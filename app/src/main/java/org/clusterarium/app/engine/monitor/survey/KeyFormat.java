@@ -31,12 +31,12 @@ public record KeyFormat(Optional<ReportedVersion> version, Optional<RdbVersions>
     /** @param dump the answer to {@link #QUESTION} */
     public static KeyFormat of(InfoReply info, NodeReply dump) {
         Optional<ReportedVersion> version = ReportedVersion.of(info);
-        // the Java node reads newer formats than it writes
-        boolean isOurs = version.filter(own -> own.product() == ReportedVersion.Product.CLUSTERARIUM)
+        // ignore the dump of this program's Java node: it reads newer formats than it writes
+        boolean isJavaNode = version.filter(own -> own.product() == ReportedVersion.Product.CLUSTERARIUM)
                 .isPresent();
         return new KeyFormat(
                 version,
-                dump instanceof NodeReply.Text payload && !isOurs
+                dump instanceof NodeReply.Text payload && !isJavaNode
                         ? RdbVersions.ofDump(payload.bytes())
                         : Optional.empty());
     }

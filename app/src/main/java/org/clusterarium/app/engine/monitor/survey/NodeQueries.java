@@ -65,8 +65,8 @@ public final class NodeQueries implements ClusterGateway {
 
     /** Sends the commands and blocks. Returns the replies in order; there are fewer if the node stops answering, or denies a command to this user. */
     List<NodeReply> ask(NodeAddress node, List<NodeCommand> questions) {
-        return inGroups(questions, group -> {
-            List<CompletableFuture<NodeReply>> underWay = group.stream()
+        return sendInBatches(questions, batch -> {
+            List<CompletableFuture<NodeReply>> underWay = batch.stream()
                     .map(question -> send(node, question).toCompletableFuture())
                     .toList();
             return underWay.stream().map(CompletableFuture::join);
@@ -75,7 +75,7 @@ public final class NodeQueries implements ClusterGateway {
 
     /** Sends the commands in the given database, and blocks. Each batch is sent in one write. */
     List<NodeReply> ask(NodeAddress node, int database, List<NodeCommand> questions) {
-        return inGroups(questions, group -> sendAll(node, database, group).toCompletableFuture().join().stream());
+        return sendInBatches(questions, batch -> sendAll(node, database, batch).toCompletableFuture().join().stream());
     }
 
     /**
@@ -83,17 +83,18 @@ public final class NodeQueries implements ClusterGateway {
      *
      * @param answers sends a batch and returns its replies
      */
-    private List<NodeReply> inGroups(
+    private List<NodeReply> sendInBatches(
             List<NodeCommand> questions, Function<List<NodeCommand>, Stream<NodeReply>> answers) {
         List<NodeReply> replies = new ArrayList<>();
         int batchSize = Math.min(MAX_BATCH, pace.batchSize());
         while (replies.size() < questions.size()) {
             int from = replies.size();
+            // send the first command alone, in case the server denies it
             int to = from == 0 ? 1 : Math.min(questions.size(), from + batchSize);
-            List<NodeCommand> group = questions.subList(from, to);
-            pace.await(group.size());
-            beforeBatch.accept(group.size());
-            for (Iterator<NodeReply> received = answers.apply(group).iterator(); received.hasNext(); ) {
+            List<NodeCommand> batch = questions.subList(from, to);
+            pace.await(batch.size());
+            beforeBatch.accept(batch.size());
+            for (Iterator<NodeReply> received = answers.apply(batch).iterator(); received.hasNext(); ) {
                 NodeReply reply = received.next();
                 if (!reply.answered()) {
                     return replies;
@@ -148,14 +149,14 @@ public final class NodeQueries implements ClusterGateway {
         /** No limit. */
         static final RequestPace FREE = new RequestPace(0, Integer.MAX_VALUE, () -> 0, nanos -> {});
 
-        private final long nanosEach;
+        private final long nanosPerCommand;
         private final int batchSize;
         private final LongSupplier nowNanos;
         private final LongConsumer sleep;
         private long nextNanos = Long.MIN_VALUE;
 
-        private RequestPace(long nanosEach, int batchSize, LongSupplier nowNanos, LongConsumer sleep) {
-            this.nanosEach = nanosEach;
+        private RequestPace(long nanosPerCommand, int batchSize, LongSupplier nowNanos, LongConsumer sleep) {
+            this.nanosPerCommand = nanosPerCommand;
             this.batchSize = batchSize;
             this.nowNanos = nowNanos;
             this.sleep = sleep;
@@ -180,15 +181,15 @@ public final class NodeQueries implements ClusterGateway {
 
         /** Blocks until this number of commands may be sent. */
         public void await(int questions) {
-            if (nanosEach == 0) {
+            if (nanosPerCommand == 0) {
                 return;
             }
             long now = nowNanos.getAsLong();
-            long leave = Math.max(now, nextNanos);
-            if (leave > now) {
-                sleep.accept(leave - now);
+            long sendAtNanos = Math.max(now, nextNanos);
+            if (sendAtNanos > now) {
+                sleep.accept(sendAtNanos - now);
             }
-            nextNanos = leave + questions * nanosEach;
+            nextNanos = sendAtNanos + questions * nanosPerCommand;
         }
     }
 }

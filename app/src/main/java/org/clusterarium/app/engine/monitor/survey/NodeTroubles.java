@@ -59,14 +59,14 @@ public final class NodeTroubles implements ExchangeListener {
     public void answered(Exchange exchange, NodeReply reply) {
         NodeAddress node = exchange.node().withoutBus();
         switch (reply) {
-            case NodeReply.Unreachable lost -> note(node, lost.kind(), lost.reason());
-            case NodeReply.Error failure -> failed(node, exchange, failure);
-            default -> answers(node, exchange);
+            case NodeReply.Unreachable lost -> recordTrouble(node, lost.kind(), lost.reason());
+            case NodeReply.Error failure -> handleError(node, exchange, failure);
+            default -> clearTrouble(node, exchange);
         }
     }
 
     /** Clears the trouble of a node that has replied. A loading node also answers INFO and a few others, so it counts as back only when it answers CLUSTER. */
-    private void answers(NodeAddress node, Exchange exchange) {
+    private void clearTrouble(NodeAddress node, Exchange exchange) {
         Trouble known = troubles.get(node);
         boolean isLoading = known != null
                 && known.kind() == TroubleKind.LOADING
@@ -76,19 +76,19 @@ public final class NodeTroubles implements ExchangeListener {
         }
     }
 
-    private void failed(NodeAddress node, Exchange exchange, NodeReply.Error failure) {
+    private void handleError(NodeAddress node, Exchange exchange, NodeReply.Error failure) {
         TroubleKind kind = TroubleKind.ofError(failure.message());
         switch (kind) {
             case NO_PERMISSION -> {
                 denied.add(exchange.command().aclName());
-                answers(node, exchange);
+                clearTrouble(node, exchange);
             }
-            case OTHER -> answers(node, exchange);
-            default -> note(node, kind, failure.message());
+            case OTHER -> clearTrouble(node, exchange);
+            default -> recordTrouble(node, kind, failure.message());
         }
     }
 
-    private void note(NodeAddress node, TroubleKind kind, String detail) {
+    private void recordTrouble(NodeAddress node, TroubleKind kind, String detail) {
         troubles.merge(
                 node,
                 new Trouble(node, kind, detail, nowMicros.getAsLong()),

@@ -29,15 +29,17 @@ public final class SentinelTrials {
     public static final List<String> COORDINATION = List.of("client|pause", "client|unpause", "failover");
 
     /** Commands that must exist on the server. Without PUBLISH and SUBSCRIBE, Sentinels do not find each other. A lack of any unlisted command shows at once. */
-    private static final List<String> NEEDED =
+    private static final List<String> REQUIRED_COMMANDS =
             List.of("CLIENT", "CONFIG", "EXEC", "MULTI", "PUBLISH", "SLAVEOF", "SUBSCRIBE");
 
     static final NodeCommand SUBSCRIBERS = NodeCommand.of("CLIENT", "LIST", "TYPE", "pubsub");
     private static final List<NodeCommand> QUESTIONS = List.of(
             SUBSCRIBERS,
-            NodeCommand.of(
-                    Stream.concat(Stream.of("COMMAND", "INFO"), NEEDED.stream()).toArray()));
-    private static final Pattern USER = Pattern.compile("(?m)^.* name=sentinel-[0-9a-f]{8}-\\S+ .*\\buser=(\\S+)");
+            NodeCommand.of(Stream.concat(Stream.of("COMMAND", "INFO"), REQUIRED_COMMANDS.stream())
+                    .toArray()));
+    /** Finds a Sentinel's connection in CLIENT LIST, and captures its ACL user. */
+    private static final Pattern SENTINEL_USER =
+            Pattern.compile("(?m)^.* name=sentinel-[0-9a-f]{8}-\\S+ .*\\buser=(\\S+)");
 
     private SentinelTrials() {}
 
@@ -55,7 +57,7 @@ public final class SentinelTrials {
         return gateway.sendAll(server, QUESTIONS)
                 .thenCompose(replies -> {
                     Set<String> missing = missing(replies.get(1));
-                    Matcher user = USER.matcher(replies.get(0).text().orElse(""));
+                    Matcher user = SENTINEL_USER.matcher(replies.get(0).text().orElse(""));
                     return user.find()
                             ? denied(gateway, server, user.group(1), rights)
                                     .thenApply(denied -> new PromotionCheck(user.group(1), denied, missing, false))
@@ -66,10 +68,10 @@ public final class SentinelTrials {
 
     private static Set<String> missing(NodeReply commands) {
         Set<String> missing = new TreeSet<>();
-        if (commands instanceof NodeReply.Array known && known.items().size() == NEEDED.size()) {
-            for (int i = 0; i < NEEDED.size(); i++) {
+        if (commands instanceof NodeReply.Array known && known.items().size() == REQUIRED_COMMANDS.size()) {
+            for (int i = 0; i < REQUIRED_COMMANDS.size(); i++) {
                 if (known.items().get(i) instanceof NodeReply.Nil) {
-                    missing.add(NEEDED.get(i));
+                    missing.add(REQUIRED_COMMANDS.get(i));
                 }
             }
         }

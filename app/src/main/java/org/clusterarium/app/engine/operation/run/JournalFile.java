@@ -25,7 +25,7 @@ import org.clusterarium.model.operation.OperationJournal.JournalEntry;
 public final class JournalFile implements AutoCloseable {
     static final String SUFFIX = ".journal";
 
-    /** The folder, beside the journals, of those whose operation has ended. */
+    /** The subfolder for the journals of operations that have ended. */
     static final String ARCHIVE = "ended";
 
     private final Path path;
@@ -60,7 +60,7 @@ public final class JournalFile implements AutoCloseable {
             // whole or not at all: a process that is killed here leaves no unreadable journal
             AtomicFile.write(path, bytes);
             forceFolder(folder);
-            return new JournalFile(path, lock, appending(path));
+            return new JournalFile(path, lock, openForAppend(path));
         } catch (IOException e) {
             if (lock != null) {
                 lock.close();
@@ -82,7 +82,7 @@ public final class JournalFile implements AutoCloseable {
             while (end > 0 && content[end - 1] != '\n') {
                 end--;
             }
-            FileChannel channel = appending(path);
+            FileChannel channel = openForAppend(path);
             channel.truncate(end);
             channel.force(true);
             return new JournalFile(path, lock, channel);
@@ -204,7 +204,7 @@ public final class JournalFile implements AutoCloseable {
                 cause);
     }
 
-    private static FileChannel appending(Path path) throws IOException {
+    private static FileChannel openForAppend(Path path) throws IOException {
         return FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
     }
 

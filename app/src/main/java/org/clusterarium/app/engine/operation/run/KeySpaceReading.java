@@ -23,17 +23,17 @@ import org.clusterarium.model.topology.NodeId;
 /** Builds the key inventory for the window by reading servers or RDB files one after the other. Blocks. */
 final class KeySpaceReading {
     private final ReadingProgress progress;
-    private final KeyReading reading = new KeyReading(this::reached);
-    private volatile int number;
+    private final KeyReading reading = new KeyReading(this::reportProgressOrStop);
+    private volatile int sourceNumber;
     private volatile int sourceCount;
 
     KeySpaceReading(ReadingProgress progress) {
         this.progress = progress;
     }
 
-    private void reached(String source, long bytes, long size) {
+    private void reportProgressOrStop(String source, long bytes, long size) {
         if (progress.isWanted()) {
-            progress.reached(new ReadingProgress.ReadPosition(source, number, sourceCount, bytes));
+            progress.reached(new ReadingProgress.ReadPosition(source, sourceNumber, sourceCount, bytes));
         } else {
             reading.stop();
         }
@@ -51,7 +51,7 @@ final class KeySpaceReading {
         }
         sourceCount = all.size();
         for (Path file : all) {
-            number++;
+            sourceNumber++;
             reading.read(file);
         }
         return reading.result();
@@ -72,8 +72,8 @@ final class KeySpaceReading {
         }
         sourceCount = shards.readers().size();
         for (ClusterNode server : shards.readers()) {
-            number++;
-            reached(server.address().hostAndPort(), 0, Long.MAX_VALUE);
+            sourceNumber++;
+            reportProgressOrStop(server.address().hostAndPort(), 0, Long.MAX_VALUE);
             reading.read(server.address().hostAndPort(), sink -> gateway.downloadOnRequest(server.address(), sink));
         }
         return reading.result();

@@ -60,7 +60,7 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
             return absent;
         }
         if (!hasSentinels) {
-            known.companions(found).forEach(server -> ask(server, found, absent));
+            known.companions(found).forEach(server -> probeReplica(server, found, absent));
             absent.silent().removeAll(known.replaced(found, absent.silent()));
         }
         absent.cutOff().forEach(server -> found.add(server.hostAndPort()));
@@ -68,7 +68,7 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
         return absent;
     }
 
-    private void ask(String server, Set<String> found, AbsentReplicas absent) {
+    private void probeReplica(String server, Set<String> found, AbsentReplicas absent) {
         int colon = server.lastIndexOf(':');
         NodeAddress address = new NodeAddress(
                 server.substring(0, colon).replaceAll("[\\[\\]]", ""),
@@ -78,7 +78,7 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
                 .filter(login -> login.password().length > 0)
                 .isPresent();
         if (hasPassword && !known.wasJustSeen(server)) {
-            // another server may have this address by now, and would get the password
+            // do not connect: another server may have this address by now, and would get the password
             absent.silent().add(server);
             return;
         }

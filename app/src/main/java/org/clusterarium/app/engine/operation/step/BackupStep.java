@@ -68,31 +68,31 @@ final class BackupStep {
             ClusterTopology before = io.context().before();
             List<NodeView> views = io.views(io.context().members());
             write(io, files -> {
-                files.save(unmoved(before, views));
-                // as a restore does: this reads the description back, and finds the file of each shard
+                files.save(requireNoSlotMoved(before, views));
+                // check the backup as a restore does: read the description back, and find the file of each shard
                 files.shards();
                 return List.of();
             });
         }
 
         /** @throws RefusedException if slots have changed owner since the first shard was saved, or are migrating: their keys may be in no file */
-        private static ClusterTopology unmoved(ClusterTopology before, List<NodeView> views) {
+        private static ClusterTopology requireNoSlotMoved(ClusterTopology before, List<NodeView> views) {
             ClusterTopology now = MergedView.of(views);
-            boolean isOpen =
+            boolean hasOpenSlots =
                     now.nodes().stream().anyMatch(node -> !node.openSlots().isEmpty());
-            // a slot that left and came back has given its master a new epoch
-            boolean hasReturned = before.owners().stream()
+            // compare the epochs too: a slot that left and came back has given its master a new epoch
+            boolean hasNewEpoch = before.owners().stream()
                     .anyMatch(master -> now.node(master.id())
                             .filter(same -> same.isMaster() && same.configEpoch() != master.configEpoch())
                             .isPresent());
-            if (isOpen || hasReturned || !shares(now).equals(shares(before))) {
+            if (hasOpenSlots || hasNewEpoch || !slotsPerMaster(now).equals(slotsPerMaster(before))) {
                 throw new RefusedException(PlanObstacle.BACKUP_TORN);
             }
             return now;
         }
 
         /** The sets of slots that masters own, without the names of the masters: a failover moves no slots. */
-        private static Set<SlotSet> shares(ClusterTopology topology) {
+        private static Set<SlotSet> slotsPerMaster(ClusterTopology topology) {
             return topology.masters().stream()
                     .map(ClusterNode::slots)
                     .filter(slots -> !slots.isEmpty())

@@ -31,7 +31,7 @@ record CommandStep(
                 context.routes().addressOf(step.node()),
                 List.of(command),
                 List.of(),
-                reply -> unless(
+                reply -> failureUnless(
                         reply.answered(), PlanObstacle.REFUSES, step.node(), command.words(), Reason.fromReply(reply)));
     }
 
@@ -40,7 +40,7 @@ record CommandStep(
                 context.routes().addressOf(step.node()),
                 ServerRole.becomeMaster(),
                 List.of("replicaof", "info"),
-                reply -> unless(reply.isOk(), PlanObstacle.NOT_DETACHED, step.node(), Reason.fromReply(reply)));
+                reply -> failureUnless(reply.isOk(), PlanObstacle.NOT_DETACHED, step.node(), Reason.fromReply(reply)));
     }
 
     static Step of(SentinelStep.Monitor step) {
@@ -70,11 +70,11 @@ record CommandStep(
             boolean isDone =
                     reply.isOk() || !alreadyDone.isEmpty() && reply.complaint().contains(alreadyDone);
             PlanObstacle what = reply.answered() ? PlanObstacle.SENTINEL_REFUSES : PlanObstacle.GIVES_NO_ANSWER;
-            return unless(isDone, what, sentinel.hostAndPort(), Reason.fromReply(reply));
+            return failureUnless(isDone, what, sentinel.hostAndPort(), Reason.fromReply(reply));
         });
     }
 
-    private static Optional<Reason> unless(boolean isDone, PlanObstacle what, Object... facts) {
+    private static Optional<Reason> failureUnless(boolean isDone, PlanObstacle what, Object... facts) {
         return isDone ? Optional.empty() : Optional.of(Reason.of(what, facts));
     }
 

@@ -69,9 +69,9 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
                 io.checkStop();
                 List<NodeReply> page = scan(io, database, cursor);
                 cursor = page.get(0).text().orElseThrow();
-                List<byte[]> unique = notInCluster(io, cluster, page.get(1).texts());
-                example = missing == 0 && !unique.isEmpty() ? KeyName.of(unique.getFirst()) : example;
-                missing += unique.size();
+                List<byte[]> onlyOnNode = notInCluster(io, cluster, page.get(1).texts());
+                example = missing == 0 && !onlyOnNode.isEmpty() ? KeyName.of(onlyOnNode.getFirst()) : example;
+                missing += onlyOnNode.size();
             } while (!cursor.equals("0"));
         }
         if (missing > 0) {
@@ -97,9 +97,12 @@ record DropCopiesStep(PlanStep.DropCopies step) implements Step {
         List<Question> questions = new ArrayList<>();
         for (byte[] key : keys) {
             Optional<NodeId> owner = owner(cluster, HashSlot.of(key));
-            (owner.isPresent() ? sought : missing).add(key);
-            owner.ifPresent(
-                    id -> questions.add(new Question(io.context().addressOf(id), NodeCommand.ofKey("EXISTS", key))));
+            if (owner.isPresent()) {
+                sought.add(key);
+                questions.add(new Question(io.context().addressOf(owner.get()), NodeCommand.ofKey("EXISTS", key)));
+            } else {
+                missing.add(key);
+            }
         }
         List<NodeReply> replies = io.askAll(questions);
         for (int i = 0; i < replies.size(); i++) {

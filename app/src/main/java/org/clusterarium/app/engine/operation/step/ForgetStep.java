@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.NodeId;
  * Then verifies that no node lists the forgotten node.
  */
 record ForgetStep(PlanStep.Forget step) implements Step {
-    /** The duration of the ban, less a few seconds for latency. */
+    /** How long a node ignores gossip about a forgotten node (the ban), less a few seconds for latency. */
     private static final Duration TIMEOUT =
             Duration.ofMillis(PlanStep.FORGET_WINDOW_MILLIS).minusSeconds(5);
 

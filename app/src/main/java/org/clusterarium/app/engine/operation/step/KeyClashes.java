@@ -39,18 +39,18 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
         /** Throws {@link RefusedException} if the cluster has one of the keys with another value. */
         KeyClashes among(List<byte[]> keys) {
             KeyClashes found = new KeyClashes(new ArrayList<>(), new ArrayList<>(), Optional.empty());
-            List<byte[]> both = new ArrayList<>();
+            List<byte[]> keysAtBoth = new ArrayList<>();
             List<List<NodeReply>> exists = askOwners(keys, List.of("EXISTS"));
             for (int i = 0; i < keys.size(); i++) {
                 if (!(exists.get(i).getFirst() instanceof NodeReply.Int number)) {
                     return new KeyClashes(
                             List.of(), List.of(), Optional.of(exists.get(i).getFirst()));
                 }
-                (number.value() == 0 ? found.missing() : both).add(keys.get(i));
+                (number.value() == 0 ? found.missing() : keysAtBoth).add(keys.get(i));
             }
-            for (int from = 0; from < both.size(); from += COMPARED_TOGETHER) {
+            for (int from = 0; from < keysAtBoth.size(); from += COMPARED_TOGETHER) {
                 Optional<NodeReply> trouble =
-                        compare(both.subList(from, Math.min(both.size(), from + COMPARED_TOGETHER)), found);
+                        compare(keysAtBoth.subList(from, Math.min(keysAtBoth.size(), from + COMPARED_TOGETHER)), found);
                 if (trouble.isPresent()) {
                     return new KeyClashes(List.of(), List.of(), trouble);
                 }
@@ -65,16 +65,16 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
             List<List<NodeReply>> atOwners = askOwners(keys, AGE_AND_VALUE);
             List<NodeReply> atSource = io.await(asked);
             for (int i = 0; i < keys.size(); i++) {
-                NodeReply value = atSource.get(2 * i + 1);
-                NodeReply other = atOwners.get(i).get(1);
-                if (isTrouble(value) || isTrouble(other)) {
-                    return Optional.of(isTrouble(value) ? value : other);
-                } else if (other instanceof NodeReply.Nil) {
+                NodeReply sourceValue = atSource.get(2 * i + 1);
+                NodeReply ownerValue = atOwners.get(i).get(1);
+                if (isTrouble(sourceValue) || isTrouble(ownerValue)) {
+                    return Optional.of(isTrouble(sourceValue) ? sourceValue : ownerValue);
+                } else if (ownerValue instanceof NodeReply.Nil) {
                     found.missing().add(keys.get(i));
-                } else if (SameCopies.areSame(value, other)) {
+                } else if (SameCopies.areSame(sourceValue, ownerValue)) {
                     found.same().add(keys.get(i));
-                } else if (!(value instanceof NodeReply.Nil)) {
-                    Reason ages = ages(atOwners.get(i).getFirst(), atSource.get(2 * i));
+                } else if (!(sourceValue instanceof NodeReply.Nil)) {
+                    Reason ages = idleTimes(atOwners.get(i).getFirst(), atSource.get(2 * i));
                     throw new RefusedException(PlanObstacle.KEY_EXISTS, KeyName.of(keys.get(i)), ages);
                 }
             }
@@ -107,9 +107,9 @@ record KeyClashes(List<byte[]> missing, List<byte[]> same, Optional<NodeReply> t
         return !(reply instanceof NodeReply.Text) && !(reply instanceof NodeReply.Nil);
     }
 
-    private static Reason ages(NodeReply there, NodeReply atSource) {
-        return there instanceof NodeReply.Int one && atSource instanceof NodeReply.Int other
-                ? Reason.of(PlanObstacle.LAST_USED, one.value(), other.value())
+    private static Reason idleTimes(NodeReply there, NodeReply atSource) {
+        return there instanceof NodeReply.Int ownerIdle && atSource instanceof NodeReply.Int sourceIdle
+                ? Reason.of(PlanObstacle.LAST_USED, ownerIdle.value(), sourceIdle.value())
                 : Reason.of(PlanObstacle.NEWER_UNKNOWN);
     }
 }

@@ -42,7 +42,7 @@ record MeetStep(PlanStep.Meet step) implements Step {
         if (Membership.areRivals(own, io.view(step.other()))) {
             throw new RefusedException(PlanObstacle.TWO_CLUSTERS, step.node(), step.other());
         }
-        noteFresh(io);
+        markIfBrandNew(io);
         DataFile file = new DataFile(io, step.node());
         if (own.nodes().size() == 1) {
             file.beginRewrite(true);
@@ -52,7 +52,7 @@ record MeetStep(PlanStep.Meet step) implements Step {
     }
 
     /** Marks the node as brand-new if its epoch is 0. No node can have banned it then, because CLUSTER RESET keeps the epoch unless it changes the id. */
-    private void noteFresh(StepIo io) {
+    private void markIfBrandNew(StepIo io) {
         NodeReply state = io.ask(step.node(), AgreementStep.STATE);
         if (state.text()
                 .filter(text -> ClusterInfo.parse(text).currentEpoch() == 0)
@@ -65,13 +65,13 @@ record MeetStep(PlanStep.Meet step) implements Step {
         Deadline deadline = io.deadline(AgreementStep.TIMEOUT);
         meet(io);
         Deadline nextMeet = io.deadline(MEET_INTERVAL);
-        for (Optional<Membership.GapKind> lack = lack(io); lack.isPresent(); lack = lack(io)) {
+        for (Optional<Membership.GapKind> gapKind = findGap(io); gapKind.isPresent(); gapKind = findGap(io)) {
             long seconds = io.elapsed().toSeconds();
-            Reason gap = Agreement.reason(new Membership.Gap(step.node(), lack.get(), List.of(step.other())));
+            Reason gap = Agreement.reason(new Membership.Gap(step.node(), gapKind.get(), List.of(step.other())));
             io.progress().awaited = seconds == 0 ? Optional.empty() : Optional.of(Agreement.withTimeLeft(gap, seconds));
-            boolean isForgotten = lack.get() == Membership.GapKind.UNLISTED && nextMeet.isOver();
+            boolean needsAnotherMeet = gapKind.get() == Membership.GapKind.UNLISTED && nextMeet.isOver();
             deadline.retry(Reason.of(PlanObstacle.NOT_MET, step.node(), step.other()));
-            if (isForgotten) {
+            if (needsAnotherMeet) {
                 meet(io);
                 nextMeet.restart();
             }
@@ -88,7 +88,7 @@ record MeetStep(PlanStep.Meet step) implements Step {
     }
 
     /** What is missing until both nodes list each other and are linked. A bus port may be blocked, or one node may ban the other for a minute. */
-    private Optional<Membership.GapKind> lack(StepIo io) {
+    private Optional<Membership.GapKind> findGap(StepIo io) {
         List<NodeAddress> both =
                 List.of(io.context().addressOf(step.node()), io.context().addressOf(step.other()));
         return Membership.of(io.views(both)).between(step.node(), step.other());

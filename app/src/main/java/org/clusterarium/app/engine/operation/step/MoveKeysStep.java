@@ -22,7 +22,7 @@ final class MoveKeysStep implements Step {
 
     @Override
     public void needs(RequiredRights rights) {
-        // DUMP compares keys that both nodes have; that need shows only after the slots are marked
+        // always require DUMP: it compares keys that both nodes have, and these show only after the slots are marked
         rights.at(
                         step.source(),
                         "cluster|nodes",

@@ -56,10 +56,10 @@ final class PipelineDriver implements StepIo.Machine {
                         .computeIfAbsent(new Envelope(request.node(), request.attempt()), first -> new ArrayList<>())
                         .add(request);
             } else {
-                queue.add(request, move.target(), reply -> answered(request, reply));
+                queue.add(request, move.target(), reply -> handleReply(request, reply));
             }
         }
-        envelopes.forEach(this::dispatch);
+        envelopes.forEach(this::sendWithBackoff);
         progress.doneSlots = slotsBefore + pipeline.doneSlots();
         progress.movedKeys = keysBefore + pipeline.movedKeys();
         return pipeline.isFinished();
@@ -70,7 +70,7 @@ final class PipelineDriver implements StepIo.Machine {
         pipeline.stop();
     }
 
-    private void dispatch(Envelope envelope, List<Request> requests) {
+    private void sendWithBackoff(Envelope envelope, List<Request> requests) {
         if (envelope.attempt() == 0) {
             sendNow(envelope.node(), requests);
             return;
@@ -85,20 +85,22 @@ final class PipelineDriver implements StepIo.Machine {
     private void sendNow(NodeId node, List<Request> requests) {
         List<NodeCommand> commands =
                 ClusterGateway.flat(requests.stream().map(Request::commands).toList());
-        CompletionStage<List<NodeReply>> sent = isOtherNode(node) && context.silent.contains(node)
+        // skip another master that has timed out before: it learns the new owner by gossip
+        boolean isSkipped = isNeitherSourceNorTarget(node) && context.silent.contains(node);
+        CompletionStage<List<NodeReply>> sent = isSkipped
                 ? CompletableFuture.completedStage(Collections.nCopies(
                         commands.size(), new NodeReply.Unreachable("it did not answer before", TroubleKind.LOST)))
                 : context.gateway().sendAll(context.addressOf(node), commands);
         MigrateQueue.replies(requests, sent)
                 .thenAccept(replies -> context.inbox().execute(() -> {
                     for (int i = 0; i < requests.size(); i++) {
-                        answered(requests.get(i), replies.get(i));
+                        handleReply(requests.get(i), replies.get(i));
                     }
                 }));
     }
 
-    private void answered(Request request, NodeReply reply) {
-        if (isOtherNode(request.node()) && MigrateCommand.isTimeout(reply)) {
+    private void handleReply(Request request, NodeReply reply) {
+        if (isNeitherSourceNorTarget(request.node()) && MigrateCommand.isTimeout(reply)) {
             context.silent.add(request.node());
         }
         if (request.node().equals(move.target())) {
@@ -107,7 +109,7 @@ final class PipelineDriver implements StepIo.Machine {
         pipeline.answered(request, reply);
     }
 
-    private boolean isOtherNode(NodeId node) {
+    private boolean isNeitherSourceNorTarget(NodeId node) {
         return !node.equals(move.source()) && !node.equals(move.target());
     }
 }

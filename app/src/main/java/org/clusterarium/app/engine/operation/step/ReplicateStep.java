@@ -39,13 +39,16 @@ record ReplicateStep(StepContext context, PlanStep.Replicate step) implements St
                             .getFirst();
             if (reply.isOk()) {
                 return;
-            } else if (!(reply instanceof NodeReply.Error refused
-                    && refused.message().contains("Unknown node"))) {
+            } else if (!isUnknownNode(reply)) {
                 throw new RefusedException(
                         PlanObstacle.NOT_FOLLOWING, step.node(), step.master(), Reason.fromReply(reply));
             }
             deadline.retry(Reason.of(PlanObstacle.NOT_HEARD_OF, step.node(), step.master()));
         }
+    }
+
+    private static boolean isUnknownNode(NodeReply reply) {
+        return reply instanceof NodeReply.Error refused && refused.message().contains("Unknown node");
     }
 
     private boolean followsAlready(StepIo io) {

@@ -35,7 +35,7 @@ record ResetStep(PlanStep.Reset step) implements Step {
 
     @Override
     public void run(StepIo io) {
-        if (view(io).filter(view -> isOfThisCluster(view, io.context())).isPresent()) {
+        if (view(io).filter(view -> needsReset(view, io.context())).isPresent()) {
             io.require(
                     step.node(),
                     PlanObstacle.NOT_RESET,
@@ -60,13 +60,13 @@ record ResetStep(PlanStep.Reset step) implements Step {
         }
     }
 
-    /** Whether the node still needs the reset. One that was reset already is alone; one that has joined another cluster must keep its state. */
-    private boolean isOfThisCluster(ClusterTopology view, StepContext context) {
+    /** Whether the node still needs the reset. A lone node needs it only to change its id (HARD). A node in another cluster must keep its state. */
+    private boolean needsReset(ClusterTopology view, StepContext context) {
         boolean isAlone = view.nodes().size() == 1;
-        boolean isItself =
+        boolean hasSameId =
                 view.myself().filter(self -> self.id().equals(step.node())).isPresent();
         return isAlone
-                ? isItself && step.hard()
+                ? hasSameId && step.hard()
                 : view.nodes().stream()
                         .anyMatch(node ->
                                 !node.has(NodeFlag.MYSELF) && context.routes().knows(node.id()));

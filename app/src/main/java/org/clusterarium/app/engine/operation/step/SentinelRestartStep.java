@@ -22,9 +22,10 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
 
     @Override
     public void run(StepIo io) {
-        String runIdBefore = step.withHost() ? "" : handOver(io);
+        String runIdBefore = step.withHost() ? "" : awaitRestartByUser(io);
         Deadline deadline = io.deadline(StepIo.LOADING_TIMEOUT);
         Optional<Reason> difference = Optional.empty();
+        // poll until the Sentinel is ready, or the user accepts a difference
         while (!io.takeProceed() || difference.isEmpty()) {
             List<NodeReply> replies = io.askWithTimeout(new SentinelQuery(step.sentinel(), step.name()).questions());
             Optional<String> info = replies.getFirst().text();
@@ -47,7 +48,7 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
     }
 
     /** Waits until the person has restarted the Sentinel. Returns its run id from before. */
-    private String handOver(StepIo io) {
+    private String awaitRestartByUser(StepIo io) {
         NodeReply info = io.askWithTimeout(List.of(new Question(step.sentinel(), StepIo.INFO)))
                 .getFirst();
         io.progress().waitsForPerson = true;
@@ -71,7 +72,7 @@ record SentinelRestartStep(StepContext context, SentinelStep.Restart step) imple
                         NodeInfo.parse(info).version());
     }
 
-    /** Why the Sentinel does not answer. It does not reveal its password, so ours is checked for spaces (findings/sentinel-forgets-how-to-read-its-own-file.sh). */
+    /** Why the Sentinel does not answer. Blames the password if ours has spaces (findings/sentinel-forgets-how-to-read-its-own-file.sh). */
     private Reason whyNoReply(NodeReply reply) {
         String address = step.sentinel().hostAndPort();
         return context.routes().hasPasswordWithSpaces()

@@ -44,7 +44,8 @@ final class ServerNotes {
             NodeInfo nodeInfo = NodeInfo.of(info);
             Map<String, String> settings = new LinkedHashMap<>(ServerQuery.settings(replies));
             if (info.number("cluster_enabled").orElse(0) == 1) {
-                // a cluster node ignores it, and from 7.2 on reports 1 in place of the configured value
+                // do not compare it: a cluster node ignores it, and from 7.2 on reports 1 in place of the configured
+                // value
                 settings.remove("databases");
             }
             return new Noted(
@@ -60,7 +61,7 @@ final class ServerNotes {
     /** Whether the server has no keys, or reports that it loaded none at startup (reported since redis 7.0). */
     static boolean startedEmpty(List<NodeReply> replies) {
         InfoReply info = InfoReply.of(replies.get(0));
-        // what an append-only file brings back is not counted as loaded
+        // trust the count of loaded keys only without an append-only file: keys from that file are not counted
         return NodeInfo.of(info).keys() == 0
                 || info.number("aof_enabled").orElse(1) == 0
                         && info.number("rdb_last_load_keys_loaded").orElse(1) == 0;

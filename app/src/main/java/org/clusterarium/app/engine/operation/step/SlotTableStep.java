@@ -20,8 +20,8 @@ abstract class SlotTableStep implements Step {
     private final SlotSet slots;
 
     private int attempts;
-    private boolean knowsNoRanges;
-    private Reason refusal = Reason.of(PlanObstacle.SEES_OTHERWISE);
+    private boolean lacksRangeCommands;
+    private Reason lastRefusal = Reason.of(PlanObstacle.SEES_OTHERWISE);
 
     SlotTableStep(NodeId node, SlotSet slots) {
         this.node = node;
@@ -51,14 +51,14 @@ abstract class SlotTableStep implements Step {
             if (commands.isEmpty()) {
                 return;
             } else if (attempts++ == MAX_ATTEMPTS) {
-                throw new RefusedException(PlanObstacle.TAKES_IT_NOT, node, refusal);
+                throw new RefusedException(PlanObstacle.TAKES_IT_NOT, node, lastRefusal);
             }
             requireHarmless(io, view);
             List<NodeReply> replies = io.ask(node, commands);
-            refusal = StepIo.refusal(replies).map(Reason::fromReply).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
-            // servers before 7.0 lack ADDSLOTSRANGE and DELSLOTSRANGE, and 4.0 does not name the subcommand that it
-            // refuses
-            knowsNoRanges |= replies.stream()
+            lastRefusal = StepIo.refusal(replies).map(Reason::fromReply).orElse(Reason.of(PlanObstacle.SEES_OTHERWISE));
+            // fall back to listing the slots: servers before 7.0 lack ADDSLOTSRANGE and DELSLOTSRANGE.
+            // Redis 4.0 does not name the subcommand that it refuses
+            lacksRangeCommands |= replies.stream()
                     .anyMatch(reply -> reply.complaint().contains("SLOTSRANGE")
                             || reply.complaint().contains("Wrong CLUSTER subcommand"));
             if (attempts > 1) {
@@ -69,7 +69,7 @@ abstract class SlotTableStep implements Step {
 
     /** The ADDSLOTS or DELSLOTS command, in its RANGE form if the server supports it. */
     final NodeCommand change(String subcommand, SlotSet which) {
-        return knowsNoRanges
+        return lacksRangeCommands
                 ? SlotCommands.listed(subcommand, which)
                 : SlotCommands.ranges(subcommand + "RANGE", which);
     }

@@ -15,7 +15,7 @@ import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** Ends the writes to a master before Redis 6.2, which has neither FAILOVER nor CLIENT PAUSE WRITE, without losing one that it has acknowledged. */
+/** Stops the writes to a master without losing an acknowledged one. Used before Redis 6.2, which added FAILOVER and CLIENT PAUSE WRITE. */
 final class StepDown {
     /** How long all clients of the master wait. Its replica must get the last writes in that time. */
     private static final long LAST_WRITES_MILLIS = 300;
@@ -33,7 +33,7 @@ final class StepDown {
      * @return true if the replica has every acknowledged write, and must now be promoted. Otherwise the master is a master again
      */
     static boolean run(StepIo io, NodeId master, NodeAddress replica, InfoReply info) {
-        OptionalLong acknowledged = offset(info);
+        OptionalLong acknowledgedOffset = offset(info);
         if (NodeInfo.of(info).master()) {
             NodeCommand follow = ServerRole.follow(replica).getFirst();
             List<NodeReply> replies = io.ask(
@@ -44,20 +44,21 @@ final class StepDown {
                             NodeCommand.of("CLIENT", "PAUSE", LAST_WRITES_MILLIS),
                             KILL,
                             io.has(master, Ability.REPLICA_NAMES) ? follow : OldNames.of(follow)));
-            // if a command was refused, only the offset after the last one proves anything
-            acknowledged = offset(
+            // if a command was refused, read the offset again: the master may have accepted writes after the INFO above
+            acknowledgedOffset = offset(
                     InfoReply.of(StepIo.refusal(replies).isEmpty() ? replies.get(1) : io.ask(master, StepIo.INFO)));
             if (!replies.getLast().isOk()) {
                 undo(io, master);
                 throw new RefusedException(PlanObstacle.TAKES_IT_NOT, master, Reason.fromReply(replies.getLast()));
             }
         }
-        boolean hasAll =
-                offset(InfoReply.of(io.ask(replica, StepIo.INFO))).orElse(-1) >= acknowledged.orElse(Long.MAX_VALUE);
-        if (!hasAll) {
+        boolean replicaHasAllWrites =
+                offset(InfoReply.of(io.ask(replica, StepIo.INFO))).orElse(-1)
+                        >= acknowledgedOffset.orElse(Long.MAX_VALUE);
+        if (!replicaHasAllWrites) {
             undo(io, master);
         }
-        return hasAll;
+        return replicaHasAllWrites;
     }
 
     /** Lets the master take writes again. */

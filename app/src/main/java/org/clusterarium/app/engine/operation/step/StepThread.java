@@ -13,6 +13,7 @@ final class StepThread {
     private final Semaphore stepsTurn = new Semaphore(0);
     private final Semaphore runnersTurn = new Semaphore(0);
     private final Executor inbox;
+    /** What the step waits for; null while it runs, and after it has ended. */
     private @Nullable CompletionStage<?> awaited;
 
     /** @param inbox runs a task on the thread of the runner */
@@ -46,7 +47,7 @@ final class StepThread {
         runnersTurn.acquireUninterruptibly();
         CompletionStage<?> next = awaited;
         if (next == null) {
-            // the runner may have no other reason to wake up and see the end
+            // the step has ended. Wake the runner with an empty task, so that it sees this
             inbox.execute(() -> {});
         } else {
             next.whenComplete((result, failure) -> inbox.execute(this::resume));

@@ -34,7 +34,7 @@ final class VerifyRestartStep implements Step {
     private final List<Noted> notes = new ArrayList<>();
 
     /** Run ids of servers that were seen without data. A full sync from their master would hide that a moment later. */
-    private final Set<String> emptyRuns = new HashSet<>();
+    private final Set<String> emptyRunIds = new HashSet<>();
 
     VerifyRestartStep(StepContext context, PlanStep.VerifyRestart step) {
         nodes = step.nodes();
@@ -50,16 +50,17 @@ final class VerifyRestartStep implements Step {
     public void run(StepIo io) {
         Deadline deadline = io.deadline(StepIo.LOADING_TIMEOUT);
         Optional<Reason> difference = Optional.empty();
+        // poll until nothing differs, or the user accepts the difference
         while (!io.takeProceed() || difference.isEmpty()) {
             List<List<NodeReply>> replies = ServerNotes.ask(io, nodes, QUESTIONS);
-            Optional<Reason> absence = absence(io, replies);
-            if (absence.isEmpty()) {
+            Optional<Reason> notReady = whyNotReady(io, replies);
+            if (notReady.isEmpty()) {
                 difference = firstDifference(replies);
             }
-            if (absence.isEmpty() && difference.isEmpty()) {
+            if (notReady.isEmpty() && difference.isEmpty()) {
                 break;
             } else if (difference.isEmpty()) {
-                deadline.retry(absence.get());
+                deadline.retry(notReady.get());
             } else {
                 io.askPerson(difference);
                 io.sleep(POLL_INTERVAL);
@@ -70,11 +71,11 @@ final class VerifyRestartStep implements Step {
     }
 
     /**
-     * Why the first server that is not ready has not loaded its data; empty if all are ready.
+     * Returns the reason for the first server that has not loaded its data; empty if all are ready.
      *
      * @param replies the replies of each node; the last one is its view
      */
-    private Optional<Reason> absence(StepIo io, List<List<NodeReply>> replies) {
+    private Optional<Reason> whyNotReady(StepIo io, List<List<NodeReply>> replies) {
         List<ClusterTopology> views = ServerQuery.views(
                         replies.stream().map(List::getLast).toList())
                 .stream()
@@ -95,10 +96,10 @@ final class VerifyRestartStep implements Step {
         for (int i = 0; i < nodes.size(); i++) {
             Noted now = ServerNotes.read(nodes.get(i), true, replies.get(i)).orElseThrow();
             if (ServerNotes.startedEmpty(replies.get(i))) {
-                emptyRuns.add(now.runId());
+                emptyRunIds.add(now.runId());
             }
             notes.add(now);
-            found.addAll(check.differences(now, emptyRuns.contains(now.runId())));
+            found.addAll(check.differences(now, emptyRunIds.contains(now.runId())));
         }
         return found.stream().findFirst();
     }

@@ -26,7 +26,7 @@ import org.clusterarium.model.topology.SlotSet;
 public final class FormatProbe {
     private static final String TTL_MILLIS = "10000";
     private static final NodeCommand ASKING = NodeCommand.of("ASKING");
-    /** Other errors, such as a full memory or missing rights, say nothing about the format. */
+    /** The errors that fail the test. Others, such as a full memory or missing rights, say nothing about the format. */
     private static final Pattern CANNOT_RESTORE = Pattern.compile("DUMP payload|Bad data format|unknown command");
 
     private final ServerReader reader;
@@ -66,8 +66,8 @@ public final class FormatProbe {
 
     private Optional<Reason> restore(int format, String command) {
         ClusterNode target = reader.itself(move.target());
-        SlotSet own = target.slots().minus(target.markedSlots());
-        OptionalInt slot = (own.isEmpty() ? move.slots().minus(target.markedSlots()) : own)
+        SlotSet stableSlots = target.slots().minus(target.markedSlots());
+        OptionalInt slot = (stableSlots.isEmpty() ? move.slots().minus(target.markedSlots()) : stableSlots)
                 .stream().findFirst();
         if (slot.isEmpty()) {
             return Optional.empty();
@@ -75,15 +75,16 @@ public final class FormatProbe {
         String key = key(slot.getAsInt());
         NodeCommand delete = NodeCommand.of("DEL", key);
         NodeAddress address = reader.routes().addressOf(move.target());
+        // skip the test unless DEL is permitted, so that the test key is not left behind
         if (!mayDelete(reader.send(address, 0, List.of(delete)).getFirst())) {
             return Optional.empty();
         }
         NodeCommand restore =
                 NodeCommand.of((Object) command, key, TTL_MILLIS, DumpPayload.ofText(new byte[] {'1'}, format));
         List<NodeCommand> commands =
-                own.isEmpty() ? whileImporting(slot.getAsInt(), restore, delete) : List.of(restore, delete);
+                stableSlots.isEmpty() ? whileImporting(slot.getAsInt(), restore, delete) : List.of(restore, delete);
         List<NodeReply> replies = reader.send(address, 0, commands);
-        return judge(replies.get(commands.indexOf(restore)), replies.get(commands.indexOf(delete)));
+        return whyNotRestored(replies.get(commands.indexOf(restore)), replies.get(commands.indexOf(delete)));
     }
 
     private static boolean mayDelete(NodeReply reply) {
@@ -103,7 +104,7 @@ public final class FormatProbe {
                 NodeCommand.of("CLUSTER", "SETSLOT", number, "STABLE"));
     }
 
-    private static Optional<Reason> judge(NodeReply restored, NodeReply deleted) {
+    private static Optional<Reason> whyNotRestored(NodeReply restored, NodeReply deleted) {
         if (restored.isOk()) {
             boolean isMissing = deleted instanceof NodeReply.Int keys && keys.value() == 0;
             return isMissing ? Optional.of(Reason.of(PlanObstacle.PROBE_DROPPED)) : Optional.empty();

@@ -45,9 +45,11 @@ record KeySample(List<Key> keys) {
         List<Key> keys = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             long ttl = replies.get(2 * i + 1) instanceof NodeReply.Int millis ? millis.value() : 0;
-            if (ttl == -1 || ttl >= MIN_TTL_MILLIS) {
-                OptionalLong deadline =
-                        ttl == -1 ? OptionalLong.empty() : OptionalLong.of(asked + TimeUnit.MILLISECONDS.toNanos(ttl));
+            boolean isPersistent = ttl == -1;
+            if (isPersistent || ttl >= MIN_TTL_MILLIS) {
+                OptionalLong deadline = isPersistent
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(asked + TimeUnit.MILLISECONDS.toNanos(ttl));
                 keys.add(new Key(database, names.get(i), replies.get(2 * i).exact(), deadline));
             }
         }
@@ -93,9 +95,9 @@ record KeySample(List<Key> keys) {
         Map<String, List<Key>> byType = missing.stream().collect(Collectors.groupingBy(Key::type));
         for (List<Key> lost : byType.values()) {
             String type = lost.getFirst().type();
-            boolean isAll = lost.size()
+            boolean areAllOfTypeMissing = lost.size()
                     == keys.stream().filter(key -> key.type().equals(type)).count();
-            if (hasShrunk && isAll && lost.size() >= MIN_LOST) {
+            if (hasShrunk && areAllOfTypeMissing && lost.size() >= MIN_LOST) {
                 return Optional.of(Verification.failed(
                         PlanObstacle.KEYS_LOST,
                         type,
