@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.clusterarium.app.page.InventedNames;
 import org.clusterarium.model.check.Health;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.SurveyResult;
@@ -124,13 +124,13 @@ public final class Report {
                         about.name(), state.timeMicros(), state.timeMicros(), List.of(state), List.of(), List.of())));
         HealthJudge judge = new HealthJudge();
         survey.ifPresent(known -> judge.acceptSurvey(state, SurveyResult.brief(known)));
-        Allowance allowance =
-                judged.remote().map(remote -> remote.settings().allowance()).orElse(Allowance.NONE);
+        AlarmSuppression suppression =
+                judged.remote().map(remote -> remote.settings().suppression()).orElse(AlarmSuppression.NONE);
         return HealthJudge.verdict(
                         judge.diagnose(state, judged, about.live().isPresent(), Map.of()),
                         state,
                         Optional.empty(),
-                        allowance)
+                        suppression)
                 .health();
     }
 

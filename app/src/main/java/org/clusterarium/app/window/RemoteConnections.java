@@ -34,7 +34,7 @@ import org.clusterarium.app.engine.storage.SettingsFile;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.Connections;
@@ -193,7 +193,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
                 inUse.put(settings.name(), secrets);
                 recorder.follow(session);
                 if (save) {
-                    saved.put(settings.name(), settings.withAllowance(allowance(settings.name())));
+                    saved.put(settings.name(), settings.withSuppression(suppression(settings.name())));
                     writing.execute(this::saveFile);
                 }
             }
@@ -294,7 +294,7 @@ public final class RemoteConnections implements Connections, AutoCloseable {
             session = open.remove(name);
             inUse.remove(name);
             if (session != null && saved.containsKey(name)) {
-                saved.put(name, session.settingsToRemember().withAllowance(allowance(name)));
+                saved.put(name, session.settingsToRemember().withSuppression(suppression(name)));
             }
         }
         if (session == null) {
@@ -311,17 +311,17 @@ public final class RemoteConnections implements Connections, AutoCloseable {
     }
 
     @Override
-    public synchronized void allow(String name, Allowance allowance) {
+    public synchronized void allow(String name, AlarmSuppression suppression) {
         if (saved.containsKey(name) && !writing.isShutdown()) {
-            saved.computeIfPresent(name, (same, before) -> before.withAllowance(allowance));
+            saved.computeIfPresent(name, (same, before) -> before.withSuppression(suppression));
             writing.execute(this::saveFile);
         }
     }
 
     /** The accepted risks and announced work of a saved connection. */
-    synchronized Allowance allowance(String name) {
+    synchronized AlarmSuppression suppression(String name) {
         ConnectionSettings before = saved.get(name);
-        return before == null ? Allowance.NONE : before.allowance();
+        return before == null ? AlarmSuppression.NONE : before.suppression();
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.text.WireNames;
 
 /**
@@ -36,8 +36,8 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
         }
 
         /** The circumstances from the user's accepted risks and announced maintenance, at a time of the deployment's clock. */
-        public static Circumstances of(Allowance allowance, long nowMicros, boolean isUnsure) {
-            return new Circumstances(isUnsure, allowance.risks().keySet(), allowance.hasWorkAt(nowMicros));
+        public static Circumstances of(AlarmSuppression suppression, long nowMicros, boolean isUnsure) {
+            return new Circumstances(isUnsure, suppression.risks().keySet(), suppression.hasWorkAt(nowMicros));
         }
 
         private boolean accepts(Finding finding) {

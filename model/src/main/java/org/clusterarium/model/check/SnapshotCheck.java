@@ -166,7 +166,8 @@ public final class SnapshotCheck {
         if (masters.size() < wanted && !orphans.isEmpty() && !isReported) {
             findings.add(new ServiceFinding.NoMaster(orphans));
         }
-        if (Light.isSplit(now) && findings.stream().noneMatch(ReplicationFinding.SplitMasters.class::isInstance)) {
+        if (StatusLight.isSplit(now)
+                && findings.stream().noneMatch(ReplicationFinding.SplitMasters.class::isInstance)) {
             findings.removeIf(ReplicationFinding.SeveralMasters.class::isInstance);
             findings.add(new ReplicationFinding.SplitMasters(masters));
         }

@@ -19,7 +19,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param seeds asked first; at least one must live
  * @param user of the servers' ACL; empty for the default user
  * @param lastKnown reachable addresses of the nodes found last time: seeds too, in case all others died meanwhile
- * @param allowance accepted risks and announced maintenance
+ * @param suppression accepted risks and announced maintenance
  * @param listing group, and whether the program connects when it starts
  */
 public record ConnectionSettings(
@@ -31,7 +31,7 @@ public record ConnectionSettings(
         SshSettings ssh,
         AddressMap addressMap,
         List<NodeAddress> lastKnown,
-        Allowance allowance,
+        AlarmSuppression suppression,
         Listing listing) {
     /** The most addresses that {@link #lastKnown} remembers. */
     public static final int LAST_KNOWN = 64;
@@ -51,7 +51,7 @@ public record ConnectionSettings(
             SshSettings ssh,
             AddressMap addressMap,
             List<NodeAddress> lastKnown) {
-        this(name, label, seeds, user, tls, ssh, addressMap, lastKnown, Allowance.NONE, Listing.DEFAULT);
+        this(name, label, seeds, user, tls, ssh, addressMap, lastKnown, AlarmSuppression.NONE, Listing.DEFAULT);
     }
 
     /** A connection to these seeds without password, encryption or tunnel. */
@@ -68,39 +68,47 @@ public record ConnectionSettings(
     }
 
     public ConnectionSettings withUser(String newUser) {
-        return new ConnectionSettings(name, label, seeds, newUser, tls, ssh, addressMap, lastKnown, allowance, listing);
+        return new ConnectionSettings(
+                name, label, seeds, newUser, tls, ssh, addressMap, lastKnown, suppression, listing);
     }
 
     public ConnectionSettings withLabel(ConnectionLabel newLabel) {
-        return new ConnectionSettings(name, newLabel, seeds, user, tls, ssh, addressMap, lastKnown, allowance, listing);
+        return new ConnectionSettings(
+                name, newLabel, seeds, user, tls, ssh, addressMap, lastKnown, suppression, listing);
     }
 
     public ConnectionSettings withTls(TlsSettings newTls) {
-        return new ConnectionSettings(name, label, seeds, user, newTls, ssh, addressMap, lastKnown, allowance, listing);
+        return new ConnectionSettings(
+                name, label, seeds, user, newTls, ssh, addressMap, lastKnown, suppression, listing);
     }
 
     public ConnectionSettings withSsh(SshSettings newSsh) {
-        return new ConnectionSettings(name, label, seeds, user, tls, newSsh, addressMap, lastKnown, allowance, listing);
+        return new ConnectionSettings(
+                name, label, seeds, user, tls, newSsh, addressMap, lastKnown, suppression, listing);
     }
 
     public ConnectionSettings withAddressMap(AddressMap newMap) {
-        return new ConnectionSettings(name, label, seeds, user, tls, ssh, newMap, lastKnown, allowance, listing);
+        return new ConnectionSettings(name, label, seeds, user, tls, ssh, newMap, lastKnown, suppression, listing);
     }
 
     public ConnectionSettings withLastKnown(List<NodeAddress> newLastKnown) {
-        return new ConnectionSettings(name, label, seeds, user, tls, ssh, addressMap, newLastKnown, allowance, listing);
+        return new ConnectionSettings(
+                name, label, seeds, user, tls, ssh, addressMap, newLastKnown, suppression, listing);
     }
 
-    public ConnectionSettings withAllowance(Allowance newAllowance) {
-        return new ConnectionSettings(name, label, seeds, user, tls, ssh, addressMap, lastKnown, newAllowance, listing);
+    public ConnectionSettings withSuppression(AlarmSuppression newSuppression) {
+        return new ConnectionSettings(
+                name, label, seeds, user, tls, ssh, addressMap, lastKnown, newSuppression, listing);
     }
 
     public ConnectionSettings with(Listing newListing) {
-        return new ConnectionSettings(name, label, seeds, user, tls, ssh, addressMap, lastKnown, allowance, newListing);
+        return new ConnectionSettings(
+                name, label, seeds, user, tls, ssh, addressMap, lastKnown, suppression, newListing);
     }
 
     public ConnectionSettings withName(String newName) {
-        return new ConnectionSettings(newName, label, seeds, user, tls, ssh, addressMap, lastKnown, allowance, listing);
+        return new ConnectionSettings(
+                newName, label, seeds, user, tls, ssh, addressMap, lastKnown, suppression, listing);
     }
 
     /** What a deployment is for. PROD asks for a typed confirmation before anything may be changed. */
@@ -171,34 +179,34 @@ public record ConnectionSettings(
      * @param risks the reason for each accepted risk, by the name of its kind of finding
      * @param workUntilMicros end of the maintenance window, by the clock of the deployment; 0 for none
      */
-    public record Allowance(SortedMap<String, String> risks, long workUntilMicros) {
-        public static final Allowance NONE = new Allowance(new TreeMap<>(), 0);
+    public record AlarmSuppression(SortedMap<String, String> risks, long workUntilMicros) {
+        public static final AlarmSuppression NONE = new AlarmSuppression(new TreeMap<>(), 0);
 
-        public Allowance {
+        public AlarmSuppression {
             risks = Collections.unmodifiableSortedMap(new TreeMap<>(risks));
         }
 
-        public Allowance accepting(String kind, String reason) {
+        public AlarmSuppression accepting(String kind, String reason) {
             SortedMap<String, String> more = new TreeMap<>(risks);
             more.put(kind, reason);
-            return new Allowance(more, workUntilMicros);
+            return new AlarmSuppression(more, workUntilMicros);
         }
 
-        public Allowance without(String kind) {
+        public AlarmSuppression without(String kind) {
             SortedMap<String, String> fewer = new TreeMap<>(risks);
             fewer.remove(kind);
-            return new Allowance(fewer, workUntilMicros);
+            return new AlarmSuppression(fewer, workUntilMicros);
         }
 
         /** Returns a copy that also accepts these kinds of findings, with an empty reason, for one-off use. */
-        public Allowance with(Set<String> kinds) {
+        public AlarmSuppression with(Set<String> kinds) {
             SortedMap<String, String> more = new TreeMap<>(risks);
             kinds.forEach(kind -> more.putIfAbsent(kind, ""));
-            return new Allowance(more, workUntilMicros);
+            return new AlarmSuppression(more, workUntilMicros);
         }
 
-        public Allowance withWorkUntil(long micros) {
-            return new Allowance(risks, micros);
+        public AlarmSuppression withWorkUntil(long micros) {
+            return new AlarmSuppression(risks, micros);
         }
 
         public boolean hasWorkAt(long nowMicros) {

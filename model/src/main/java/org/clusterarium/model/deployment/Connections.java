@@ -2,7 +2,7 @@ package org.clusterarium.model.deployment;
 
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 
 /** Manages the application's saved and open connections. Safe to call from any thread; nothing blocks. */
 public interface Connections {
@@ -29,7 +29,7 @@ public interface Connections {
     void close(String name);
 
     /** Stores the accepted risks and the maintenance window of a saved connection; does nothing for an unsaved one. */
-    void allow(String name, Allowance allowance);
+    void allow(String name, AlarmSuppression suppression);
 
     /**
      * Renames a saved connection and closes it if it is open. History, events and accepted risks are kept.

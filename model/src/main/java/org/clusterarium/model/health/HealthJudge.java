@@ -14,7 +14,7 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SnapshotCheck;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -156,12 +156,15 @@ public final class HealthJudge {
      * @param underWay the operation that changes the deployment, if there is one
      */
     public static HealthVerdict verdict(
-            Diagnosis diagnosis, DeploymentSnapshot now, Optional<OperationState> underWay, Allowance allowance) {
+            Diagnosis diagnosis,
+            DeploymentSnapshot now,
+            Optional<OperationState> underWay,
+            AlarmSuppression suppression) {
         Diagnosis effective = underWay.map(diagnosis::during).orElse(diagnosis);
         boolean isSilent = SnapshotCheck.isSilent(now);
         // stay unsure if no server was ever seen, so that such a deployment does not count as healthy
         boolean isUnsure = isSilent || now.nodes().isEmpty();
-        Health.Circumstances usual = Health.Circumstances.of(allowance, now.timeMicros(), isUnsure);
+        Health.Circumstances usual = Health.Circumstances.of(suppression, now.timeMicros(), isUnsure);
         Health health = Health.of(
                 effective.findings(),
                 new Health.Circumstances(
@@ -170,7 +173,7 @@ public final class HealthJudge {
         boolean showsMaintenance = health.state() == HealthState.HEALTHY && underWay.isPresent();
         return new HealthVerdict(
                 showsMaintenance ? new Health(HealthState.MAINTENANCE, health.findings(), health.accepted()) : health,
-                allowance,
+                suppression,
                 underWay.isPresent(),
                 isSilent
                         ? now.nodes().values().stream()

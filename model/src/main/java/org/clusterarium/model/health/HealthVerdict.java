@@ -2,13 +2,14 @@ package org.clusterarium.model.health;
 
 import java.util.OptionalLong;
 import org.clusterarium.model.check.Health;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 
 /**
  * The health of a deployment at the moment shown, with its reasons.
  *
- * @param allowance the risks that the user has accepted, and planned maintenance
+ * @param suppression the risks that the user has accepted, and planned maintenance
  * @param isOperating whether an operation of this program is under way
  * @param silentSince when the last answer came, by the clock of the deployment; empty while servers answer
  */
-public record HealthVerdict(Health health, Allowance allowance, boolean isOperating, OptionalLong silentSince) {}
+public record HealthVerdict(
+        Health health, AlarmSuppression suppression, boolean isOperating, OptionalLong silentSince) {}

@@ -84,15 +84,15 @@ public final class MasterScope {
                 findings,
                 new Health.Circumstances(
                         whole.silentSince().isPresent(),
-                        whole.allowance().risks().keySet(),
-                        whole.isOperating() || whole.allowance().hasWorkAt(nowMicros)));
+                        whole.suppression().risks().keySet(),
+                        whole.isOperating() || whole.suppression().hasWorkAt(nowMicros)));
         // show maintenance for every healthy master: the findings do not tell which one an operation works on
         boolean showsMaintenance = whole.isOperating()
                 && whole.health().state() == HealthState.MAINTENANCE
                 && health.state() == HealthState.HEALTHY;
         return new HealthVerdict(
                 showsMaintenance ? new Health(HealthState.MAINTENANCE, health.findings(), health.accepted()) : health,
-                whole.allowance(),
+                whole.suppression(),
                 whole.isOperating(),
                 whole.silentSince());
     }

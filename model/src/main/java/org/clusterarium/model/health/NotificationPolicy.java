@@ -74,8 +74,8 @@ public final class NotificationPolicy {
     private static boolean isDue(Incident incident, HealthState state, DeploymentStatus now) {
         long time = now.snapshot().timeMicros();
         long age = time - incident.startMicros();
-        boolean isPlanned = now.verdict().allowance().hasWorkAt(incident.startMicros());
-        if (now.verdict().allowance().hasWorkAt(time) || (isPlanned && now.state() == HealthState.HEALTHY)) {
+        boolean isPlanned = now.verdict().suppression().hasWorkAt(incident.startMicros());
+        if (now.verdict().suppression().hasWorkAt(time) || (isPlanned && now.state() == HealthState.HEALTHY)) {
             return false;
         }
         return switch (state) {

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Completeness;
-import org.clusterarium.model.check.Light;
-import org.clusterarium.model.check.Light.Answer;
-import org.clusterarium.model.check.Light.Question;
+import org.clusterarium.model.check.StatusLight;
+import org.clusterarium.model.check.StatusLight.Answer;
+import org.clusterarium.model.check.StatusLight.Question;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
@@ -52,7 +52,7 @@ public enum Condition {
     /** A former master has become a replica. */
     DEMOTED(
             "demoted",
-            sight -> sight.happened(TraceEvent.BecameReplica.class::isInstance) && !Light.isSplit(sight.now())),
+            sight -> sight.happened(TraceEvent.BecameReplica.class::isInstance) && !StatusLight.isSplit(sight.now())),
     /** All Sentinels name the same new master. */
     SWITCHED("switched", LabState::haveSwitched),
     /** Nothing is missing, and lost writes are counted. */
@@ -84,7 +84,7 @@ public enum Condition {
     /** Whether the condition holds at {@code nowMicros}. Only events since {@code sinceMicros} count. */
     public boolean holds(Timeline timeline, long sinceMicros, long nowMicros) {
         DeploymentSnapshot now = timeline.snapshotAt(nowMicros);
-        return holds.test(new LabState(now, timeline, sinceMicros, nowMicros, Light.of(now)));
+        return holds.test(new LabState(now, timeline, sinceMicros, nowMicros, StatusLight.of(now)));
     }
 
     static Optional<Condition> of(String text) {
@@ -102,7 +102,8 @@ public enum Condition {
      *
      * @param sinceMicros when the last action was taken
      */
-    record LabState(DeploymentSnapshot now, Timeline timeline, long sinceMicros, long nowMicros, List<Light> lights) {
+    record LabState(
+            DeploymentSnapshot now, Timeline timeline, long sinceMicros, long nowMicros, List<StatusLight> lights) {
         boolean happened(Predicate<TraceEvent> wanted) {
             return timeline.events(sinceMicros, nowMicros + 1).stream().anyMatch(wanted);
         }

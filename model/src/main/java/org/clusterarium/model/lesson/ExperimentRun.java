@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
-import org.clusterarium.model.check.Light;
+import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProbeReport;
@@ -231,7 +231,7 @@ public final class ExperimentRun {
     public Result result(DeploymentSnapshot now, long nowMicros) {
         ProbeReport probe = end.map(End::probe).orElse(now.probe());
         long until = end.map(End::micros).orElse(nowMicros);
-        OptionalLong lost = Light.lostWrites(now);
+        OptionalLong lost = StatusLight.lostWrites(now);
         long longest = probe.longestOutage(startMicros, until);
         return new Result(
                 longest,

@@ -66,10 +66,11 @@ public record Inventory(
      *
      * @param slots how many it has
      * @param dataBytes memory used by its keys
-     * @param mostBytes {@code maxmemory}; 0 for no limit
+     * @param maxMemoryBytes {@code maxmemory}; 0 for no limit
      * @param evicts whether it deletes keys at the limit
      */
-    public record Memory(String server, int slots, long dataBytes, long usedBytes, long mostBytes, boolean evicts) {}
+    public record Memory(
+            String server, int slots, long dataBytes, long usedBytes, long maxMemoryBytes, boolean evicts) {}
 
     /** Whether all masters have this ability. */
     public boolean has(Ability ability) {

@@ -116,12 +116,12 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
                     - master.dataBytes()
                     + from.dataBytes() * master.slots() / HashSlot.COUNT
                     + (hasSlots ? BYTES_PER_SLOT * master.slots() : 0);
-            if (master.mostBytes() > 0 && needed > master.mostBytes()) {
-                notices.add(Notice.of(Kind.LOW_MEMORY, master.server(), needed, master.mostBytes()));
+            if (master.maxMemoryBytes() > 0 && needed > master.maxMemoryBytes()) {
+                notices.add(Notice.of(Kind.LOW_MEMORY, master.server(), needed, master.maxMemoryBytes()));
                 return;
             }
         }
-        if (to.memory().stream().anyMatch(master -> master.evicts() && master.mostBytes() > 0)) {
+        if (to.memory().stream().anyMatch(master -> master.evicts() && master.maxMemoryBytes() > 0)) {
             notices.add(Notice.of(Kind.TARGET_EVICTS, to.name()));
         }
     }

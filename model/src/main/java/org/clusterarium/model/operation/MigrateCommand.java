@@ -116,9 +116,9 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
             int listedKeys,
 
             long targetMicros,
-            long mostMicros,
-            int leastTimeoutMillis,
-            int mostTimeoutMillis) {
+            long maxMicros,
+            int minTimeoutMillis,
+            int maxTimeoutMillis) {
         /**
          * A pause of 1 ms is hardly noticed. The timeout starts far below redis-cli's 60 s. A source that waits for a hanging target serves neither clients nor the
          * cluster bus, and would be considered dead itself. A big key gets more time with each attempt.
@@ -141,7 +141,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
 
         /** The first batch. */
         public static BatchSize of(BatchLimits limits) {
-            return new BatchSize(limits, limits.firstKeys(), limits.leastTimeoutMillis());
+            return new BatchSize(limits, limits.firstKeys(), limits.minTimeoutMillis());
         }
 
         /**
@@ -155,7 +155,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
             if (micros > limits.targetMicros()) {
                 long withinTarget = moved * limits.targetMicros() / micros;
                 // a busy machine makes everything slow, which is no reason for tiny batches
-                long few = Math.min(limits.fewKeys(), moved * limits.mostMicros() / micros);
+                long few = Math.min(limits.fewKeys(), moved * limits.maxMicros() / micros);
                 wanted = Math.min(keys, Math.max(1, Math.max(withinTarget, few)));
             } else if (moved >= keys / GROWTH && micros * GROWTH <= limits.targetMicros()) {
                 wanted = (long) keys * GROWTH;
@@ -177,7 +177,7 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
 
         private BatchSize with(long wantedKeys, long wantedTimeout) {
             return new BatchSize(limits, (int) Math.max(1, Math.min(limits.maxKeys(), wantedKeys)), (int)
-                    Math.max(limits.leastTimeoutMillis(), Math.min(limits.mostTimeoutMillis(), wantedTimeout)));
+                    Math.max(limits.minTimeoutMillis(), Math.min(limits.maxTimeoutMillis(), wantedTimeout)));
         }
     }
 
@@ -224,8 +224,8 @@ public record MigrateCommand(NodeAddress target, List<byte[]> login) {
         /** How long MIGRATE may take for keys that go together, in milliseconds; longer after each time that it was not enough. */
         int timeoutMillis(List<byte[]> keys, BatchSize size) {
             long own = bytes.isEmpty() ? 0 : bytes.getOrDefault(ByteBuffer.wrap(keys.get(0)), 0L) / BYTES_PER_MILLI;
-            long factor = size.timeoutMillis() / size.limits().leastTimeoutMillis();
-            return (int) Math.min(size.limits().mostTimeoutMillis(), Math.max(size.timeoutMillis(), own * factor));
+            long factor = size.timeoutMillis() / size.limits().minTimeoutMillis();
+            return (int) Math.min(size.limits().maxTimeoutMillis(), Math.max(size.timeoutMillis(), own * factor));
         }
     }
 }

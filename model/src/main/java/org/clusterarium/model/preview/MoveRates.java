@@ -95,14 +95,14 @@ public record MoveRates(
     }
 
     /** How long something will take, in milliseconds; a range where nothing like it was measured here yet. */
-    public record Estimate(long leastMillis, long mostMillis) {
+    public record Estimate(long minMillis, long maxMillis) {
         public boolean isRange() {
-            return leastMillis < mostMillis;
+            return minMillis < maxMillis;
         }
 
         /** Returns a copy whose bounds are at least {@code millis}. */
         public Estimate atLeast(long millis) {
-            return new Estimate(Math.max(leastMillis, millis), Math.max(mostMillis, millis));
+            return new Estimate(Math.max(minMillis, millis), Math.max(maxMillis, millis));
         }
     }
 }

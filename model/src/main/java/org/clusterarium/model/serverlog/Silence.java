@@ -19,10 +19,10 @@ record Silence(long micros, NodeId node, boolean isOver) {
      * Finds all silences. A killed server logs nothing, so its lost replication links give the time. They count only if it was marked as failed or restarted before
      * it reconnected.
      *
-     * @param said the statements of all servers, in order of time
+     * @param statements the statements of all servers, in order of time
      */
-    static List<Silence> of(List<Statement> said, Directory directory) {
-        return new Finder(directory).find(said);
+    static List<Silence> of(List<Statement> statements, Directory directory) {
+        return new Finder(directory).find(statements);
     }
 
     /** A log remark with the node that wrote it. Its time is corrected for clock offsets. */
@@ -49,8 +49,8 @@ record Silence(long micros, NodeId node, boolean isOver) {
             this.directory = directory;
         }
 
-        List<Silence> find(List<Statement> said) {
-            for (Statement statement : said) {
+        List<Silence> find(List<Statement> statements) {
+            for (Statement statement : statements) {
                 Remark remark = statement.remark();
                 switch (remark.kind()) {
                     case CONNECTS ->
@@ -89,7 +89,7 @@ record Silence(long micros, NodeId node, boolean isOver) {
         /** The server that a Sentinel's {@code +sdown} event is about; empty for other events, or if it is a Sentinel. */
         private Optional<NodeId> suspected(Remark event) {
             return Optional.of(event)
-                    .filter(said -> said.subject().equals("+sdown"))
+                    .filter(statements -> statements.subject().equals("+sdown"))
                     .map(Remark::event)
                     .filter(news -> !news.type().equals("sentinel"))
                     .flatMap(ParsedSentinelEvent::subject)

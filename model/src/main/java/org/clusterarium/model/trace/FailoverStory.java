@@ -117,7 +117,8 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
             boolean isSymptom = event instanceof TraceEvent.Answering answering && !answering.answers()
                     || event instanceof TraceEvent.Failed failed && failed.failed()
                     || event instanceof TraceEvent.ProcessChanged change && change.state() == ProcessState.KILLED
-                    || event instanceof TraceEvent.SentinelPublished said && SENTINEL_SIGNS.contains(said.event())
+                    || event instanceof TraceEvent.SentinelPublished published
+                            && SENTINEL_SIGNS.contains(published.event())
                     || event instanceof TraceEvent.Refusing refusing
                             && refusing.reason().isPresent()
                     || event instanceof TraceEvent.CoverageChanged change && losesSlots(timeline, change)

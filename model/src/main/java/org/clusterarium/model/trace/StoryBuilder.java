@@ -111,7 +111,8 @@ final class StoryBuilder {
             case CoverageChanged change -> onCoverageChanged(change);
             case BecameReplica change -> onBecameReplica(change);
             case Synchronised synchronised -> onSynchronised(synchronised);
-            case TraceEvent.SentinelPublished said -> sentinels.of(said).forEach(this::add);
+            case TraceEvent.SentinelPublished published ->
+                sentinels.of(published).forEach(this::add);
             case TraceEvent.Refusing change -> refusals.of(change).ifPresent(this::add);
             default -> onElectionEvent(event);
         }

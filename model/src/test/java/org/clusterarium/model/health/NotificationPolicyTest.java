@@ -11,7 +11,7 @@ import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SentinelFinding;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
@@ -21,7 +21,7 @@ class NotificationPolicyTest {
     private static final long SECOND = 1_000_000;
 
     private final NotificationPolicy policy = new NotificationPolicy();
-    private Allowance allowance = Allowance.NONE;
+    private AlarmSuppression suppression = AlarmSuppression.NONE;
 
     private static Incident open(HealthState worst) {
         return new Incident(0, OptionalLong.empty(), worst, List.of(), Map.of());
@@ -34,7 +34,7 @@ class NotificationPolicyTest {
     private List<String> at(int second, HealthState state, Incident incident) {
         DeploymentSnapshot now = Sample.snapshot(second * SECOND, Sample.healthy());
         HealthVerdict standing =
-                new HealthVerdict(new Health(state, List.of(), List.of()), allowance, false, OptionalLong.empty());
+                new HealthVerdict(new Health(state, List.of(), List.of()), suppression, false, OptionalLong.empty());
         return policy
                 .next(new DeploymentStatus(
                         "orders",
@@ -85,7 +85,7 @@ class NotificationPolicyTest {
 
     @Test
     void maintenanceIsSilentAndWhatOutlastsItIsAnnounced() {
-        allowance = Allowance.NONE.withWorkUntil(100 * SECOND);
+        suppression = AlarmSuppression.NONE.withWorkUntil(100 * SECOND);
 
         assertThat(at(50, HealthState.OUTAGE, open(HealthState.OUTAGE))).isEmpty();
         assertThat(at(100, HealthState.OUTAGE, open(HealthState.OUTAGE))).containsExactly("WORSE OUTAGE");

@@ -287,7 +287,7 @@ class SlotMigrationTest {
                 size = next;
             }
             BatchSize timedOut = size.afterTimeout();
-            assertThat(timedOut.timeoutMillis()).isEqualTo(2 * BatchLimits.DEFAULT.leastTimeoutMillis());
+            assertThat(timedOut.timeoutMillis()).isEqualTo(2 * BatchLimits.DEFAULT.minTimeoutMillis());
             assertThat(timedOut.keys()).isBetween(1, Math.max(1, size.keys() / 2));
         });
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -54,23 +54,24 @@ public final class FleetScene implements Scene {
     public Deployment play(long seed, Locale language) {
         deployments.clear();
         statuses.clear();
-        add("search", LabOptions.DEFAULT, seed, Allowance.NONE, 12, "host02");
-        add("checkout", LabOptions.DEFAULT, seed + 1, Allowance.NONE, 5, "host03");
-        add("inventory", LabOptions.SENTINELS, seed, Allowance.NONE, 4, "host01", "host02", "host03");
+        add("search", LabOptions.DEFAULT, seed, AlarmSuppression.NONE, 12, "host02");
+        add("checkout", LabOptions.DEFAULT, seed + 1, AlarmSuppression.NONE, 5, "host03");
+        add("inventory", LabOptions.SENTINELS, seed, AlarmSuppression.NONE, 4, "host01", "host02", "host03");
         add(
                 "pricing",
                 LabOptions.DEFAULT,
                 seed + 2,
-                Allowance.NONE.withWorkUntil(deployments.getFirst().nowMicros() + 3_600 * SECOND),
+                AlarmSuppression.NONE.withWorkUntil(deployments.getFirst().nowMicros() + 3_600 * SECOND),
                 12,
                 "host01");
-        add("sessions", TWO_MASTERS, seed + 1, Allowance.NONE, 2);
-        add("catalog", LabOptions.DEFAULT, seed + 3, Allowance.NONE, 2);
+        add("sessions", TWO_MASTERS, seed + 1, AlarmSuppression.NONE, 2);
+        add("catalog", LabOptions.DEFAULT, seed + 3, AlarmSuppression.NONE, 2);
         return deployments.getFirst();
     }
 
     /** Kills some hosts, and judges the deployment once a second from then on. */
-    private void add(String name, LabOptions shape, long seed, Allowance allowance, int seconds, String... killed) {
+    private void add(
+            String name, LabOptions shape, long seed, AlarmSuppression suppression, int seconds, String... killed) {
         VirtualLab lab = VirtualLab.form(new VirtualLab.Options(name, shape, seed));
         Deployment servers = new PicturedServers(lab);
         HealthJudge judge = new HealthJudge();
@@ -81,7 +82,7 @@ public final class FleetScene implements Scene {
         for (int second = 0; second <= seconds; second++) {
             DeploymentSnapshot now = lab.latest();
             Diagnosis made = judge.diagnose(now, servers, true, Map.of());
-            HealthVerdict verdict = HealthJudge.verdict(made, now, Optional.empty(), allowance);
+            HealthVerdict verdict = HealthJudge.verdict(made, now, Optional.empty(), suppression);
             tracker.note(now, verdict.health());
             status = Optional.of(log.note(name, now, made.observation(), verdict, tracker.incidents()));
             if (second == 0) {

@@ -12,7 +12,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
@@ -108,7 +108,11 @@ public final class HistoryScene implements Scene {
             polls.put(now.timeMicros(), now);
             tracker.note(
                     now,
-                    HealthJudge.verdict(judge.diagnose(now, lab, true, Map.of()), now, Optional.empty(), Allowance.NONE)
+                    HealthJudge.verdict(
+                                    judge.diagnose(now, lab, true, Map.of()),
+                                    now,
+                                    Optional.empty(),
+                                    AlarmSuppression.NONE)
                             .health());
         }
 

@@ -9,7 +9,7 @@ import org.clusterarium.model.deployment.AddressMap.NodeRoute;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectReport.SeedAnswer;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Permission;
@@ -84,7 +84,7 @@ final class OfferedConnections implements Connections {
     }
 
     @Override
-    public void allow(String name, Allowance allowance) {
+    public void allow(String name, AlarmSuppression suppression) {
         throw new UnsupportedOperationException("No picture saves a connection");
     }
 

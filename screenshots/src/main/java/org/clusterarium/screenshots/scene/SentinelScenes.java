@@ -26,9 +26,9 @@ public final class SentinelScenes {
     /** When a Sentinel first voted for another one. */
     private static long firstVote(VirtualLab lab) {
         return lab.timeline().events(0, Long.MAX_VALUE).stream()
-                .filter(event -> event instanceof TraceEvent.SentinelPublished said
-                        && said.event().equals("+vote-for-leader")
-                        && !said.text().startsWith(said.sentinel().value()))
+                .filter(event -> event instanceof TraceEvent.SentinelPublished published
+                        && published.event().equals("+vote-for-leader")
+                        && !published.text().startsWith(published.sentinel().value()))
                 .mapToLong(TraceEvent::timeMicros)
                 .findFirst()
                 .orElseThrow();

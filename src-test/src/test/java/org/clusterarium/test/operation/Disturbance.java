@@ -100,8 +100,8 @@ enum Disturbance {
         return nodes.get(random.nextInt(nodes.size()));
     }
 
-    private static long park(Random random, int mostMillis) {
-        long millis = random.nextInt(mostMillis);
+    private static long park(Random random, int maxMillis) {
+        long millis = random.nextInt(maxMillis);
         LockSupport.parkNanos(millis * 1_000_000);
         return millis;
     }

@@ -17,7 +17,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.app.engine.monitor.fleet.FleetWatch;
 import org.clusterarium.app.window.OwnLabs;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
@@ -76,7 +76,7 @@ class AccessibilityTest {
         try (CliCluster cluster = new CliCluster(folder, "", "slowlog-log-slower-than 500\n");
                 ConnectedWindow opened = new ConnectedWindow(folder, 1280, 800);
                 OwnLabs labs = new OwnLabs(opened.window());
-                FleetWatch fleet = new FleetWatch(name -> Allowance.NONE)) {
+                FleetWatch fleet = new FleetWatch(name -> AlarmSuppression.NONE)) {
             window = opened;
             cluster.startOn("127.0.1.1", "127.0.1.2", "127.0.1.3", "127.0.1.1", "127.0.1.2", "127.0.1.3");
             cluster.create(1);

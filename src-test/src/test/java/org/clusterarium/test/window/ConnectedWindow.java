@@ -24,7 +24,7 @@ import javafx.stage.Stage;
 import org.clusterarium.app.engine.monitor.fleet.FleetWatch;
 import org.clusterarium.app.window.RemoteConnections;
 import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.views.shell.WindowSettings;
@@ -39,7 +39,7 @@ final class ConnectedWindow implements AutoCloseable {
     private final FxRobot robot = new FxRobot();
     private final WindowViewModel window;
     private final RemoteConnections connections;
-    private final FleetWatch fleet = new FleetWatch(name -> Allowance.NONE);
+    private final FleetWatch fleet = new FleetWatch(name -> AlarmSuppression.NONE);
     private final WindowView view;
     private final Stage stage;
 

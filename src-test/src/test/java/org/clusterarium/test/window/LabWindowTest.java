@@ -17,7 +17,7 @@ import javafx.scene.image.WritableImage;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Window;
-import org.clusterarium.model.check.Light;
+import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.NodeFlag;
@@ -103,7 +103,8 @@ class LabWindowTest {
 
     @Test
     void aHostThatIsCutOffLeavesTwoMastersUntilItIsConnectedAgain() {
-        Await.until("writes go on", 20, () -> answers().get(Light.Question.TAKES_WRITES) == Light.Answer.YES);
+        Await.until(
+                "writes go on", 20, () -> answers().get(StatusLight.Question.TAKES_WRITES) == StatusLight.Answer.YES);
         turnNetwork("host01");
 
         Await.until(
@@ -128,11 +129,11 @@ class LabWindowTest {
                 "all is well again",
                 40,
                 () -> Stream.of(
-                                        Light.Question.SERVED,
-                                        Light.Question.ONE_MASTER,
-                                        Light.Question.AGREED,
-                                        Light.Question.TAKES_WRITES)
-                                .allMatch(question -> answers().get(question) == Light.Answer.YES)
+                                        StatusLight.Question.SERVED,
+                                        StatusLight.Question.ONE_MASTER,
+                                        StatusLight.Question.AGREED,
+                                        StatusLight.Question.TAKES_WRITES)
+                                .allMatch(question -> answers().get(question) == StatusLight.Answer.YES)
                         && lab.text("moment").contains("All slots are served"),
                 () -> answers() + lab.text("moment"));
     }
@@ -183,9 +184,9 @@ class LabWindowTest {
         Await.until("no menu", 10, () -> menuTexts().findAny().isEmpty());
     }
 
-    private Map<Light.Question, Light.Answer> answers() {
+    private Map<StatusLight.Question, StatusLight.Answer> answers() {
         DeploymentSnapshot shown = lab.shown();
-        return Light.of(shown).stream().collect(Collectors.toMap(Light::question, Light::answer));
+        return StatusLight.of(shown).stream().collect(Collectors.toMap(StatusLight::question, StatusLight::answer));
     }
 
     private static Stream<String> menuTexts() {

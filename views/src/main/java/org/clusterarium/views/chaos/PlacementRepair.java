@@ -8,7 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Completeness;
-import org.clusterarium.model.check.Light;
+import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.operation.OperationPace;
@@ -89,9 +89,9 @@ final class PlacementRepair {
         return Completeness.isWhole(now)
                 && now.topology().nodes().stream()
                         .noneMatch(node -> node.has(NodeFlag.FAIL) || node.has(NodeFlag.PFAIL))
-                && Light.of(now).stream()
-                        .allMatch(light ->
-                                light.answer() == Light.Answer.YES || light.question() == Light.Question.WRITES_KEPT);
+                && StatusLight.of(now).stream()
+                        .allMatch(light -> light.answer() == StatusLight.Answer.YES
+                                || light.question() == StatusLight.Question.WRITES_KEPT);
     }
 
     /** Whether all Sentinels list the server as a replica that they could promote. They learn that some seconds after it has become one. */

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.clusterarium.model.check.Light;
+import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
@@ -35,7 +35,7 @@ final class SentinelMomentWriter {
 
     MomentSentence write(Timeline timeline, DeploymentSnapshot shown, long nowMicros, NodeNames names) {
         List<String> masters = answering(shown, true, names);
-        if (Light.isSplit(shown)) {
+        if (StatusLight.isSplit(shown)) {
             return new MomentSentence(
                     messages.get(
                             "moment.group.split",

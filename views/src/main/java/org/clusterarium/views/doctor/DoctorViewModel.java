@@ -81,13 +81,13 @@ public final class DoctorViewModel {
 
     /** Accepts a risk: findings of this kind no longer affect the health state. */
     void accept(String kind, String reason) {
-        health.updateAllowance(before -> before.accepting(kind, reason.strip()));
+        health.updateSuppression(before -> before.accepting(kind, reason.strip()));
         updateState();
     }
 
     /** Revokes an accepted risk, so that its findings count again. */
     void revoke(String kind) {
-        health.updateAllowance(before -> before.without(kind));
+        health.updateSuppression(before -> before.without(kind));
         updateState();
     }
 

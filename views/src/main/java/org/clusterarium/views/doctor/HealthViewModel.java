@@ -16,7 +16,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.Diagnosis;
@@ -61,7 +61,7 @@ public final class HealthViewModel {
     private final ReadOnlyObjectWrapper<Optional<HealthVerdict>> verdict =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<State> diagnosisState = new ReadOnlyObjectWrapper<>(State.NOTHING);
-    private final Map<String, Allowance> allowances = new HashMap<>();
+    private final Map<String, AlarmSuppression> suppressions = new HashMap<>();
     private Optional<Monitor> monitor = Optional.empty();
     /** The snapshot of the latest verdict; empty if a new verdict is due at once. */
     private Optional<DeploymentSnapshot> judgedSnapshot = Optional.empty();
@@ -183,10 +183,10 @@ public final class HealthViewModel {
     }
 
     /** Changes the deployment's accepted risks or announced maintenance. For a saved connection the change is stored. */
-    public void updateAllowance(UnaryOperator<Allowance> change) {
+    public void updateSuppression(UnaryOperator<AlarmSuppression> change) {
         moment.deployment().get().ifPresent(shown -> {
-            Allowance changed = change.apply(allowance(shown));
-            allowances.put(shown.name(), changed);
+            AlarmSuppression changed = change.apply(suppression(shown));
+            suppressions.put(shown.name(), changed);
             if (shown.remote().isPresent()) {
                 connections.get().ifPresent(known -> known.allow(shown.name(), changed));
             }
@@ -194,15 +194,15 @@ public final class HealthViewModel {
         });
     }
 
-    private Allowance allowance(Deployment shown) {
-        return allowances.computeIfAbsent(
+    private AlarmSuppression suppression(Deployment shown) {
+        return suppressions.computeIfAbsent(
                 shown.name(),
                 name -> connections.get().filter(known -> shown.remote().isPresent()).stream()
                         .flatMap(known -> known.saved().stream())
                         .filter(saved -> saved.name().equals(name))
-                        .map(ConnectionSettings::allowance)
+                        .map(ConnectionSettings::suppression)
                         .findFirst()
-                        .orElse(Allowance.NONE));
+                        .orElse(AlarmSuppression.NONE));
     }
 
     private void resetFor(Optional<Deployment> shown) {
@@ -280,6 +280,6 @@ public final class HealthViewModel {
                 Optional.of(underWay.map(made::during).orElse(made)),
                 diagnosisState.get().isExamining(),
                 diagnosisState.get().failure()));
-        verdict.set(Optional.of(HealthJudge.verdict(made, now, underWay, allowance(shown))));
+        verdict.set(Optional.of(HealthJudge.verdict(made, now, underWay, suppression(shown))));
     }
 }

@@ -61,12 +61,12 @@ public final class HealthWords {
                 .findFirst()
                 .map(findings(names::of)::what)
                 .orElseGet(() -> describeWorstFindings(verdict, names));
-        boolean isWork = verdict.isOperating() || verdict.allowance().workUntilMicros() > 0;
+        boolean isWork = verdict.isOperating() || verdict.suppression().workUntilMicros() > 0;
         if (verdict.health().state() == HealthState.MAINTENANCE && isWork) {
             String work = verdict.isOperating() ? texts.get("health.operating") : announced(verdict);
             return found.isEmpty() ? work : texts.get("health.work", work, found);
         }
-        if (found.isEmpty() && verdict.allowance().workUntilMicros() > 0) {
+        if (found.isEmpty() && verdict.suppression().workUntilMicros() > 0) {
             return announced(verdict);
         }
         return found.isEmpty() && verdict.health().isProvided()
@@ -100,7 +100,7 @@ public final class HealthWords {
     }
 
     private String announced(HealthVerdict verdict) {
-        return texts.get("health.announced", minute(verdict.allowance().workUntilMicros()));
+        return texts.get("health.announced", minute(verdict.suppression().workUntilMicros()));
     }
 
     /** A time of day to the second. */

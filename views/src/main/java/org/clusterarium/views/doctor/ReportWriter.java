@@ -64,7 +64,7 @@ final class ReportWriter {
         List<Accepted> accepted = new ArrayList<>();
         words.describeGrouped(verdict.health().accepted()).forEach((alike, what) -> {
             String kind = WireNames.of(alike.get(0));
-            accepted.add(new Accepted(kind, what, verdict.allowance().risks().getOrDefault(kind, "")));
+            accepted.add(new Accepted(kind, what, verdict.suppression().risks().getOrDefault(kind, "")));
         });
         List<AreaLine> areas = new ArrayList<>();
         for (Area area : Area.values()) {

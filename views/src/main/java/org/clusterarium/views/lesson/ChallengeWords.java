@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.Light;
+import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.lesson.Challenge;
@@ -69,7 +69,7 @@ public final class ChallengeWords {
                 "challenge.end",
                 new MomentWriter(texts.locale()).write(run, run.endMicros()).whole()));
         if (check.expected() == Condition.WRITES_LOST) {
-            sentences.add(lost(Light.lostWrites(end)));
+            sentences.add(lost(StatusLight.lostWrites(end)));
         } else if (check.expected() == Condition.PROMOTED) {
             sentences.add(texts.get(isSolved ? "challenge.promoted" : "challenge.unpromoted"));
         }

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.Light;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.RivalOwners;
+import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
@@ -158,7 +158,7 @@ final class ServerActors {
 
     /** Whether the node is part of a split brain. Without Sentinels, only a check's finding shows that two masters belong together. */
     private boolean isSplit(ClusterNode node) {
-        return Light.isSplit(snapshot)
+        return StatusLight.isSplit(snapshot)
                 || moment.findings().stream()
                         .anyMatch(finding -> finding instanceof ReplicationFinding.SplitMasters split
                                 && split.masters().contains(node.id()));

@@ -157,7 +157,7 @@ final class HealthBannerView extends HBox {
         long now = moment.timeMicros().get();
         boolean isAnnounced = health.verdict()
                 .get()
-                .filter(known -> known.allowance().hasWorkAt(now))
+                .filter(known -> known.suppression().hasWorkAt(now))
                 .isPresent();
         Stream<MenuItem> announce = MAINTENANCE_MINUTES.stream().map(minutes -> {
             long until = now + TimeUnit.MINUTES.toMicros(minutes);
@@ -169,7 +169,7 @@ final class HealthBannerView extends HBox {
     private MenuItem item(String text, long workUntilMicros) {
         MenuItem item = new MenuItem(text);
         item.setMnemonicParsing(false);
-        item.setOnAction(event -> health.updateAllowance(before -> before.withWorkUntil(workUntilMicros)));
+        item.setOnAction(event -> health.updateSuppression(before -> before.withWorkUntil(workUntilMicros)));
         return item;
     }
 }

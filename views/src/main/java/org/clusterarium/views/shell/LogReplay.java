@@ -154,7 +154,7 @@ public final class LogReplay {
 
     private static boolean isFailOrOdown(TraceEvent event) {
         return event instanceof TraceEvent.Failed down && down.failed()
-                || event instanceof TraceEvent.SentinelPublished said
-                        && said.event().equals("+odown");
+                || event instanceof TraceEvent.SentinelPublished published
+                        && published.event().equals("+odown");
     }
 }

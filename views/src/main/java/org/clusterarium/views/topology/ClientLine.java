@@ -3,7 +3,7 @@ package org.clusterarium.views.topology;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.clusterarium.model.check.Light;
+import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.Capability;
@@ -31,7 +31,7 @@ public record ClientLine(List<String> wordings, boolean hasLost) {
             return Optional.empty();
         }
         Quantities quantities = new Quantities(texts.locale());
-        OptionalLong lost = isCut ? OptionalLong.empty() : Light.lostWrites(snapshot);
+        OptionalLong lost = isCut ? OptionalLong.empty() : StatusLight.lostWrites(snapshot);
         boolean hasLost = lost.orElse(lostBefore) > 0;
         String counts =
                 texts.get("client.writes", quantities.count(probe.acknowledged()), quantities.count(probe.refused()));

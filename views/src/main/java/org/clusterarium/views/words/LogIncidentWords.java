@@ -46,7 +46,7 @@ public final class LogIncidentWords {
 
     /** All that the headline leaves out, one paragraph for each outcome. The outage of a cluster shares its causes with other outcomes; they are told once. */
     public List<String> details(LogIncident incident) {
-        Set<Claim> told = new HashSet<>();
+        Set<Claim> mentioned = new HashSet<>();
         Set<Claim> clusterCauses = incident.outcomes().stream()
                 .filter(outcome -> OF_CLUSTER.contains(outcome.result().kind()))
                 .flatMap(outcome -> outcome.causes().stream())
@@ -55,7 +55,7 @@ public final class LogIncidentWords {
         for (LogIncident.Outcome outcome : incident.outcomes()) {
             List<String> sentences = new ArrayList<>();
             for (Claim cause : outcome.causes()) {
-                boolean isFirstMention = told.add(cause);
+                boolean isFirstMention = mentioned.add(cause);
                 if (isFirstMention || !clusterCauses.contains(cause)) {
                     sentences.add(sentences.isEmpty() ? messages.get("cause", of(cause)) : of(cause));
                 }

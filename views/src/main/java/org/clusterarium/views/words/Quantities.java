@@ -106,13 +106,12 @@ public final class Quantities {
 
     /** An estimated time, e.g. {@code 12 s}, or {@code 1–10 s} where it is a range. */
     public String duration(Estimate time) {
-        String max = duration(time.mostMillis());
+        String max = duration(time.maxMillis());
         if (!time.isRange()) {
             return max;
         }
         // whole seconds: tenths would suggest more precision than an estimate has
-        String min =
-                time.leastMillis() < 9_950 ? Math.round(time.leastMillis() / 1e3) + " s" : duration(time.leastMillis());
+        String min = time.minMillis() < 9_950 ? Math.round(time.minMillis() / 1e3) + " s" : duration(time.minMillis());
         int unit = min.lastIndexOf(' ');
         return (max.endsWith(min.substring(unit)) ? min.substring(0, unit) : min) + "–" + max;
     }

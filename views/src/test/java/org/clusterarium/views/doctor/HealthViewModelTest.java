@@ -18,7 +18,7 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.Monitor;
@@ -67,7 +67,7 @@ class HealthViewModelTest {
     void aReadOnlySideIsNeitherHealthyNorAnnouncedWork() {
         Finding closed = new ServiceFinding.ReadOnly(List.of(SampleDeployment.HOST01_6381));
         Health judged = Health.of(List.of(closed), Health.Circumstances.DEFAULT);
-        HealthVerdict standing = new HealthVerdict(judged, Allowance.NONE, false, OptionalLong.empty());
+        HealthVerdict standing = new HealthVerdict(judged, AlarmSuppression.NONE, false, OptionalLong.empty());
 
         assertThat(judged.state()).isEqualTo(HealthState.MAINTENANCE);
         assertThat(new HealthWords(Locale.ENGLISH, ZoneOffset.UTC)
@@ -185,7 +185,7 @@ class HealthViewModelTest {
     void announcedWorkExplainsARiskUntilItsEnd() {
         watch(SampleDeployment.COVERED + 2_000_000);
         long end = moment.timeMicros().get() + 2_000_000;
-        health.updateAllowance(before -> before.withWorkUntil(end));
+        health.updateSuppression(before -> before.withWorkUntil(end));
         assertThat(state()).isEqualTo(HealthState.MAINTENANCE);
         assertThat(reason()).startsWith("Work is announced until 22:13. Meanwhile: 2 nodes are down");
 

@@ -15,7 +15,7 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
@@ -107,7 +107,10 @@ class PlainPairTest {
         String sentence = "Split brain: 10.0.0.1:6379 and 10.0.0.2:6379 both accept writes";
         DeploymentSnapshot split = at(2, MASTER, PROMOTED);
         HealthVerdict standing = new HealthVerdict(
-                Health.of(List.of(SPLIT), Health.Circumstances.DEFAULT), Allowance.NONE, false, OptionalLong.empty());
+                Health.of(List.of(SPLIT), Health.Circumstances.DEFAULT),
+                AlarmSuppression.NONE,
+                false,
+                OptionalLong.empty());
         Moment moment = new Moment(
                 split,
                 2,

@@ -16,7 +16,7 @@ import javafx.scene.control.Hyperlink;
 import javafx.stage.Stage;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -49,7 +49,8 @@ class FleetViewModelTest {
         DeploymentSnapshot now = of.timeline().snapshotAt(of.nowMicros());
         return new DeploymentStatus(
                 of.name(),
-                new HealthVerdict(new Health(state, List.of(), List.of()), Allowance.NONE, false, OptionalLong.empty()),
+                new HealthVerdict(
+                        new Health(state, List.of(), List.of()), AlarmSuppression.NONE, false, OptionalLong.empty()),
                 now.timeMicros(),
                 now,
                 Figures.of(now, Optional.empty()),

@@ -85,7 +85,7 @@ class StagedPlanViewModelTest {
         long keys = plan().preview().movedKeys().orElseThrow();
 
         assertThat(plan().time(OperationPace.FULL)).isEqualTo(plan().preview().time());
-        assertThat(plan().time(new OperationPace(1)).mostMillis()).isEqualTo(keys * 1_000);
+        assertThat(plan().time(new OperationPace(1)).maxMillis()).isEqualTo(keys * 1_000);
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.deployment.AddressMap;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.text.WireNames;
@@ -62,14 +62,14 @@ public final class HealthReport {
      *
      * @param servers topology that gives the addresses of servers that are down
      * @param routes maps announced addresses to the reachable ones, which the troubles use
-     * @param allowance the risks that the user has accepted
+     * @param suppression the risks that the user has accepted
      */
     public static HealthReport of(
             List<Finding> findings,
             List<Trouble> troubles,
             ClusterTopology servers,
             AddressMap routes,
-            Allowance allowance,
+            AlarmSuppression suppression,
             FindingWords words) {
         Set<NodeId> down =
                 findings.stream().flatMap(finding -> finding.down().stream()).collect(Collectors.toSet());
@@ -82,7 +82,7 @@ public final class HealthReport {
                         && !places.contains(trouble.node().hostAndPort()))
                 .toList();
         Health.Circumstances circumstances =
-                Health.Circumstances.of(allowance, WallClock.micros(), !unexplained.isEmpty());
+                Health.Circumstances.of(suppression, WallClock.micros(), !unexplained.isEmpty());
         return new HealthReport(Health.of(findings, circumstances), unexplained, words);
     }
 

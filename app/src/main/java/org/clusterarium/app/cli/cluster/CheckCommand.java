@@ -26,7 +26,7 @@ import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.health.HealthEvidence;
@@ -83,7 +83,7 @@ public final class CheckCommand extends ServerCommand {
                         StoredFactsReader.openJournals(environment.journals(console::warn), session.topology()),
                         missing));
         return printReport(
-                check, evidence, environment.settings(request).allowance().with(accepted.kinds));
+                check, evidence, environment.settings(request).suppression().with(accepted.kinds));
     }
 
     @Override
@@ -92,7 +92,7 @@ public final class CheckCommand extends ServerCommand {
         return HealthReport.UNKNOWN;
     }
 
-    private int printReport(SettledCheck check, HealthEvidence evidence, Allowance allowance) {
+    private int printReport(SettledCheck check, HealthEvidence evidence, AlarmSuppression suppression) {
         Session session = check.session();
         NodeList nodes = new NodeList(session);
         ClusterTopology topology = nodes.topology;
@@ -112,7 +112,7 @@ public final class CheckCommand extends ServerCommand {
                         troubles,
                         topology,
                         session.gateway().routes(),
-                        allowance,
+                        suppression,
                         words)
                 .withEarlierFindings(check.firstFindings());
         console.printResult(

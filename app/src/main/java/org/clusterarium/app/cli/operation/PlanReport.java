@@ -167,8 +167,8 @@ final class PlanReport {
 
     private Preview preview(PlanPreview preview, List<String> notes) {
         return new Preview(
-                preview.time().leastMillis(),
-                preview.time().mostMillis(),
+                preview.time().minMillis(),
+                preview.time().maxMillis(),
                 preview.movedKeys(),
                 preview.movedBytes(),
                 preview.nodes().stream()

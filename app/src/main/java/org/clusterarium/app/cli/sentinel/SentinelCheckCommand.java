@@ -69,7 +69,7 @@ public final class SentinelCheckCommand extends ServerCommand {
                 session.troubles(),
                 servers,
                 session.gateway().routes(),
-                environment.settings(request).allowance().with(accepted.kinds),
+                environment.settings(request).suppression().with(accepted.kinds),
                 words);
         console.printResult(
                 () -> status.document(report.document(finding -> new HealthReport.SlotSetDetails(Optional.empty()))),

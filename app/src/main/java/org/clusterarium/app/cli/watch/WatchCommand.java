@@ -35,7 +35,7 @@ import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.launch.SafeStop;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Fleet;
@@ -108,7 +108,7 @@ public final class WatchCommand extends ServerCommand {
     private final IncidentWords words = new IncidentWords(Locale.ENGLISH, ZoneId.systemDefault());
     private final HealthWords health = new HealthWords(Locale.ENGLISH, ZoneId.systemDefault());
     private final Map<String, RemoteSession> sessions = new ConcurrentHashMap<>();
-    private final Map<String, Allowance> allowances = new ConcurrentHashMap<>();
+    private final Map<String, AlarmSuppression> suppressions = new ConcurrentHashMap<>();
     private final Map<String, HealthState> printed = new HashMap<>();
     private final NotificationPolicy policy = new NotificationPolicy();
 
@@ -184,7 +184,7 @@ public final class WatchCommand extends ServerCommand {
         // closed in reverse order: the process ends only after the open incidents are written
         try (SafeStop signals = new SafeStop(stop::countDown, "The last seconds of the history may be missing.");
                 Recorder recorder = new Recorder(environment.history(), console::warn);
-                FleetWatch fleet = new FleetWatch(name -> allowances.getOrDefault(name, Allowance.NONE))) {
+                FleetWatch fleet = new FleetWatch(name -> suppressions.getOrDefault(name, AlarmSuppression.NONE))) {
             Optional<CollectorServer> server = listen(address, fleet, recorder.history());
             try {
                 for (ConnectionRequest one : wanted) {
@@ -192,12 +192,12 @@ public final class WatchCommand extends ServerCommand {
                 }
                 printLine("Watching " + String.join(", ", new TreeSet<>(sessions.keySet())) + ". The history is in "
                         + environment.history() + ".");
-                readAllowances();
+                readSuppressions();
                 fleet.onStatus(recorder::note);
                 fleet.onStatus(status -> onStatus(status, notify));
                 fleet.watch(sessions.values());
                 while (!stop.await(SETTINGS_SECONDS, TimeUnit.SECONDS)) {
-                    readAllowances();
+                    readSuppressions();
                 }
             } finally {
                 server.ifPresent(CollectorServer::close);
@@ -220,8 +220,8 @@ public final class WatchCommand extends ServerCommand {
         return saved;
     }
 
-    private void readAllowances() {
-        environment.saved().forEach(one -> allowances.put(one.name(), one.allowance()));
+    private void readSuppressions() {
+        environment.saved().forEach(one -> suppressions.put(one.name(), one.suppression()));
     }
 
     private Optional<CollectorServer> listen(Optional<NodeAddress> address, Fleet fleet, History history)

@@ -159,12 +159,13 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     }
 
     @Override
-    public Optional<Subscription> subscribe(NodeAddress server, NodeCommand command, BiConsumer<String, String> heard) {
+    public Optional<Subscription> subscribe(
+            NodeAddress server, NodeCommand command, BiConsumer<String, String> onMessage) {
         if (closed || !CommandPolicy.permits(mode, command)) {
             throw new CommandRefusedException(command, mode);
         }
         options.listener().sendingAll(List.of(Exchange.poll(exchanges.incrementAndGet(), mode, server, command)));
-        return Optional.of(Subscription.begin(options, server, command, heard));
+        return Optional.of(Subscription.begin(options, server, command, onMessage));
     }
 
     /** {@inheritDoc} Its commands are logged as polls. */

@@ -204,8 +204,8 @@ public final class SshTunnel implements Tunnel {
                     .verify(TIMEOUT)
                     .getSession();
             return authenticated(fresh);
-        } catch (TroubleException told) {
-            throw told;
+        } catch (TroubleException trouble) {
+            throw trouble;
         } catch (IOException | UnresolvedAddressException e) {
             throw hostKeyRejection.orElseGet(() -> trouble(e, false));
         }

@@ -85,7 +85,7 @@ public record Environment(
                 given.ssh().enabled() ? given.ssh() : saved.ssh(),
                 saved.addressMap().with(given.addressMap().entries()),
                 saved.lastKnown(),
-                saved.allowance(),
+                saved.suppression(),
                 saved.listing());
     }
 

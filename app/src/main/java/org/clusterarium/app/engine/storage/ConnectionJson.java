@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings.HistorySource;
 import org.clusterarium.model.deployment.ConnectionSettings.Listing;
@@ -80,11 +80,11 @@ record ConnectionJson(
                         .map(one -> new Route(one.announced(), one.reachable(), one.node()))
                         .toList(),
                 saved.lastKnown(),
-                saved.allowance().risks(),
+                saved.suppression().risks(),
                 saved.listing().group(),
                 saved.listing().connects(),
                 saved.listing().history().text(),
-                saved.allowance().workUntilMicros());
+                saved.suppression().workUntilMicros());
     }
 
     static List<ConnectionSettings> read(JsonNode json) {
@@ -103,7 +103,7 @@ record ConnectionJson(
                         ssh(one.path("ssh")),
                         map(one.path("addressMap")),
                         addresses(one.path("lastKnown")),
-                        allowance(one.path("acceptedRisks"), one.path("workUntil")),
+                        suppression(one.path("acceptedRisks"), one.path("workUntil")),
                         new Listing(
                                 one.path("group").asText(""),
                                 one.path("connects").asBoolean(true),
@@ -113,11 +113,11 @@ record ConnectionJson(
         return connections;
     }
 
-    private static Allowance allowance(JsonNode risks, JsonNode workUntil) {
+    private static AlarmSuppression suppression(JsonNode risks, JsonNode workUntil) {
         SortedMap<String, String> reasons = new TreeMap<>();
         risks.properties()
                 .forEach(risk -> reasons.put(risk.getKey(), risk.getValue().asText("")));
-        return new Allowance(reasons, workUntil.asLong(0));
+        return new AlarmSuppression(reasons, workUntil.asLong(0));
     }
 
     private static TlsSettings tls(JsonNode json) {

@@ -34,7 +34,7 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationEvent;
@@ -193,7 +193,7 @@ class SameVerdictTest {
         });
         try (RemoteSession ofCollector = open(seed);
                 RemoteSession ofWindow = open(seed);
-                FleetWatch collector = new FleetWatch(name -> Allowance.NONE)) {
+                FleetWatch collector = new FleetWatch(name -> AlarmSuppression.NONE)) {
             collector.watch(List.of(ofCollector));
             Window window = new Window(ofWindow);
             Await.until(() -> "command, collector and window agree: " + seen, () -> {

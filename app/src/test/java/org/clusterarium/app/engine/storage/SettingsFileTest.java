@@ -16,7 +16,7 @@ import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.app.window.WindowSettingsJson;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
@@ -46,7 +46,7 @@ class SettingsFileTest {
                                     new NodeAddress("172.17.0.2", 6379, 0),
                                     new NodeAddress("localhost", 6380, 0)))),
                             List.of(new NodeAddress("localhost", 6380, 0)))
-                    .withAllowance(Allowance.NONE
+                    .withSuppression(AlarmSuppression.NONE
                             .accepting("OneHost", "a test system")
                             .withWorkUntil(1_700_000_000_000_000L))));
 

@@ -49,8 +49,8 @@ final class CommandRules {
 
     private @Nullable String bestCategory(Set<String> applied) {
         String best = null;
-        int leastDifferent = Integer.MAX_VALUE;
-        int mostSame = 0;
+        int minDifferent = Integer.MAX_VALUE;
+        int maxSame = 0;
         for (String category : AclCategories.ALL) {
             if (applied.contains(category)) {
                 continue;
@@ -59,11 +59,11 @@ final class CommandRules {
             int off = index.members(category).cardinality() - on;
             int same = additive ? on : off;
             int different = additive ? off : on;
-            boolean better = different < leastDifferent || (different == leastDifferent && same > mostSame);
+            boolean better = different < minDifferent || (different == minDifferent && same > maxSame);
             if (same > different && better) {
                 best = category;
-                leastDifferent = different;
-                mostSame = same;
+                minDifferent = different;
+                maxSame = same;
             }
         }
         return best;

@@ -33,7 +33,7 @@ class HostileMessagesTest {
     private final TestCluster cluster = TestCluster.formed(3, 3);
     private final TestMember victim = cluster.get(0);
     private final List<NodeId> ids = new ArrayList<>();
-    private int mostNodes;
+    private int maxNodes;
 
     HostileMessagesTest() {
         victim.core.state().nodes().forEach(node -> ids.add(node.id));
@@ -64,7 +64,7 @@ class HostileMessagesTest {
             }
         }
         assertConsistent();
-        assertThat(mostNodes).as("strangers that members vouched for").isGreaterThan(ids.size() - 2);
+        assertThat(maxNodes).as("strangers that members vouched for").isGreaterThan(ids.size() - 2);
         assertThat(NodesConf.parse(victim.nodesConf).nodes()).isNotEmpty();
     }
 
@@ -75,7 +75,7 @@ class HostileMessagesTest {
 
     private void assertConsistent() {
         ClusterState state = victim.core.state();
-        mostNodes = Math.max(mostNodes, state.nodes().size());
+        maxNodes = Math.max(maxNodes, state.nodes().size());
         int bound = 0;
         for (int slot = 0; slot < HashSlot.COUNT; slot++) {
             KnownNode owner = state.owner(slot);

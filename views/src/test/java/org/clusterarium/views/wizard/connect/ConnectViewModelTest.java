@@ -13,7 +13,7 @@ import org.clusterarium.model.deployment.AddressMap.NodeRoute;
 import org.clusterarium.model.deployment.ConnectReport;
 import org.clusterarium.model.deployment.ConnectReport.SeedAnswer;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.Permission;
@@ -213,7 +213,7 @@ class ConnectViewModelTest {
         }
 
         @Override
-        public void allow(String name, Allowance allowance) {}
+        public void allow(String name, AlarmSuppression suppression) {}
 
         @Override
         public void close(String name) {

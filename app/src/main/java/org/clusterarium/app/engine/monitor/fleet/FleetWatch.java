@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.model.health.Fleet;
@@ -28,15 +28,15 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FleetWatch.class);
     private static final Duration PACE = Duration.ofMillis(250);
 
-    private final Function<String, Allowance> allowances;
+    private final Function<String, AlarmSuppression> suppressions;
     private final List<Consumer<DeploymentStatus>> listeners = new CopyOnWriteArrayList<>();
     private final Thread thread;
     private volatile Map<Deployment, WatchedDeployment> watched = Map.of();
     private volatile boolean isClosed;
 
-    /** @param allowances what the user has decided about a deployment, by its name; must not block */
-    public FleetWatch(Function<String, Allowance> allowances) {
-        this.allowances = allowances;
+    /** @param suppressions what the user has decided about a deployment, by its name; must not block */
+    public FleetWatch(Function<String, AlarmSuppression> suppressions) {
+        this.suppressions = suppressions;
         thread = Thread.ofVirtual().name("fleet").start(this::run);
     }
 
@@ -88,7 +88,7 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     /** Evaluates one deployment and notifies the listeners. Failures are only logged, so that they do not stop the other deployments. */
     private void evaluate(WatchedDeployment one) {
         try {
-            one.evaluate(allowances).ifPresent(status -> listeners.forEach(listener -> listener.accept(status)));
+            one.evaluate(suppressions).ifPresent(status -> listeners.forEach(listener -> listener.accept(status)));
         } catch (RuntimeException e) {
             LOG.warn("{} could not be judged", one.name(), e);
         }

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.DayLog;
 import org.clusterarium.model.health.DeploymentStatus;
@@ -72,7 +72,7 @@ final class WatchedDeployment {
     }
 
     /** Evaluates the newest snapshot if that is due, and returns the new status; otherwise empty. */
-    Optional<DeploymentStatus> evaluate(Function<String, Allowance> allowances) {
+    Optional<DeploymentStatus> evaluate(Function<String, AlarmSuppression> suppressions) {
         DeploymentSnapshot now = deployment.timeline().snapshotAt(deployment.nowMicros());
         if (now == DeploymentSnapshot.EMPTY) {
             return Optional.empty();
@@ -95,8 +95,8 @@ final class WatchedDeployment {
             return Optional.empty();
         }
         hasChanged |= takeRecorded(now);
-        Allowance allowance = allowances.apply(deployment.name());
-        hasChanged |= status.filter(before -> !before.verdict().allowance().equals(allowance))
+        AlarmSuppression suppression = suppressions.apply(deployment.name());
+        hasChanged |= status.filter(before -> !before.verdict().suppression().equals(suppression))
                 .isPresent();
         if (!hasChanged && now == lastTracked) {
             return Optional.empty();
@@ -109,7 +109,7 @@ final class WatchedDeployment {
         judgedMicros = micros;
         latencies.update(deployment.commandLog(), now.topology(), now.timeMicros());
         Diagnosis made = monitor.judge().diagnose(now, deployment, true, latencies.slow());
-        HealthVerdict verdict = HealthJudge.verdict(made, now, underWay, allowance);
+        HealthVerdict verdict = HealthJudge.verdict(made, now, underWay, suppression);
         lastTracked = now;
         tracker.note(now, verdict.health());
         servers = made.observation();

@@ -208,14 +208,15 @@ public final class ConnectionTester {
         NodeReply info = gateway.forPolling().ask(seed, NodeCommand.of("INFO"));
         // redis_mode, or server_mode of Valkey 9
         if (info.text().orElse("").contains("_mode:sentinel")) {
-            SentinelReports told = sentinels.of(List.of(seed), SentinelReports.EMPTY);
-            return troubles.ofLogin(reachable(told))
-                    .orElseGet(
-                            () -> new Trouble(seed, TroubleKind.SENTINEL, told.describeMasters(), WallClock.micros()));
+            SentinelReports reports = sentinels.of(List.of(seed), SentinelReports.EMPTY);
+            return troubles.ofLogin(reachable(reports))
+                    .orElseGet(() ->
+                            new Trouble(seed, TroubleKind.SENTINEL, reports.describeMasters(), WallClock.micros()));
         }
         String detail = info instanceof NodeReply.Error failure ? failure.message() : "";
-        TroubleKind told = TroubleKind.ofError(detail);
-        TroubleKind kind = told == TroubleKind.OTHER && !troubles.denied().isEmpty() ? TroubleKind.NO_PERMISSION : told;
+        TroubleKind reported = TroubleKind.ofError(detail);
+        TroubleKind kind =
+                reported == TroubleKind.OTHER && !troubles.denied().isEmpty() ? TroubleKind.NO_PERMISSION : reported;
         return new Trouble(seed, kind, detail, WallClock.micros());
     }
 }

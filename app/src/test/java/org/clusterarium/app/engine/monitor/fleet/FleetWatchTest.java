@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.clusterarium.app.engine.monitor.lab.LabSession;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.health.DeploymentStatus;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -20,7 +20,7 @@ class FleetWatchTest {
     void anOutageIsSeenThoughNoViewShowsTheDeployment() throws LabStartException {
         Set<HealthState> told = new ConcurrentSkipListSet<>();
         try (LabSession lab = LabSession.start("orders", new LabOptions(3, 3, 1, 0, 1_000));
-                FleetWatch fleet = new FleetWatch(name -> Allowance.NONE)) {
+                FleetWatch fleet = new FleetWatch(name -> AlarmSuppression.NONE)) {
             fleet.onStatus(status -> told.add(status.state()));
             fleet.watch(List.of(lab.cluster()));
             Await.until(

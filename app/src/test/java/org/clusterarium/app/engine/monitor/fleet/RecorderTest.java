@@ -23,7 +23,7 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.ConnectionSettings;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.health.DeploymentStatus;
@@ -72,7 +72,7 @@ class RecorderTest {
         DeploymentSnapshot now = new DeploymentSnapshot(
                 start + MINUTE, ClusterTopology.EMPTY, List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
         HealthVerdict standing = new HealthVerdict(
-                Health.of(List.of(), Health.Circumstances.DEFAULT), Allowance.NONE, false, OptionalLong.empty());
+                Health.of(List.of(), Health.Circumstances.DEFAULT), AlarmSuppression.NONE, false, OptionalLong.empty());
         recorder.note(new DeploymentStatus(
                 NAME, standing, start, now, Figures.of(now, Optional.empty()), List.of(), List.of(seen), List.of()));
         return recorder;

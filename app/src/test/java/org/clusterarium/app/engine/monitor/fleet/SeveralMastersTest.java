@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.health.DeploymentStatus;
@@ -90,7 +90,7 @@ class SeveralMastersTest {
         lab.runFor(SECOND);
         DeploymentSnapshot now = lab.latest();
         Diagnosis made = judge.diagnose(now, lab, true, Map.of());
-        HealthVerdict standing = HealthJudge.verdict(made, now, Optional.empty(), Allowance.NONE);
+        HealthVerdict standing = HealthJudge.verdict(made, now, Optional.empty(), AlarmSuppression.NONE);
         tracker.note(now, standing.health());
         DeploymentStatus status = log.note("shop", now, made.observation(), standing, tracker.incidents());
         return seconds == 1 ? status : after(seconds - 1);

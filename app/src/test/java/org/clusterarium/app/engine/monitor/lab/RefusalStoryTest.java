@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -110,7 +110,7 @@ class RefusalStoryTest {
 
     private String headline() {
         Diagnosis made = new HealthJudge().diagnose(lab.latest(), lab, true, Map.of());
-        HealthVerdict standing = HealthJudge.verdict(made, lab.latest(), Optional.empty(), Allowance.NONE);
+        HealthVerdict standing = HealthJudge.verdict(made, lab.latest(), Optional.empty(), AlarmSuppression.NONE);
         return new HealthWords(Locale.ENGLISH, ZoneOffset.UTC).reason(standing, NodeNames.of(lab.latest()));
     }
 }

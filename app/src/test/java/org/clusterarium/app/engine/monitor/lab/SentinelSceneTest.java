@@ -37,7 +37,7 @@ class SentinelSceneTest {
 
     private final Set<String> labels = new LinkedHashSet<>();
     private double fullestTimer;
-    private long mostLeaders;
+    private long maxLeaders;
 
     @Test
     void suspicionAgreementElectionAndOrdersFollowEachOther() {
@@ -74,7 +74,7 @@ class SentinelSceneTest {
                         "Sentinel, leader");
         assertThat(labels).contains("names A as master");
         assertThat(labels).anyMatch(label -> label.matches("names A[23] as master"));
-        assertThat(mostLeaders).isEqualTo(1);
+        assertThat(maxLeaders).isEqualTo(1);
         assertThat(fullestTimer).as("the ring of down-after-milliseconds").isGreaterThan(0.8);
     }
 
@@ -84,8 +84,8 @@ class SentinelSceneTest {
         scene.actors()
                 .forEach(actor ->
                         labels.addAll(List.of(actor.role().text(), actor.note().text())));
-        mostLeaders = Math.max(
-                mostLeaders,
+        maxLeaders = Math.max(
+                maxLeaders,
                 scene.actors().stream()
                         .filter(actor -> actor.role().text().endsWith("leader"))
                         .count());

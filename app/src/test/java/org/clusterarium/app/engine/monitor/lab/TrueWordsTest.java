@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.deployment.ConnectionSettings.Allowance;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.health.HealthJudge;
@@ -160,7 +160,7 @@ class TrueWordsTest {
                 new HealthJudge().diagnose(lab.latest(), lab, true, Map.of()),
                 lab.latest(),
                 Optional.empty(),
-                Allowance.NONE);
+                AlarmSuppression.NONE);
     }
 
     private static String headline(VirtualLab lab) {

@@ -9,8 +9,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.Light.Answer;
-import org.clusterarium.model.check.Light.Question;
+import org.clusterarium.model.check.StatusLight.Answer;
+import org.clusterarium.model.check.StatusLight.Question;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -25,7 +25,7 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 
-class LightTest {
+class StatusLightTest {
     private static final SlotRange ALL = new SlotRange(0, 16_383);
     private static final NodeId ONE = new NodeId("1".repeat(40));
     private static final NodeId TWO = new NodeId("2".repeat(40));
@@ -62,10 +62,10 @@ class LightTest {
 
     @Test
     void twoMastersOfTheSameSlotsAreReported() {
-        List<Light> lights = Light.of(claims(ALL, new SlotRange(0, 99), ProbeReport.NONE));
+        List<StatusLight> lights = StatusLight.of(claims(ALL, new SlotRange(0, 99), ProbeReport.NONE));
 
         assertThat(lights)
-                .extracting(Light::question, Light::answer, Light::figure)
+                .extracting(StatusLight::question, StatusLight::answer, StatusLight::figure)
                 .containsExactly(
                         tuple(Question.SERVED, Answer.YES, 0L),
                         tuple(Question.ONE_MASTER, Answer.NO, 100L),
@@ -77,8 +77,8 @@ class LightTest {
         DeploymentSnapshot silent = new DeploymentSnapshot(
                 1_000_000, topology(ONE, ALL), List.of(), Map.of(), ClusterHealth.UNKNOWN, ProbeReport.NONE);
 
-        assertThat(Light.of(silent))
-                .extracting(Light::question, Light::answer)
+        assertThat(StatusLight.of(silent))
+                .extracting(StatusLight::question, StatusLight::answer)
                 .containsExactly(
                         tuple(Question.SERVED, Answer.NO),
                         tuple(Question.ONE_MASTER, Answer.UNKNOWN),
@@ -89,8 +89,9 @@ class LightTest {
     void lostWritesAreUnknownWhileThereAreTwoMasters() {
         ProbeReport before = new ProbeReport(10, 0, OptionalLong.of(0), List.of());
 
-        assertThat(Light.of(claims(ALL, ALL, before))).contains(new Light(Question.WRITES_KEPT, Answer.UNKNOWN, 0));
-        assertThat(Light.of(whole(before))).contains(new Light(Question.WRITES_KEPT, Answer.YES, 0));
+        assertThat(StatusLight.of(claims(ALL, ALL, before)))
+                .contains(new StatusLight(Question.WRITES_KEPT, Answer.UNKNOWN, 0));
+        assertThat(StatusLight.of(whole(before))).contains(new StatusLight(Question.WRITES_KEPT, Answer.YES, 0));
     }
 
     /** As where Sentinels have replaced a master that was cut off, and clients still reach it. */
@@ -98,8 +99,9 @@ class LightTest {
     void lostWritesAreUnknownWhileThereAreTwoMastersOutsideACluster() {
         ProbeReport before = new ProbeReport(10, 0, OptionalLong.of(0), List.of());
 
-        assertThat(Light.of(servers(before, ONE, TWO))).contains(new Light(Question.WRITES_KEPT, Answer.UNKNOWN, 0));
-        assertThat(Light.of(servers(before, ONE))).contains(new Light(Question.WRITES_KEPT, Answer.YES, 0));
+        assertThat(StatusLight.of(servers(before, ONE, TWO)))
+                .contains(new StatusLight(Question.WRITES_KEPT, Answer.UNKNOWN, 0));
+        assertThat(StatusLight.of(servers(before, ONE))).contains(new StatusLight(Question.WRITES_KEPT, Answer.YES, 0));
     }
 
     @Test
@@ -107,9 +109,9 @@ class LightTest {
         DeploymentSnapshot two = servers(ProbeReport.NONE, ONE, TWO).with(new Sentinels(3).reports());
         DeploymentSnapshot one = servers(ProbeReport.NONE, ONE).with(new Sentinels(3).reports());
 
-        assertThat(Light.isSplit(two)).isTrue();
-        assertThat(Light.of(two)).contains(new Light(Question.SOLE_MASTER, Answer.NO, 2));
-        assertThat(Light.of(one)).contains(new Light(Question.SOLE_MASTER, Answer.YES, 0));
+        assertThat(StatusLight.isSplit(two)).isTrue();
+        assertThat(StatusLight.of(two)).contains(new StatusLight(Question.SOLE_MASTER, Answer.NO, 2));
+        assertThat(StatusLight.of(one)).contains(new StatusLight(Question.SOLE_MASTER, Answer.YES, 0));
     }
 
     private static DeploymentSnapshot servers(ProbeReport probe, NodeId... masters) {
@@ -135,12 +137,13 @@ class LightTest {
         ProbeReport healed = new ProbeReport(10, 2, OptionalLong.of(3), List.of(over));
         ProbeReport again = new ProbeReport(10, 2, OptionalLong.of(3), List.of(over, running));
 
-        assertThat(Light.of(whole(healed)))
+        assertThat(StatusLight.of(whole(healed)))
                 .contains(
-                        new Light(Question.WRITES_KEPT, Answer.NO, 3), new Light(Question.TAKES_WRITES, Answer.YES, 0));
-        assertThat(Light.of(whole(again)))
+                        new StatusLight(Question.WRITES_KEPT, Answer.NO, 3),
+                        new StatusLight(Question.TAKES_WRITES, Answer.YES, 0));
+        assertThat(StatusLight.of(whole(again)))
                 .contains(
-                        new Light(Question.WRITES_KEPT, Answer.UNKNOWN, 0),
-                        new Light(Question.TAKES_WRITES, Answer.NO, 0));
+                        new StatusLight(Question.WRITES_KEPT, Answer.UNKNOWN, 0),
+                        new StatusLight(Question.TAKES_WRITES, Answer.NO, 0));
     }
 }

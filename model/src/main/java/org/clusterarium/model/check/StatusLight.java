@@ -13,7 +13,7 @@ import org.clusterarium.model.topology.HashSlot;
  *
  * @param figure the number behind a NO: unserved slots, slots with several masters, masters that accept writes, or lost writes; otherwise 0
  */
-public record Light(Question question, Answer answer, long figure) {
+public record StatusLight(Question question, Answer answer, long figure) {
     public enum Question {
         /** Whether every slot is served, or every group of servers has a master. */
         SERVED,
@@ -40,20 +40,21 @@ public record Light(Question question, Answer answer, long figure) {
     }
 
     /** The answers that can be given about this deployment, in the order of the questions. */
-    public static List<Light> of(DeploymentSnapshot snapshot) {
-        List<Light> lights = new ArrayList<>();
+    public static List<StatusLight> of(DeploymentSnapshot snapshot) {
+        List<StatusLight> lights = new ArrayList<>();
         if (snapshot.topology().has(Capability.SLOTS)) {
             int missing = HashSlot.COUNT - snapshot.health().coveredSlots().size();
-            lights.add(new Light(Question.SERVED, Answer.of(missing == 0), missing));
+            lights.add(new StatusLight(Question.SERVED, Answer.of(missing == 0), missing));
             int doubled = RivalOwners.of(snapshot).disputed().size();
             boolean hasViews = !snapshot.views().isEmpty();
-            lights.add(new Light(Question.ONE_MASTER, hasViews ? Answer.of(doubled == 0) : Answer.UNKNOWN, doubled));
+            lights.add(
+                    new StatusLight(Question.ONE_MASTER, hasViews ? Answer.of(doubled == 0) : Answer.UNKNOWN, doubled));
             boolean agreed = BeliefMatrix.isAgreed(snapshot.views());
-            lights.add(new Light(Question.AGREED, hasViews ? Answer.of(agreed) : Answer.UNKNOWN, 0));
+            lights.add(new StatusLight(Question.AGREED, hasViews ? Answer.of(agreed) : Answer.UNKNOWN, 0));
         } else if (!snapshot.sentinels().isEmpty()) {
             boolean isSplit = isSplit(snapshot);
             Answer sole = writableMasters(snapshot) == 0 ? Answer.UNKNOWN : Answer.of(!isSplit);
-            lights.add(new Light(Question.SOLE_MASTER, sole, isSplit ? writableMasters(snapshot) : 0));
+            lights.add(new StatusLight(Question.SOLE_MASTER, sole, isSplit ? writableMasters(snapshot) : 0));
         }
         if (!snapshot.probe().equals(ProbeReport.NONE)) {
             addWrites(snapshot, lights);
@@ -69,7 +70,7 @@ public record Light(Question question, Answer answer, long figure) {
         }
         return of(snapshot).stream()
                 .filter(light -> light.question() == Question.WRITES_KEPT && light.answer() != Answer.UNKNOWN)
-                .mapToLong(Light::figure)
+                .mapToLong(StatusLight::figure)
                 .findFirst();
     }
 
@@ -85,7 +86,7 @@ public record Light(Question question, Answer answer, long figure) {
                 .count();
     }
 
-    private static void addWrites(DeploymentSnapshot snapshot, List<Light> lights) {
+    private static void addWrites(DeploymentSnapshot snapshot, List<StatusLight> lights) {
         ProbeReport probe = snapshot.probe();
         // an earlier check is not valid while slots are unserved again, or while a replaced master still accepts writes
         boolean isWhole = !probe.isDown()
@@ -94,8 +95,8 @@ public record Light(Question question, Answer answer, long figure) {
         boolean isKnown = isWhole && probe.lost().isPresent();
         long lost = isKnown ? probe.lost().getAsLong() : 0;
         if (isKnown || !isWhole || !probe.outages().isEmpty()) {
-            lights.add(new Light(Question.WRITES_KEPT, isKnown ? Answer.of(lost == 0) : Answer.UNKNOWN, lost));
+            lights.add(new StatusLight(Question.WRITES_KEPT, isKnown ? Answer.of(lost == 0) : Answer.UNKNOWN, lost));
         }
-        lights.add(new Light(Question.TAKES_WRITES, Answer.of(!probe.isDown()), 0));
+        lights.add(new StatusLight(Question.TAKES_WRITES, Answer.of(!probe.isDown()), 0));
     }
 }
