@@ -24,8 +24,12 @@ public final class WriteCheck {
     private static final String ON_SNAPSHOT_ERROR = "stop-writes-on-bgsave-error";
     private static final String WANTED_REPLICAS = NodeInfo.WANTED_REPLICAS;
 
+    /** The only name that Redis 4.0 has for {@link #WANTED_REPLICAS}. */
+    private static final String WANTED_SLAVES = "min-slaves-to-write";
+
     /** The settings that decide whether a master refuses writes. */
-    public static final List<String> SETTINGS = List.of(ON_SNAPSHOT_ERROR, WANTED_REPLICAS, ConfigurationCheck.SAVE);
+    public static final List<String> SETTINGS =
+            List.of(ON_SNAPSHOT_ERROR, WANTED_REPLICAS, WANTED_SLAVES, ConfigurationCheck.SAVE);
 
     /** The settings key of a node that a migration has made read-only: "true" if it refused a write recently, else "false". Absent for other nodes. */
     public static final String READ_ONLY_AND_WRITTEN = "migration-denies-writes";
@@ -178,7 +182,8 @@ public final class WriteCheck {
 
     /** How many replicas must be up to date for a master with these settings to take writes; 0 if it takes them without any. */
     public static int wantedReplicas(Map<String, String> settings) {
-        return "0".equals(settings.get("min-replicas-max-lag")) ? 0 : (int) number(settings, WANTED_REPLICAS);
+        boolean isOff = "0".equals(settings.getOrDefault("min-replicas-max-lag", settings.get("min-slaves-max-lag")));
+        return isOff ? 0 : (int) Math.max(number(settings, WANTED_REPLICAS), number(settings, WANTED_SLAVES));
     }
 
     /** The value of a numeric setting; 0 if it is absent or not a number. */

@@ -7,12 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.BusLink;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.Host;
-import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -91,7 +89,7 @@ public record DeploymentSnapshot(
         Map<NodeId, WriteObstacle> all = new LinkedHashMap<>();
         for (ClusterNode master : topology.masters()) {
             NodeStatus status = nodes.get(master.id());
-            if (status != null && status.reachable() && topology.isServing(master) && !isReplaced(master)) {
+            if (status != null && status.reachable() && topology.isServing(master) && !sentinels.haveReplaced(master)) {
                 WriteObstacle.PROVEN.stream()
                         .filter(status.obstacles()::contains)
                         .findFirst()
@@ -99,17 +97,6 @@ public record DeploymentSnapshot(
             }
         }
         return all;
-    }
-
-    /** Whether all Sentinels that answer send clients to other masters. */
-    private boolean isReplaced(ClusterNode master) {
-        List<MasterReport> named = sentinels.all().stream()
-                .filter(SentinelReport::answers)
-                .flatMap(sentinel -> sentinel.masters().stream())
-                .toList();
-        return named.stream()
-                        .noneMatch(one -> AddressId.of(one.instance().address()).equals(master.id()))
-                && named.stream().anyMatch(one -> one.replica(master.address()).isPresent());
     }
 
     /** Whether the node answers, and no poll proves that it refuses writes. */
@@ -146,6 +133,11 @@ public record DeploymentSnapshot(
     /** Returns a copy with the bus connections that the nodes have reported. */
     public DeploymentSnapshot withLinks(Map<NodeId, List<BusLink>> reported) {
         return new DeploymentSnapshot(timeMicros, topology, hosts, nodes, health, probe, views, reported, sentinels);
+    }
+
+    /** Returns a copy with other statuses of the nodes. */
+    public DeploymentSnapshot withNodes(Map<NodeId, NodeStatus> other) {
+        return new DeploymentSnapshot(timeMicros, topology, hosts, other, health, probe, views, links, sentinels);
     }
 
     /** Returns a copy with another topology. */

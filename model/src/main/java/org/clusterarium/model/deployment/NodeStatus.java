@@ -1,5 +1,6 @@
 package org.clusterarium.model.deployment;
 
+import java.util.HashSet;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.topology.NodeId;
@@ -82,6 +83,26 @@ public record NodeStatus(
                 && hasFigures()
                 && !obstacles.contains(WriteObstacle.LOADING)
                 && !obstacles.contains(WriteObstacle.UNTOLD);
+    }
+
+    /** Returns a copy with one more obstacle. */
+    public NodeStatus with(WriteObstacle obstacle) {
+        Set<WriteObstacle> all = new HashSet<>(obstacles);
+        all.add(obstacle);
+        return new NodeStatus(
+                id,
+                process,
+                reachable,
+                asOfMicros,
+                keys,
+                usedMemoryBytes,
+                opsPerSecond,
+                replicationOffset,
+                lagBytes,
+                masterLinkUp,
+                version,
+                copying,
+                all);
     }
 
     /** Returns a copy without the figures that change between polls, such as times, counts and offsets. */

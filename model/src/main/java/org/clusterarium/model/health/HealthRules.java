@@ -22,6 +22,7 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.SplitBrain;
@@ -39,6 +40,7 @@ public final class HealthRules {
                 findings,
                 polled,
                 evidence.servers.map(ClusterObservation::views).orElse(List.of())));
+        correctForRefusingMasters(findings, evidence);
         findings.addAll(findingsOfStoredState(evidence));
         findings.addAll(evidence.strayKeys);
         evidence.slowNodes.forEach((node, slowness) -> findings.add(slowNode(node, slowness)));
@@ -49,6 +51,28 @@ public final class HealthRules {
         evidence.servers.ifPresent(known -> FenceCheck.adapt(findings, known));
         evidence.servers.ifPresent(known -> ProviderCheck.adapt(findings, known, evidence.sentinels));
         return findings;
+    }
+
+    /**
+     * Sentinels replace a master that cannot save, and it stays a master until it can. It then takes no writes, so there is no split brain. Clients use its
+     * successor, so there is no outage.
+     */
+    private static void correctForRefusingMasters(List<Finding> findings, HealthEvidence evidence) {
+        List<NodeId> replaced = evidence.topology().masters().stream()
+                .filter(evidence.sentinels::haveReplaced)
+                .map(ClusterNode::id)
+                .filter(master -> findings.contains(new ServiceFinding.DiskRefused(master, true)))
+                .toList();
+        findings.replaceAll(
+                finding -> finding instanceof ServiceFinding.DiskRefused disk && replaced.contains(disk.node())
+                        ? new ServiceFinding.DiskRefused(disk.node(), false)
+                        : finding);
+        findings.removeIf(finding -> !replaced.isEmpty()
+                && finding instanceof ReplicationFinding.SplitMasters split
+                && split.masters().stream()
+                                .filter(master -> !replaced.contains(master))
+                                .count()
+                        < 2);
     }
 
     static Finding slowNode(NodeId node, Latencies.Slowness slowness) {

@@ -2,9 +2,13 @@ package org.clusterarium.model.health;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.Timeline;
 
@@ -43,8 +47,19 @@ final class SlotHoles {
                 .min()
                 .orElse(now.timeMicros());
         DeploymentSnapshot earlier = timeline.snapshotAt(oldestAnswer - VIEW_AGE_MICROS);
-        return certain.plus(unclaimed.minus(now.topology().assignedSlots()))
-                .plus(unclaimed.minus(claimedInOwnViews(now)).minus(claimedInOwnViews(earlier)));
+        // slots that move back and forth can be missed in both rounds, but each such move raises an epoch
+        SlotSet twiceUnclaimed =
+                earlier.topology().nodes().isEmpty() || ownEpochs(now).equals(ownEpochs(earlier))
+                        ? unclaimed.minus(claimedInOwnViews(now)).minus(claimedInOwnViews(earlier))
+                        : SlotSet.EMPTY;
+        return certain.plus(unclaimed.minus(now.topology().assignedSlots())).plus(twiceUnclaimed);
+    }
+
+    /** The configEpoch that each master reports for itself. */
+    private static Map<NodeId, Long> ownEpochs(DeploymentSnapshot snapshot) {
+        return snapshot.topology().masters().stream()
+                .map(master -> snapshot.ownRecord(master.id()).orElse(master))
+                .collect(Collectors.toMap(ClusterNode::id, ClusterNode::configEpoch));
     }
 
     private static SlotSet claimedInOwnViews(DeploymentSnapshot snapshot) {

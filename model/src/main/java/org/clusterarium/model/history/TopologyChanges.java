@@ -62,7 +62,7 @@ final class TopologyChanges {
                 .map(ClusterNode::address)
                 .toList();
         if (!returned.isEmpty()) {
-            changes.add(new Change.NodesReturned(before.timeMicros(), toMicros, returned));
+            changes.add(new Change.NodesReturned(before.timeMicros(), Math.max(toMicros, now.timeMicros()), returned));
         }
         TopologyChanges both = new TopologyChanges(before.topology(), now.topology());
         for (ClusterNode master : now.topology().masters()) {

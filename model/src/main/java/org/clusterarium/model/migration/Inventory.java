@@ -87,6 +87,8 @@ public record Inventory(
 
     /** Returns the products and versions, such as {@code Valkey 9.1.2}; several are separated by commas. */
     public String products() {
-        return versions.stream().map(ReportedVersion::toString).distinct().collect(Collectors.joining(", "));
+        return versions.isEmpty()
+                ? "Redis (?)"
+                : versions.stream().map(ReportedVersion::toString).distinct().collect(Collectors.joining(", "));
     }
 }

@@ -2,10 +2,12 @@ package org.clusterarium.model.observe;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.OldNames;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.NodeAddress;
@@ -31,12 +33,16 @@ final class WantedReplicas {
         }
         Map<String, String> fields = new LinkedHashMap<>(figures.fields());
         fields.put(NodeInfo.WANTED_REPLICAS, wanted.getOrDefault(server, 1L).toString());
-        gateway.send(server, QUESTION).thenAccept(reply -> {
-            reply.parameter().ifPresent(number -> wanted.put(server, number));
-            if (reply instanceof NodeReply.Error refusal && refusal.forbidsCommand()) {
-                forbidden.put(server, true);
-            }
-        });
+        gateway.send(server, QUESTION)
+                .thenCompose(reply -> OldNames.mayHelp(QUESTION, reply)
+                        ? gateway.send(server, OldNames.of(QUESTION))
+                        : CompletableFuture.completedFuture(reply))
+                .thenAccept(reply -> {
+                    reply.parameter().ifPresent(number -> wanted.put(server, number));
+                    if (reply instanceof NodeReply.Error refusal && refusal.forbidsCommand()) {
+                        forbidden.put(server, true);
+                    }
+                });
         return new InfoReply(fields);
     }
 }

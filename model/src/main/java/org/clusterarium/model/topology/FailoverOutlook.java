@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.clusterarium.model.topology.InstanceReport.DownState;
 
 /**
  * Whether Sentinels would replace a master if it died now, and the replicas that could take over.
@@ -88,7 +89,8 @@ public record FailoverOutlook(
                 unfit.put(replica.instance().address(), fitness);
             }
         }
-        Obstacle obstacle = isUnderWay ? Obstacle.UNDER_WAY : obstacle(best.get(), reports);
+        Obstacle obstacle =
+                isUnderWay || areReplicasBeingReconfigured(master) ? Obstacle.UNDER_WAY : obstacle(best.get(), reports);
         return new FailoverOutlook(
                 obstacle,
                 master.usableSentinels(),
@@ -98,6 +100,16 @@ public record FailoverOutlook(
                 spare(opinions),
                 successors(master, reports, obstacle),
                 unfit);
+    }
+
+    /** The leader's REPLICAOF closes the links of all Sentinels to a replica. For a moment, the others then find no replica that they could promote. */
+    private static boolean areReplicasBeingReconfigured(MasterReport master) {
+        return master.instance().state() != DownState.UP
+                && master.promotableReplicas().isEmpty()
+                && master.replicas().stream()
+                        .anyMatch(replica -> ReplicaFitness.of(replica, master) == ReplicaFitness.DISCONNECTED
+                                && replica.priority() > 0
+                                && !replica.instance().isLost());
     }
 
     /**

@@ -18,6 +18,8 @@ public record InstanceReport(
     /** How old the last valid reply may get before the instance counts as silent, lost or replying with errors. */
     private static final long GRACE_MILLIS = 2_500;
 
+    private static final long OVERDUE_MILLIS = 500;
+
     public InstanceReport {
         flags = Set.copyOf(flags);
     }
@@ -41,6 +43,11 @@ public record InstanceReport(
     /** Whether the Sentinel has lost it. A link that is new, or broke a moment ago, is tried again each second: that is no loss yet. */
     public boolean isLost() {
         return state() != DownState.UP || flags.contains("disconnected") && okMillis > GRACE_MILLIS;
+    }
+
+    /** Whether a ping has waited for its reply for much longer than a working server needs. */
+    boolean isOverdue() {
+        return pendingMillis > OVERDUE_MILLIS;
     }
 
     /** Whether its last valid reply is too old for a live server, which is pinged every second. */

@@ -225,13 +225,25 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                 .toList();
     }
 
-    /** The Sentinels that answer, list the server as a replica, and have no connection to it. */
+    /** Whether all Sentinels that answer send clients to other masters, and one of them lists this master as a replica. */
+    public boolean haveReplaced(ClusterNode master) {
+        List<MasterReport> named = all.stream()
+                .filter(SentinelReport::answers)
+                .flatMap(sentinel -> sentinel.masters().stream())
+                .toList();
+        return named.stream()
+                        .noneMatch(one -> AddressId.of(one.instance().address()).equals(master.id()))
+                && named.stream().anyMatch(one -> one.replica(master.address()).isPresent());
+    }
+
+    /** The Sentinels that answer, list the server as a replica, and have no connection to it or wait for its reply to a ping. */
     public List<SentinelReport> withoutLinkToReplica(NodeAddress server) {
         return all.stream()
                 .filter(sentinel -> sentinel.answers()
                         && sentinel.masters().stream()
                                 .flatMap(master -> master.replica(server).stream())
-                                .anyMatch(replica -> !replica.instance().isUsable()))
+                                .anyMatch(replica -> !replica.instance().isUsable()
+                                        || replica.instance().isOverdue()))
                 .toList();
     }
 

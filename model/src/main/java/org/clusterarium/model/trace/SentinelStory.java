@@ -86,10 +86,12 @@ final class SentinelStory {
     }
 
     /** How many Sentinels answer this program, although this Sentinel has lost them. If they are enough, they can fail over without it. */
-    private long runningBeyondCut(SentinelPublished sentinelEvent) {
-        return timeline.snapshotAt(sentinelEvent.timeMicros()).sentinels().answering().stream()
-                .filter(other -> isDown(sentinelEvent, other))
-                .count();
+    private long runningBeyondCut(SentinelPublished sentinelEvent, MasterReport master) {
+        return timeline.snapshotAt(sentinelEvent.timeMicros())
+                        .sentinels()
+                        .answering()
+                        .size()
+                - master.usableSentinels();
     }
 
     private Optional<StoryStepBuilder> tooFewSentinels(SentinelPublished sentinelEvent) {
@@ -98,7 +100,7 @@ final class SentinelStory {
                         && master.usableSentinels() < master.neededSentinels())
                 .findFirst()
                 .map(master -> new StoryStepBuilder(
-                                runningBeyondCut(sentinelEvent) < master.neededSentinels()
+                                runningBeyondCut(sentinelEvent, master) < master.neededSentinels()
                                         ? StoryKind.TOO_FEW_SENTINELS
                                         : StoryKind.SENTINEL_CUT_OFF,
                                 sentinelEvent)

@@ -391,6 +391,11 @@ final class StoryBuilder {
 
     private void addPromotion(Promoted event) {
         VoteCounted last = lastVoteByCandidate.get(event.node());
+        if (!absent.knows(event.node())) {
+            // the successor was there all the time, so no poll had shown it as this master's replica yet
+            steps.removeIf(step ->
+                    step.kind() == StoryKind.NO_REPLICA && step.subject().equals(Optional.of(event.formerMaster())));
+        }
         absent.replaced(event.formerMaster());
         NodeId shard = shardOf.getOrDefault(event.formerMaster(), event.formerMaster());
         successorByShard.put(shard, Optional.of(event.node()));

@@ -408,4 +408,12 @@ class OddStatesTest {
                 .map(node -> new NodeView(node, topology))
                 .toList();
     }
+
+    @Test
+    void redis4NamesTheWantedReplicasByTheirOldName() {
+        assertThat(WriteCheck.wantedReplicas(Map.of("min-slaves-to-write", "2")))
+                .isEqualTo(2);
+        assertThat(WriteCheck.wantedReplicas(Map.of("min-slaves-to-write", "2", "min-slaves-max-lag", "0")))
+                .isZero();
+    }
 }

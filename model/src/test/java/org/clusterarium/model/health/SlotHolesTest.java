@@ -36,11 +36,36 @@ class SlotHolesTest {
     }
 
     @Test
+    void slotsThatMoveBackAndForthAreNoHoleEvenIfBothRoundsMissThem() {
+        ClusterTopology movedAgain = after.with(after.nodes().stream()
+                .map(node -> node.id().equals(Sample.M1) ? withLaterEpoch(node) : node)
+                .toList());
+
+        assertThat(confirmed(poll(1, after, before), poll(9, movedAgain, before)))
+                .isEqualTo(SlotSet.EMPTY);
+    }
+
+    @Test
     void slotsThatTheirMasterHasDeletedAreAHoleAtOnce() {
         assertThat(confirmed(
                         poll(1, before, before),
                         poll(9, changed(node -> node.slots().minus(moved)), before)))
                 .isEqualTo(moved);
+    }
+
+    private static ClusterNode withLaterEpoch(ClusterNode node) {
+        return new ClusterNode(
+                node.id(),
+                node.address(),
+                "",
+                node.flags(),
+                node.masterId(),
+                0,
+                0,
+                node.configEpoch() + 10,
+                true,
+                node.slots(),
+                List.of());
     }
 
     private ClusterTopology changed(Function<ClusterNode, SlotSet> slots) {

@@ -91,7 +91,12 @@ public record HostControl(
 
     /** Realistic faults that are less common than a power cut; some apply to dead hosts only. */
     List<Fault> otherFaults() {
-        return otherFaults(name, canKill());
+        return otherFaults(name, canKill()).stream()
+                .map(fault -> state == ProcessState.PAUSED && fault instanceof Fault.PauseHost
+                        ? new Fault.ResumeHost(name)
+                        : fault)
+                .distinct()
+                .toList();
     }
 
     /**

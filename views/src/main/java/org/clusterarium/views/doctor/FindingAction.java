@@ -43,6 +43,7 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, 
             // open the Sentinel page: it shows which Sentinel differs, and can make them forget dead servers
             case SentinelFinding f -> showPage("sentinels");
             case ServiceFinding.MemoryFull f -> showPage("configuration");
+            case ServiceFinding.ClientsPaused f -> showPage("console");
             case MembershipFinding.SlowNode f -> showPage("slowlog");
             case PlacementFinding.SlotsUneven f -> openWizard(WizardKind.REBALANCE, Optional.empty());
             case PlacementFinding.OneHost f -> openWizard(WizardKind.ADD_NODE, Optional.empty());

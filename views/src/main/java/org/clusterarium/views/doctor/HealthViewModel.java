@@ -160,7 +160,12 @@ public final class HealthViewModel {
     private void advanceSurvey(long elapsedWallMicros, DeploymentSnapshot now) {
         liveMonitor().ifPresent(known -> {
             HealthState state = verdict.get().map(one -> one.health().state()).orElse(HealthState.HEALTHY);
-            boolean hasEnded = known.pulse(elapsedWallMicros, now, state, isVisible);
+            // a survey sees the present, also while the picture waits for the messages of an election
+            DeploymentSnapshot present = moment.timeline()
+                    .filter(any -> moment.waiting().get())
+                    .map(past -> past.snapshotAt(past.endMicros()))
+                    .orElse(now);
+            boolean hasEnded = known.pulse(elapsedWallMicros, present, state, isVisible);
             if (hasEnded || known.isSurveying() != diagnosisState.get().isExamining()) {
                 diagnosisState.set(new State(diagnosisState.get().diagnosis(), known.isSurveying(), known.failure()));
             }

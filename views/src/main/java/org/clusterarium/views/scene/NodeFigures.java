@@ -38,6 +38,11 @@ final class NodeFigures {
             figures.add(shape(actor, spot, around, Style.line(Ink.of(Token.ACCENT), 2.5)));
         } else if (focus.hovered().equals(Optional.of(actor.id()))) {
             figures.add(shape(actor, spot, around, Style.line(Ink.of(Token.TEXT), 2)));
+        } else if (actor.kind() == Actor.Kind.MASTER
+                && !actor.isDown()
+                && actor.note().ink() == Token.DANGER) {
+            // outside a cluster, no hatched slots show that a master refuses writes
+            figures.add(shape(actor, spot, around, Style.line(Ink.of(Token.DANGER), Math.min(4, around))));
         } else if (actor.isTroubled() && !actor.isDown() && spot.caption().width() < Columns.MIN_CAPTION_WIDTH) {
             // without room for a caption, this outline is the only sign of the problem
             Token ink =

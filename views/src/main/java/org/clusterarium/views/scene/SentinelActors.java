@@ -133,7 +133,8 @@ final class SentinelActors {
                     .filter(vote -> vote.epoch().equals(own.epoch())
                             && vote.candidate().equals(candidate.key().value()))
                     .count();
-            return master.map(known -> words.phrase(Token.TEXT, "note.votes", count, known.neededSentinels()));
+            return master.map(known -> words.phrase(
+                    Token.TEXT, "note.votes", Math.min(count, known.neededSentinels()), known.neededSentinels()));
         });
     }
 

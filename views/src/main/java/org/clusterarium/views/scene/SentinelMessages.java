@@ -9,14 +9,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.MasterReport;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
+import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TraceEvent.SentinelPublished;
@@ -77,12 +82,42 @@ public final class SentinelMessages {
     public static List<Particle> at(Timeline timeline, long nowMicros, long messageMicros) {
         SentinelMessages messages = ofEvents(timeline, messageMicros);
         long second = Math.floorDiv(nowMicros, SECOND) * SECOND;
+        if (messages.reports.isEmpty()) {
+            return messages.particles;
+        }
+        Reach reach = new Reach(
+                timeline.snapshotAt(nowMicros),
+                LastingFaults.at(timeline, nowMicros).cutOff());
         for (long from = second - 2 * SECOND; from <= second; from += SECOND) {
             for (SentinelReport sentinel : timeline.snapshotAt(from).sentinels().all()) {
-                messages.ping(sentinel, from, nowMicros);
+                messages.ping(sentinel, reach, from, nowMicros);
             }
         }
         return messages.particles;
+    }
+
+    /** What is known now of who can answer whom. A Sentinel's own report shows a failure only seconds later. */
+    private record Reach(DeploymentSnapshot now, Set<String> cutOffHosts) {
+        boolean isRunning(NodeAddress sentinel) {
+            return host(sentinel)
+                    .filter(host -> host.state() == ProcessState.KILLED || host.state() == ProcessState.PAUSED)
+                    .isEmpty();
+        }
+
+        boolean answers(NodeAddress server, NodeAddress sentinel) {
+            NodeId id = AddressId.of(server);
+            return (now.answers(id) || !now.nodes().containsKey(id)) && isCutOff(server) == isCutOff(sentinel);
+        }
+
+        private boolean isCutOff(NodeAddress address) {
+            return host(address)
+                    .filter(host -> cutOffHosts.contains(host.host().name()))
+                    .isPresent();
+        }
+
+        private Optional<HostStatus> host(NodeAddress address) {
+            return now.hosts().stream().filter(host -> host.has(address)).findFirst();
+        }
     }
 
     private void read(SentinelPublished sentinelEvent) {
@@ -156,16 +191,19 @@ public final class SentinelMessages {
     }
 
     /** Adds one ping and its reply per second and server, at the same offset within the second as the last real reply. */
-    private void ping(SentinelReport sentinel, long second, long nowMicros) {
+    private void ping(SentinelReport sentinel, Reach reach, long second, long nowMicros) {
         List<InstanceReport> servers = new ArrayList<>();
-        for (MasterReport master : sentinel.answers() ? sentinel.masters() : List.<MasterReport>of()) {
+        for (MasterReport master : sentinel.answers() && reach.isRunning(sentinel.address())
+                ? sentinel.masters()
+                : List.<MasterReport>of()) {
             servers.add(master.instance());
             master.replicas().forEach(replica -> servers.add(replica.instance()));
         }
         for (InstanceReport server : servers) {
             NodeId id = AddressId.of(server.address());
             long start = second + Math.floorMod(sentinel.asOfMicros() - server.okMillis() * 1_000, SECOND);
-            boolean isAnswered = server.okMillis() < ANSWERED_MILLIS;
+            boolean isAnswered =
+                    server.okMillis() < ANSWERED_MILLIS && reach.answers(server.address(), sentinel.address());
             ParticlePositions.at(exchange(BusMessageType.PING, sentinel.key(), id, start, isAnswered), nowMicros)
                     .ifPresent(particles::add);
             if (isAnswered) {

@@ -101,7 +101,10 @@ final class Outages {
             boolean continuesOutage = all.getLast().kind() == outage.kind();
             all.add(new Phase(outage.kind(), continuesOutage ? all.removeLast().fromMicros() : from, to));
             if (to < phase.toMicros()) {
-                boolean isServedAfterwards = isBeforeIncident
+                // the time before the latest failure may hold earlier failovers, which the bar does not show
+                boolean hidesFailovers = phase.kind() == Kind.BEFORE
+                        && phases.stream().anyMatch(one -> one.kind().isFailoverPhase());
+                boolean isServedAfterwards = isBeforeIncident && !hidesFailovers
                         || phase.kind() == Kind.REPAIRED
                         || phase.kind() == Kind.PROMOTED && outage.kind() == Kind.SPLIT;
                 all.add(new Phase(isServedAfterwards ? Kind.SERVED : phase.kind(), to, phase.toMicros()));

@@ -53,7 +53,7 @@ final class SceneCanvas {
         if (hasNewPalette || !overlay.equals(motion.overlay())) {
             overlay = motion.overlay();
             GraphicsContext above = canvas.clearLayer(1);
-            // hide an empty overlay, because JavaFX would still blend it in wherever a sprite has moved
+            // hide an empty overlay, because JavaFX would still blend it into each place where a sprite has moved
             above.getCanvas().setVisible(!overlay.isEmpty());
             painter.paint(above, overlay);
         }

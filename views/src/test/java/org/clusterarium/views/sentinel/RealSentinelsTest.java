@@ -2,11 +2,21 @@ package org.clusterarium.views.sentinel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.RemoteConnection;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.StoryKind;
@@ -17,6 +27,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.scene.MessageKind;
+import org.clusterarium.views.scene.Particle;
 import org.clusterarium.views.scene.SentinelMessages;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +91,36 @@ class RealSentinelsTest {
                 .extracting(StoryStep::kind)
                 .contains(StoryKind.SENTINEL_CUT_OFF)
                 .doesNotContain(StoryKind.TOO_FEW_SENTINELS);
+    }
+
+    @Test
+    void aMasterThatDoesNotAnswerSendsNoPongAlthoughTheSentinelsHaveNotNoticed() {
+        NodeId master = AddressId.of(new NodeAddress("10.0.0.1", 6379, 0));
+        assertThat(pongSenders(AT + 2_000_000)).contains(master);
+
+        NodeStatus silent = new NodeStatus(
+                master, ProcessState.UNKNOWN, false, AT, 0, 0, 0, 0, OptionalLong.empty(), false, "", false);
+        DeploymentSnapshot before = SampleSentinels.snapshot();
+        timeline.append(new DeploymentSnapshot(
+                        AT + 4_000_000,
+                        before.topology(),
+                        List.of(),
+                        Map.of(master, silent),
+                        before.health(),
+                        before.probe())
+                .with(before.sentinels()));
+
+        assertThat(pongSenders(AT + 4_000_000)).isNotEmpty().doesNotContain(master);
+    }
+
+    /** The servers whose pongs are drawn in the second after a moment. */
+    private List<NodeId> pongSenders(long fromMicros) {
+        return LongStream.iterate(fromMicros, at -> at < fromMicros + 1_000_000, at -> at + FRAME)
+                .boxed()
+                .flatMap(at -> SentinelMessages.at(timeline, at, at).stream())
+                .filter(one -> one.kind() == MessageKind.PONG)
+                .map(Particle::from)
+                .toList();
     }
 
     private final class RealServers implements Deployment {

@@ -33,10 +33,23 @@ final class FormatInspection {
             InfoReply info = links.info(master, "server");
             formats.add(KeyFormat.of(info, links.tryAsk(master, KeyFormat.QUESTION))
                     .known()
+                    .or(() -> formatOfAnyKey(links, master))
                     .orElse(UNPROVEN));
         }
         return new ValueFormats(
                 formats, formats.stream().anyMatch(format -> !DumpPayload.isKnown(format.written())), hasArrays);
+    }
+
+    /** Reads the format from the DUMP of a random key, for a server before 7.0 that hides its version. Empty if it has no key. */
+    private static Optional<RdbVersions> formatOfAnyKey(Links links, NodeAddress master) {
+        for (int database : links.info(master, "keyspace").keysByDatabase().keySet()) {
+            if (links.tryAsk(master, database, NodeCommand.of("RANDOMKEY")) instanceof NodeReply.Text key
+                    && links.tryAsk(master, database, NodeCommand.ofKey("DUMP", key.bytes()))
+                            instanceof NodeReply.Text payload) {
+                return RdbVersions.ofDump(payload.bytes());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the name of a key of type array, or empty if there is none among the first two million keys of each master and database. */

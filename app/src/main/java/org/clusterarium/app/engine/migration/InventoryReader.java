@@ -140,7 +140,8 @@ final class InventoryReader {
                                         .isOk())
                 .flatMap(master -> AclUser.all(links, master).stream())
                 .toList();
-        WriteCommands writes = new WriteCommands(links.tryAsk(first, NodeCommand.of("COMMAND")));
+        // a migration cannot replay writes without this table, so a refusal must end the preview
+        WriteCommands writes = new WriteCommands(links.ask(first, NodeCommand.of("COMMAND")));
         return new Inventory.Users(
                 users.stream()
                         .map(AclUser::name)

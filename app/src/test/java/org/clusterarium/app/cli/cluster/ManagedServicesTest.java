@@ -137,4 +137,32 @@ class ManagedServicesTest {
             assertThat(server.ask("CLIENT", "LIST")).contains(" name=clusterarium ");
         }
     }
+
+    @Test
+    void anOldMasterTakesWritesAgainIfItsReplicaRefusesThePromotion() {
+        Commands commands = new Commands(folder);
+        try (RedisProcess master = RedisProcess.start(TestServer.REDIS_6);
+                RedisProcess replica = RedisProcess.start(
+                        TestServer.REDIS_6,
+                        without(
+                                "SLAVEOF REPLICAOF",
+                                "--replicaof",
+                                master.address().host(),
+                                "" + master.address().port()))) {
+            Await.until(
+                    "the replica is online",
+                    () -> master.ask("INFO", "replication").contains("state=online"));
+
+            int code = commands.execute(
+                    "cluster",
+                    "failover",
+                    master.address().hostAndPort(),
+                    replica.address().hostAndPort(),
+                    "--yes");
+
+            assertThat(code).as(commands.said()).isNotZero();
+            assertThat(commands.said()).contains("does not take over");
+            assertThat(master.ask("SET", "order", "1")).isEqualTo("OK");
+        }
+    }
 }

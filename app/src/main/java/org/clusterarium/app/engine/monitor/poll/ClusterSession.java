@@ -53,6 +53,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private final SlotRounds slots;
     private final NodePolls polls;
     private final SharedSurveys surveys = new SharedSurveys();
+    private final ProbedPauses pauses = new ProbedPauses(surveys);
     private final NodeGauge vitals;
     private final CompletableFuture<DeploymentSnapshot> first = new CompletableFuture<>();
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
@@ -288,7 +289,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         } else {
             polls.pollLinks(polled);
         }
-        DeploymentSnapshot linked = polled.withLinks(polls.links());
+        DeploymentSnapshot linked = pauses.addTo(polled).withLinks(polls.links());
         DeploymentSnapshot snapshot = SentinelViews.withSentinels(linked, sentinels.get());
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
                 ? ChangeDetector.between(latest, snapshot, poller.sinceMicros())

@@ -158,10 +158,10 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         return List.copyOf(servers);
     }
 
-    /** Returns the servers that a Sentinel may monitor: none in a cluster, and empty while no node is known. */
+    /** Returns the servers that a Sentinel may monitor: none in a cluster, and empty while no node answers. */
     private Optional<List<NodeAddress>> watchable() {
         DeploymentSnapshot now = latest();
-        if (now.topology().nodes().isEmpty()) {
+        if (now.topology().nodes().stream().noneMatch(this::isReachable)) {
             return Optional.empty();
         }
         return Optional.of(

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.NodeQueries.RequestPace;
 import org.clusterarium.app.engine.monitor.survey.SlotMeasurement.Figures;
@@ -34,6 +35,7 @@ import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.OldNames;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.migration.MigrationUsers;
@@ -345,11 +347,22 @@ public final class Inspector {
                 return replies;
             }
         }
-        return queries.ask(
-                server.address(),
-                parameters.stream()
-                        .map(parameter -> NodeCommand.of("CONFIG", "GET", parameter))
-                        .toList());
+        List<NodeCommand> questions = parameters.stream()
+                .map(parameter -> NodeCommand.of("CONFIG", "GET", parameter))
+                .toList();
+        List<NodeReply> replies = queries.ask(server.address(), questions);
+        return IntStream.range(0, replies.size())
+                .mapToObj(i -> OldNames.mayHelp(questions.get(i), replies.get(i))
+                        ? byOldName(server.address(), questions.get(i))
+                        : replies.get(i))
+                .toList();
+    }
+
+    /** Repeats a CONFIG GET with the parameter's name in Redis 4.0. The reply has the current name, which the checks know. */
+    private NodeReply byOldName(NodeAddress server, NodeCommand question) {
+        List<NodeReply> pair = queries.ask(server, OldNames.of(question)).items();
+        return new NodeReply.Array(
+                pair.size() == 2 ? List.of(NodeReply.Text.of(question.text(2)), pair.getLast()) : List.of());
     }
 
     private static long number(String text) {

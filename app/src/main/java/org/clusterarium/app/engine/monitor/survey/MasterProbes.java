@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.ServerState.RepeatedImport;
@@ -61,6 +63,9 @@ public final class MasterProbes {
 
     /** A refused write counts for this long as a sign that a client still tries to write. */
     private static final double DENIED_SECONDS = 60;
+
+    /** How long the probe script may take to reach the server. Its connection closes after a second. */
+    private static final long PROBE_HEAD_START_MILLIS = 500;
 
     private MasterProbes() {}
 
@@ -169,14 +174,25 @@ public final class MasterProbes {
                 .anyMatch(reply -> sign.matcher(reply.text().orElse("")).find());
     }
 
-    /** Whether a probe script gets no reply in time. A write pause also blocks scripts, even one that only reads. */
+    /**
+     * Whether the server holds a probe script back. A write pause also blocks scripts, even one that only reads. A slow network delays the reply too, so the
+     * server must list the script as blocked, unless it refuses CLIENT LIST.
+     */
     private static boolean isHeldBack(NodeQueries questions, NodeAddress node) {
-        return questions
-                        .sendOnSeparateConnection(node, AclRights.script("ping"))
-                        .exceptionally(refused -> NodeReply.Text.of(""))
-                        .toCompletableFuture()
-                        .join()
-                instanceof NodeReply.Nil;
+        CompletableFuture<NodeReply> probe = questions
+                .sendOnSeparateConnection(node, AclRights.script("ping"))
+                .exceptionally(refused -> NodeReply.Text.of(""))
+                .toCompletableFuture();
+        probe.copy()
+                .completeOnTimeout(null, PROBE_HEAD_START_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+        if (probe.isDone() && !(probe.join() instanceof NodeReply.Nil)) {
+            return false;
+        }
+        NodeReply clients = questions.ask(node, NodeCommand.of("CLIENT", "LIST"));
+        boolean isListed = clients instanceof NodeReply.Error
+                || PAUSED.matcher(clients.text().orElse("")).find();
+        return isListed && probe.join() instanceof NodeReply.Nil;
     }
 
     /** The slot migration that this target repeats without end ({@link KnownDefect#IMPORT_REPEATED}). */

@@ -169,8 +169,13 @@ final class PromoteStep implements Step {
             io.deferStop(true);
             try {
                 if (StepDown.run(io, step.master(), replica, InfoReply.of(old.reply()))) {
-                    requireAccepted(
-                            io.ask(step.replica(), ServerRole.becomeMaster()).getFirst());
+                    NodeReply reply =
+                            io.ask(step.replica(), ServerRole.becomeMaster()).getFirst();
+                    // after a refusal, each server would follow the other. Without a reply, the replica may be a master
+                    if (reply instanceof NodeReply.Error) {
+                        StepDown.undo(io, step.master());
+                    }
+                    requireAccepted(reply);
                 }
             } finally {
                 io.deferStop(false);

@@ -1,0 +1,130 @@
+package org.clusterarium.app.engine.monitor.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.operation.run.OperationService;
+import org.clusterarium.app.engine.session.Sessions;
+import org.clusterarium.app.engine.storage.Audits;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.deployment.ConnectionSettings;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.health.Monitor;
+import org.clusterarium.model.health.SurveyResult;
+import org.clusterarium.model.watch.SharedSurveys;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Outages that polls alone do not show, or that look worse than they are. */
+@Tag("slow")
+class WatchedOutagesTest {
+    @TempDir
+    private Path journals;
+
+    private RemoteSession open(RedisProcess seed) {
+        ConnectionSettings settings = ConnectionSettings.to("test", List.of(seed.address()));
+        RemoteSession session = Sessions.watch(
+                settings,
+                SecretSupplier.NONE,
+                Optional.empty(),
+                Tunnel.NONE,
+                Audits.inTemporaryFolder(settings),
+                Optional.of(access -> OperationService.on(access, journals)));
+        Await.until("a server answers", () -> Monitor.isAnswering(session.latest()));
+        return session;
+    }
+
+    /** Surveys the servers as a monitor does, and returns the findings. */
+    private static List<Finding> findings(RemoteSession session) {
+        DeploymentSnapshot then = session.latest();
+        SharedSurveys.Run run =
+                session.surveys().orElseThrow().start(session.inspection().orElseThrow(), then, false);
+        HealthJudge judge = new HealthJudge();
+        judge.acceptSurvey(then, SurveyResult.of(run.result().join(), false, List.of()));
+        return judge.diagnose(session.latest(), session, true, Map.of()).findings();
+    }
+
+    @Test
+    void aWritePauseThatInfoDoesNotShowReachesTheSnapshots() {
+        try (RedisProcess server = RedisProcess.start();
+                RemoteSession session = open(server)) {
+            server.send("CLIENT", "PAUSE", "600000", "WRITE");
+            Await.until(
+                    "a survey finds the pause",
+                    () -> findings(session).stream().anyMatch(ServiceFinding.ClientsPaused.class::isInstance));
+            Await.until("a snapshot has it", () -> session.latest().refusals().containsValue(WriteObstacle.PAUSED));
+
+            server.send("CLIENT", "UNPAUSE");
+            Await.until(
+                    "it is gone",
+                    () -> findings(session).stream().noneMatch(ServiceFinding.ClientsPaused.class::isInstance));
+            assertThat(session.latest().refusals()).isEmpty();
+        }
+    }
+
+    @Test
+    void sentinelsAreAskedAgainAfterTheWholeGroupHasHung() {
+        try (TestDeployment group =
+                        TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1);
+                RemoteSession session = open(group.sentinels().getFirst())) {
+            Await.until(
+                    "the Sentinel answers",
+                    () -> !session.latest().sentinels().answering().isEmpty());
+            List<RedisProcess> all = Stream.concat(group.servers().stream(), group.sentinels().stream())
+                    .toList();
+
+            all.forEach(RedisProcess::pause);
+            long frozenMicros = session.nowMicros();
+            // the next search for Sentinels is due after 15 s, and finds no server that answers
+            Await.until("a search has failed", 60, () -> session.latest().timeMicros() > frozenMicros + 22_000_000);
+            assertThat(session.latest().sentinels().answering()).isEmpty();
+            RedisProcess.resumeAll(all);
+
+            Await.until(
+                    "the Sentinel answers again",
+                    () -> !session.latest().sentinels().answering().isEmpty());
+        }
+    }
+
+    @Test
+    void aReplacedMasterThatCannotSaveIsNeitherAnOutageNorASplitBrain() throws IOException {
+        try (TestDeployment group =
+                        TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1);
+                RemoteSession session = open(group.sentinels().getFirst())) {
+            RedisProcess old = group.server(0);
+            Path snapshot = old.folder().resolve("dump.rdb");
+            Files.deleteIfExists(snapshot);
+            Files.createDirectory(snapshot);
+            old.send("CONFIG", "SET", "save", "3600 1");
+            old.send("BGSAVE");
+            Await.until(
+                    "the Sentinel has replaced the master",
+                    60,
+                    () -> session.latest().topology().masters().stream()
+                            .anyMatch(session.latest().sentinels()::haveReplaced));
+
+            List<Finding> findings = findings(session);
+
+            assertThat(findings)
+                    .anyMatch(ServiceFinding.DiskRefused.class::isInstance)
+                    .noneMatch(finding -> finding.state() == HealthState.OUTAGE);
+        }
+    }
+}
