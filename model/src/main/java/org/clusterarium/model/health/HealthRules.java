@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.clusterarium.model.check.BestPracticeCheck;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -22,7 +23,6 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.SplitBrain;
@@ -58,21 +58,20 @@ public final class HealthRules {
      * successor, so there is no outage.
      */
     private static void correctForRefusingMasters(List<Finding> findings, HealthEvidence evidence) {
-        List<NodeId> replaced = evidence.topology().masters().stream()
-                .filter(evidence.sentinels::haveReplaced)
-                .map(ClusterNode::id)
-                .filter(master -> findings.contains(new ServiceFinding.DiskRefused(master, true)))
+        Predicate<NodeId> cannotSave = master -> findings.contains(new ServiceFinding.DiskRefused(master, true));
+        List<Finding> falseSplits = findings.stream()
+                .filter(finding -> finding instanceof ReplicationFinding.SplitMasters split
+                        && split.masters().stream().anyMatch(cannotSave)
+                        && split.masters().stream().filter(cannotSave.negate()).count() < 2)
                 .toList();
-        findings.replaceAll(
-                finding -> finding instanceof ServiceFinding.DiskRefused disk && replaced.contains(disk.node())
-                        ? new ServiceFinding.DiskRefused(disk.node(), false)
-                        : finding);
-        findings.removeIf(finding -> !replaced.isEmpty()
-                && finding instanceof ReplicationFinding.SplitMasters split
-                && split.masters().stream()
-                                .filter(master -> !replaced.contains(master))
-                                .count()
-                        < 2);
+        findings.removeAll(falseSplits);
+        findings.replaceAll(finding -> finding instanceof ServiceFinding.DiskRefused disk
+                        && evidence.topology()
+                                .node(disk.node())
+                                .filter(evidence.sentinels::haveReplaced)
+                                .isPresent()
+                ? new ServiceFinding.DiskRefused(disk.node(), false)
+                : finding);
     }
 
     static Finding slowNode(NodeId node, Latencies.Slowness slowness) {

@@ -23,6 +23,7 @@ import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.health.SurveyResult;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.watch.SharedSurveys;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
@@ -117,8 +118,11 @@ class WatchedOutagesTest {
             Await.until(
                     "the Sentinel has replaced the master",
                     60,
-                    () -> session.latest().topology().masters().stream()
-                            .anyMatch(session.latest().sentinels()::haveReplaced));
+                    () -> session.latest()
+                            .topology()
+                            .node(AddressId.of(old.address()))
+                            .filter(session.latest().sentinels()::haveReplaced)
+                            .isPresent());
 
             List<Finding> findings = findings(session);
 
