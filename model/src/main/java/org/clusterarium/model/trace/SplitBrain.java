@@ -3,10 +3,13 @@ package org.clusterarium.model.trace;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
 
 /** Detects split brain: a master and its former replica are both masters. */
@@ -41,6 +44,24 @@ public final class SplitBrain {
                         .subject(former)
                         .actor(successor))
                 : Optional.empty();
+    }
+
+    /**
+     * The server that a Sentinel finds working again, and the master that it should follow; empty for other events. Sentinels also replace a master that only
+     * refused writes. No other event shows that it takes them again.
+     */
+    static Optional<List<NodeId>> afterRecovery(TraceEvent.SentinelPublished event, Timeline timeline) {
+        SentinelReports reports = timeline.snapshotAt(event.timeMicros()).sentinels();
+        return ParsedSentinelEvent.of(event.event(), event.text())
+                .subject()
+                .filter(any -> event.event().equals("-sdown"))
+                .flatMap(server -> reports.all().stream()
+                        .flatMap(sentinel -> sentinel.masters().stream())
+                        .filter(master -> master.replica(server).isPresent())
+                        .findFirst()
+                        .map(master -> List.of(
+                                AddressId.of(server),
+                                AddressId.of(master.instance().address()))));
     }
 
     /** Whether neither a cluster nor Sentinels exist, so that only an operator can end a split brain. */

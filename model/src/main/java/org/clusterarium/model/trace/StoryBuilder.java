@@ -111,8 +111,7 @@ final class StoryBuilder {
             case CoverageChanged change -> onCoverageChanged(change);
             case BecameReplica change -> onBecameReplica(change);
             case Synchronised synchronised -> onSynchronised(synchronised);
-            case TraceEvent.SentinelPublished published ->
-                sentinels.of(published).forEach(this::add);
+            case TraceEvent.SentinelPublished published -> onSentinelEvent(published);
             case TraceEvent.Refusing change -> refusals.of(change).ifPresent(this::add);
             default -> onElectionEvent(event);
         }
@@ -124,6 +123,13 @@ final class StoryBuilder {
 
     FailoverStory story() {
         return new FailoverStory(start, steps);
+    }
+
+    private void onSentinelEvent(TraceEvent.SentinelPublished event) {
+        sentinels.of(event).forEach(this::add);
+        if (splitBrainMasters.isEmpty()) {
+            SplitBrain.afterRecovery(event, timeline).ifPresent(pair -> addSplitBrain(pair.get(0), pair.get(1), event));
+        }
     }
 
     private void onFault(FaultInjected event) {

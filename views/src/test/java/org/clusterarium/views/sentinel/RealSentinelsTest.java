@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
@@ -15,8 +17,11 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.StoryKind;
@@ -111,6 +116,47 @@ class RealSentinelsTest {
                 .with(before.sentinels()));
 
         assertThat(pongSenders(AT + 4_000_000)).isNotEmpty().doesNotContain(master);
+    }
+
+    @Test
+    void aReplacedMasterThatTakesWritesAgainIsASplitBrainInTheStory() {
+        DeploymentSnapshot sample = SampleSentinels.snapshot();
+        List<ClusterNode> masters = Stream.of("10.0.0.1", "10.0.0.2")
+                .map(host -> new NodeAddress(host, 6379, 0))
+                .map(address -> ClusterNode.of(
+                        AddressId.of(address), address, NodeFlag.MASTER, Optional.empty(), SlotSet.EMPTY))
+                .toList();
+        Map<NodeId, NodeStatus> answering = masters.stream()
+                .collect(Collectors.toMap(
+                        ClusterNode::id,
+                        master -> new NodeStatus(
+                                master.id(),
+                                ProcessState.UNKNOWN,
+                                true,
+                                AT,
+                                0,
+                                0,
+                                0,
+                                0,
+                                OptionalLong.empty(),
+                                false,
+                                "",
+                                false)));
+        publish(AT + 1, 1, "-sdown", "slave 10.0.0.2:6379 10.0.0.2 6379 @ shop 10.0.0.1 6379");
+        for (long micros : List.of(AT + 2, AT + 3)) {
+            timeline.append(new DeploymentSnapshot(
+                            micros,
+                            sample.topology().with(masters),
+                            List.of(),
+                            answering,
+                            sample.health(),
+                            sample.probe())
+                    .with(sample.sentinels()));
+        }
+
+        assertThat(FailoverStory.since(timeline, AT + 1, AT + 10).steps())
+                .extracting(StoryStep::kind)
+                .containsOnlyOnce(StoryKind.SPLIT_BRAIN);
     }
 
     /** The servers whose pongs are drawn in the second after a moment. */
