@@ -78,7 +78,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                     // compare with a slightly later state: right after a gap, some servers may not have been polled
                     DeploymentSnapshot settled = history.snapshotAt(deployment, time + POLL_LAG_MICROS)
                             .orElse(now.get());
-                    changes.addAll(TopologyChanges.ofServers(before.get(), settled, time));
+                    changes.addAll(TopologyChanges.ofServers(before.get(), settled));
                 }
             }
             before = now.isPresent() ? now : before;

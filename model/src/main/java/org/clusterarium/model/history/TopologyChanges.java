@@ -51,10 +51,8 @@ final class TopologyChanges {
 
     /**
      * What the servers' own replies show to have changed: who answers again, and which shard has no keys any more.
-     *
-     * @param toMicros when the recording went on; {@code now} can be a little later
      */
-    static List<Change> ofServers(DeploymentSnapshot before, DeploymentSnapshot now, long toMicros) {
+    static List<Change> ofServers(DeploymentSnapshot before, DeploymentSnapshot now) {
         List<Change> changes = new ArrayList<>();
         List<NodeAddress> returned = now.topology().nodes().stream()
                 .filter(node ->
@@ -62,14 +60,15 @@ final class TopologyChanges {
                 .map(ClusterNode::address)
                 .toList();
         if (!returned.isEmpty()) {
-            changes.add(new Change.NodesReturned(before.timeMicros(), Math.max(toMicros, now.timeMicros()), returned));
+            changes.add(new Change.NodesReturned(before.timeMicros(), now.timeMicros(), returned));
         }
         TopologyChanges both = new TopologyChanges(before.topology(), now.topology());
         for (ClusterNode master : now.topology().masters()) {
             NodeStatus former = before.nodes()
                     .get(both.formerMasterOf(master).orElse(master).id());
             if (former != null && former.keys() > 0 && servesNoKeys(master, now)) {
-                changes.add(new Change.ShardEmptied(before.timeMicros(), toMicros, master.address(), former.keys()));
+                changes.add(new Change.ShardEmptied(
+                        before.timeMicros(), now.timeMicros(), master.address(), former.keys()));
             }
         }
         return changes;

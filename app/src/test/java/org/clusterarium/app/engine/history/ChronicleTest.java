@@ -81,12 +81,13 @@ class ChronicleTest {
         long later = START + 90 * MINUTE;
         store.put("shop", polled(START, false, 5_000, Set.of()));
         store.put("shop", polled(later, false, 0, Set.of()));
-        store.put("shop", polled(later + 1_000_000, true, 0, Set.of()));
+        long firstAnswer = later + 1_000_000;
+        store.put("shop", polled(firstAnswer, true, 0, Set.of()));
 
         assertThat(read().changes())
                 .containsExactly(
-                        new Change.NodesReturned(START, later, List.of(FIRST, SECOND)),
-                        new Change.ShardEmptied(START, later, FIRST, 5_000));
+                        new Change.NodesReturned(START, firstAnswer, List.of(FIRST, SECOND)),
+                        new Change.ShardEmptied(START, firstAnswer, FIRST, 5_000));
         assertThat(read().changes().stream().map(words::title))
                 .satisfiesExactly(
                         title -> assertThat(title).contains("10.0.0.1:6379, 10.0.0.2:6379 answer again."),
