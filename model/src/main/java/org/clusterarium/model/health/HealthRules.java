@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.BestPracticeCheck;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -23,13 +24,18 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.SplitBrain;
 import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.trace.TraceEvent;
 
 /** Turns evidence into findings. The command line, the window and the collector all call it, and none of them has a rule of its own. Pure. */
 public final class HealthRules {
+    private static final long MAX_REPORT_AGE_MICROS = 10_000_000;
+
     private HealthRules() {}
 
     /** Returns all findings, in the order of the checks. {@link Health#of} sorts them and gives the state. */
@@ -121,7 +127,26 @@ public final class HealthRules {
         findings.replaceAll(finding -> correctedByPolls(finding, polled, views));
         findings.removeIf(finding -> finding instanceof SlotFinding.SlotsWithoutOwner holes
                 && holes.slots().isEmpty());
+        findings.removeIf(
+                finding -> finding instanceof SentinelFinding.MasterDown down && hasJustSwitched(down, polled));
         applyLabPartition(findings, polled.now(), polled.timeline());
+    }
+
+    /** Whether a Sentinel has just published a new master that answers. The reports can be seconds older than that event, because they wait for a Sentinel that hangs. */
+    private static boolean hasJustSwitched(SentinelFinding.MasterDown down, HealthEvidence.Polled polled) {
+        long now = polled.now().timeMicros();
+        return polled.timeline().events(now - MAX_REPORT_AGE_MICROS, now + 1).stream()
+                .flatMap(event -> event instanceof TraceEvent.SentinelPublished published
+                                && published.event().equals("+switch-master")
+                        ? Stream.of(ParsedSentinelEvent.of(published.event(), published.text()))
+                        : Stream.empty())
+                .filter(switched -> switched.rest().equals(down.master()))
+                .reduce((earlier, later) -> later)
+                .flatMap(ParsedSentinelEvent::subject)
+                .map(AddressId::of)
+                .filter(successor ->
+                        !successor.equals(down.server()) && polled.now().answers(successor))
+                .isPresent();
     }
 
     private static Finding correctedByPolls(Finding finding, HealthEvidence.Polled polled, List<NodeView> views) {

@@ -26,6 +26,9 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     /** Polls see the effects of an operation a little later. */
     private static final long POLL_LAG_MICROS = 10_000_000;
 
+    /** A calm deployment is polled rarely, so the last state before an operation can be this old. */
+    private static final long MAX_POLL_GAP_MICROS = 30_000_000;
+
     /** A reshard records a state every second. Only the newest are compared, because each takes a query. */
     private static final int MAX_STATES = 300;
 
@@ -101,8 +104,9 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     }
 
     private static boolean explains(Change.Operated operation, Change change) {
+        long lead = change.toMicros() >= operation.fromMicros() ? MAX_POLL_GAP_MICROS : POLL_LAG_MICROS;
         return operation.kind() != PlanKind.CONFIGURE
-                && operation.fromMicros() - POLL_LAG_MICROS <= change.fromMicros()
+                && operation.fromMicros() - lead <= change.fromMicros()
                 && change.toMicros() <= operation.toMicros() + POLL_LAG_MICROS;
     }
 

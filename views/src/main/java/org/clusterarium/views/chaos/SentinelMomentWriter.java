@@ -124,7 +124,10 @@ final class SentinelMomentWriter {
         SentinelReports reports = shown.sentinels();
         Optional<String> watched = reports.nameOf(master.address());
         if (watched.isEmpty()) {
-            return new MomentSentence(silent, messages.get("moment.group.alone"));
+            boolean areSentinelsSilent =
+                    !reports.isEmpty() && reports.answering().isEmpty();
+            return new MomentSentence(
+                    silent, messages.get(areSentinelsSilent ? "moment.group.unwatched" : "moment.group.alone"));
         }
         FailoverOutlook outlook = FailoverOutlook.of(reports, watched.get());
         boolean isHindered = outlook.hindrance() != Obstacle.NONE && outlook.hindrance() != Obstacle.UNDER_WAY;

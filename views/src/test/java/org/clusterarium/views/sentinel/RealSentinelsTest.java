@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
@@ -16,6 +19,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.RemoteConnection;
+import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
@@ -103,8 +107,7 @@ class RealSentinelsTest {
         NodeId master = AddressId.of(new NodeAddress("10.0.0.1", 6379, 0));
         assertThat(pongSenders(AT + 2_000_000)).contains(master);
 
-        NodeStatus silent = new NodeStatus(
-                master, ProcessState.UNKNOWN, false, AT, 0, 0, 0, 0, OptionalLong.empty(), false, "", false);
+        NodeStatus silent = status(master, false);
         DeploymentSnapshot before = SampleSentinels.snapshot();
         timeline.append(new DeploymentSnapshot(
                         AT + 4_000_000,
@@ -126,22 +129,8 @@ class RealSentinelsTest {
                 .map(address -> ClusterNode.of(
                         AddressId.of(address), address, NodeFlag.MASTER, Optional.empty(), SlotSet.EMPTY))
                 .toList();
-        Map<NodeId, NodeStatus> answering = masters.stream()
-                .collect(Collectors.toMap(
-                        ClusterNode::id,
-                        master -> new NodeStatus(
-                                master.id(),
-                                ProcessState.UNKNOWN,
-                                true,
-                                AT,
-                                0,
-                                0,
-                                0,
-                                0,
-                                OptionalLong.empty(),
-                                false,
-                                "",
-                                false)));
+        Map<NodeId, NodeStatus> answering =
+                masters.stream().collect(Collectors.toMap(ClusterNode::id, master -> status(master.id(), true)));
         publish(AT + 1, 1, "-sdown", "slave 10.0.0.2:6379 10.0.0.2 6379 @ shop 10.0.0.1 6379");
         for (long micros : List.of(AT + 2, AT + 3)) {
             timeline.append(new DeploymentSnapshot(
@@ -157,6 +146,26 @@ class RealSentinelsTest {
         assertThat(FailoverStory.since(timeline, AT + 1, AT + 10).steps())
                 .extracting(StoryStep::kind)
                 .containsOnlyOnce(StoryKind.SPLIT_BRAIN);
+    }
+
+    @Test
+    void aPublishedSwitchEndsTheOutageBeforeTheReportsShowIt() {
+        DeploymentSnapshot sample = SampleSentinels.snapshot();
+        Map<NodeId, NodeStatus> nodes = sample.topology().nodes().stream()
+                .collect(Collectors.toMap(ClusterNode::id, node -> status(node.id(), node.isReplica())));
+        Supplier<List<Finding>> findings = () -> new HealthJudge()
+                .diagnose(sample.withNodes(nodes), new RealServers(), false, Map.of())
+                .findings();
+        assertThat(findings.get()).anyMatch(SentinelFinding.MasterDown.class::isInstance);
+
+        publish(AT - 1, 1, "+switch-master", "shop 10.0.0.1 6379 10.0.0.2 6379");
+
+        assertThat(findings.get()).noneMatch(SentinelFinding.MasterDown.class::isInstance);
+    }
+
+    private static NodeStatus status(NodeId node, boolean answers) {
+        return new NodeStatus(
+                node, ProcessState.UNKNOWN, answers, AT, 0, 0, 0, 0, OptionalLong.empty(), false, "", false);
     }
 
     /** The servers whose pongs are drawn in the second after a moment. */

@@ -138,6 +138,15 @@ class ChronicleTest {
     }
 
     @Test
+    void anOwnChangeIsOneEntryAlsoIfTheLastPollWasSomeSecondsBeforeIt() throws IOException {
+        operations.add(new Change.Operated(START + 14_000_000, START + 16_000_000, PlanKind.FAILOVER, true, "", 0));
+        store.put("shop", state(START, FIRST, SECOND));
+        store.put("shop", state(START + 15_000_000, SECOND, FIRST));
+
+        assertThat(read().changes()).containsExactlyElementsOf(operations);
+    }
+
+    @Test
     void anOutageInsideARiskHasItsOwnTimeAndNamesTheChangeBeforeIt() throws IOException {
         long outage = START + 10 * MINUTE;
         operations.add(new Change.Operated(outage - 1_000_000, outage, PlanKind.CONFIGURE, true, "maxmemory 1mb", 0));
