@@ -103,6 +103,17 @@ public record Incident(
                 .max(Comparator.comparingLong(fact -> fact.untilMicros().orElse(Long.MAX_VALUE) - fact.timeMicros()));
     }
 
+    /** In how many separate periods writes were refused. Periods that overlap count as one. */
+    public int outageCount() {
+        int count = 0;
+        long coveredUntil = Long.MIN_VALUE;
+        for (IncidentFact.Lasting refusal : refusals().toList()) {
+            count += refusal.timeMicros() > coveredUntil ? 1 : 0;
+            coveredUntil = Math.max(coveredUntil, refusal.untilMicros().orElse(Long.MAX_VALUE));
+        }
+        return count;
+    }
+
     /** The moment by which people know the incident: the start of its {@link #outage}, or else its own. */
     public long headlineMicros() {
         return outage().map(IncidentFact::timeMicros).orElse(startMicros);

@@ -175,7 +175,9 @@ public final class HistoryWords {
         String end = text(
                 "incident." + outcome(incident), duration(incident.endMicros().orElse(0) - incident.startMicros()));
         OptionalLong refused = incident.refusalMicros();
-        if (refused.isPresent()) {
+        if (refused.isPresent() && incident.outageCount() > 1) {
+            end = text("incident.several", incident.outageCount(), duration(refused.getAsLong()), end);
+        } else if (refused.isPresent()) {
             boolean isOutageWholeIncident = incident.isResolved()
                     && incident.endMicros().orElseThrow() - incident.startMicros()
                             < refused.getAsLong() + Period.MINUTE;

@@ -167,6 +167,18 @@ class ChronicleTest {
                 .isEqualTo("You began a change: Change an option (maxmemory 1mb). Clients could not write for 38 s.");
     }
 
+    @Test
+    void theTitleCountsSeparateOutages() {
+        Incident incident = incident(
+                START + 33_000_000,
+                HealthState.OUTAGE,
+                new IncidentFact.WritesRefused(START, 0, OptionalLong.of(START + 22_000_000)),
+                new IncidentFact.ClusterDown(START + 5_000_000, OptionalLong.of(START + 20_000_000)),
+                new IncidentFact.WritesRefused(START + 27_000_000, 0, OptionalLong.of(START + 33_000_000)));
+
+        assertThat(words.title(incident)).endsWith("writes stopped 2 times, at most for 22 s · over after 33 s");
+    }
+
     private Chronicle read() throws IOException {
         return Chronicle.read(store, "shop", START, START + Period.DAY);
     }

@@ -17,7 +17,7 @@ final class RdbFormat {
     static final int VERSION_OF_REDIS_7_0 = 10;
     /** The RDB version of Redis 7.4. It has {@link #TYPE_HASH_FIELD_TTL}. */
     static final int VERSION_OF_REDIS_7_4 = 12;
-    /** The RDB version of redis-server 8.6. It has {@link #TYPE_STREAM_4} and {@link #KEY_METADATA}. */
+    /** The RDB version of redis-server 8.6. It has {@link #TYPE_STREAM_4} and module metadata of keys. */
     static final int VERSION_OF_REDIS_8_6 = 13;
     /** The RDB version of redis-server 8.8, the newest one that is known here. It has {@link #TYPE_STREAM_5} and {@link #TYPE_ARRAY}. */
     static final int VERSION_OF_REDIS_8_8 = 14;
@@ -26,10 +26,8 @@ final class RdbFormat {
     /** Valkey's own version, which has {@link #TYPE_HASH_2}. */
     static final int VERSION_OF_VALKEY = 80;
 
-    /** Valkey's opcode for a slot that is being imported. */
+    /** Valkey's opcode for a slot that is being imported. redis-server uses the same number for module metadata of a key. */
     static final int SLOT_IMPORT = 0xf3;
-    /** redis-server's opcode for module metadata of a key. It has the same number as {@link #SLOT_IMPORT}. */
-    static final int KEY_METADATA = SLOT_IMPORT;
 
     static final int SLOT_INFO = 0xf4;
     static final int FUNCTION = 0xf5;

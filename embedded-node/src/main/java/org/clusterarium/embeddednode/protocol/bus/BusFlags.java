@@ -15,10 +15,6 @@ public final class BusFlags {
     public static final int MIGRATE_TO = 0x100;
 
     public static final int NOFAILOVER = 0x200;
-    /** Valkey: understands ping extensions. */
-    public static final int EXTENSIONS_SUPPORTED = 0x400;
-    /** Valkey: understands messages with the short head. */
-    public static final int LIGHT_HEADER_SUPPORTED = 0x800;
 
     /** Valkey 9: this replica knows that its master has failed. */
     public static final int MY_PRIMARY_FAIL = 0x2000;

@@ -35,7 +35,6 @@ public final class BusLayout {
     public static final int ID_LENGTH = 40;
     public static final int SLOTS_LENGTH = 2048;
     public static final int IP_LENGTH = 46;
-    public static final int RESERVED_LENGTH = 30;
 
     public static final int GOSSIP_PING_SENT = 40;
     public static final int GOSSIP_PONG_RECEIVED = 44;
