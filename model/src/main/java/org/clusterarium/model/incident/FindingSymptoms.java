@@ -73,6 +73,7 @@ final class FindingSymptoms {
                 symptom.end(changeMicros);
             }
         });
+        endOutagesThatBecameRisks(found, changeMicros);
         boolean hasNoRecentLoss = nowMicros - lastLossMicros >= Episode.SETTLE_MICROS;
         boolean isOperationRunning = isOperating
                 || health.findings().stream()
@@ -90,6 +91,21 @@ final class FindingSymptoms {
                 if (mayBecomeCertain) {
                     symptom.seen(nowMicros);
                 }
+            }
+        });
+    }
+
+    /** A finding can stay although its outage is over: a master still cannot save, but clients use its successor. The risk then gets a symptom of its own. */
+    private void endOutagesThatBecameRisks(Map<Class<?>, Finding> found, long changeMicros) {
+        found.forEach((kind, finding) -> {
+            Symptom symptom = symptoms.get(kind);
+            if (symptom != null
+                    && symptom.impliedState() == HealthState.OUTAGE
+                    && finding.state() != HealthState.OUTAGE) {
+                if (symptom.lasts()) {
+                    symptom.end(changeMicros);
+                }
+                symptoms.remove(kind);
             }
         });
     }

@@ -92,7 +92,9 @@ final class NodeSymptoms {
     }
 
     private void reportLostServer(ClusterNode node, PollResult before, boolean isSilent, long since) {
-        boolean wasServing = before.topology().isServing(node);
+        // a master that Sentinels have replaced gets no clients, although it may still call itself a master
+        boolean wasServing = before.topology().isServing(node)
+                && !before.snapshot().sentinels().haveReplaced(node);
         NodeId id = node.id();
         IncidentFact failure = !isSilent
                 ? new IncidentFact.CutOff(since, id)

@@ -20,6 +20,7 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -327,6 +328,17 @@ class IncidentTrackerTest {
 
         assertThat(only().worst()).isEqualTo(HealthState.OUTAGE);
         assertThat(only().refusalMicros()).isEmpty();
+    }
+
+    @Test
+    void anOutageEndsWhenItsFindingBecomesARisk() {
+        poll(30);
+        findings = List.of(new ServiceFinding.DiskRefused(M1, true));
+        long began = poll(4);
+        findings = List.of(new ServiceFinding.DiskRefused(M1, false));
+        long ended = poll(20);
+
+        assertThat(only().refusalMicros()).hasValue(ended - began);
     }
 
     @Test

@@ -96,7 +96,7 @@ public final class SentinelMessages {
         return messages.particles;
     }
 
-    /** What is known now of who can answer whom. A Sentinel's own report shows a failure only seconds later. */
+    /** Which servers can answer which Sentinels now. A Sentinel's own report shows a failure only seconds later. */
     private record Reach(DeploymentSnapshot now, Set<String> cutOffHosts) {
         boolean isRunning(NodeAddress sentinel) {
             return host(sentinel)

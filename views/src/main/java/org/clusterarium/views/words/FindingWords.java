@@ -98,9 +98,11 @@ public final class FindingWords {
                 && all.stream().anyMatch(SlotFinding.ClusterDown.class::isInstance);
         boolean stopsWrites = alike.get(0) instanceof ServiceFinding.DiskRefused disk && disk.refusesWrites();
         String key = kind(alike.get(0)) + (stopsAll ? ".brief.all" : stopsWrites ? ".brief.outage" : ".brief");
-        List<NodeId> named = FindingSubjects.nodes(alike).stream()
-                .sorted(Comparator.comparing(names))
-                .toList();
+        // the subjects of a finding are servers only
+        List<NodeId> named = (alike.get(0) instanceof SentinelFinding.Silent silent
+                        ? List.of(silent.sentinel())
+                        : FindingSubjects.nodes(alike))
+                .stream().sorted(Comparator.comparing(names)).toList();
         int last = Math.max(0, named.size() - 1);
         return Optional.of(key)
                 .filter(texts::has)

@@ -3,6 +3,7 @@ package org.clusterarium.views.sentinel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -38,6 +39,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.scene.MessageKind;
 import org.clusterarium.views.scene.Particle;
 import org.clusterarium.views.scene.SentinelMessages;
+import org.clusterarium.views.words.FindingWords;
 import org.junit.jupiter.api.Test;
 
 /** What the window makes of the events of real Sentinels. */
@@ -161,6 +163,14 @@ class RealSentinelsTest {
         publish(AT - 1, 1, "+switch-master", "shop 10.0.0.1 6379 10.0.0.2 6379");
 
         assertThat(findings.get()).noneMatch(SentinelFinding.MasterDown.class::isInstance);
+    }
+
+    @Test
+    void theHeadlineNamesASilentSentinel() {
+        List<Finding> silent = List.of(new SentinelFinding.Silent(SampleSentinels.id(2)));
+
+        assertThat(new FindingWords(Locale.ENGLISH, any -> "S2", 10).brief(silent, silent))
+                .contains("Sentinel S2 does not answer");
     }
 
     private static NodeStatus status(NodeId node, boolean answers) {
