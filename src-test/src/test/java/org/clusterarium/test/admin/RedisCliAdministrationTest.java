@@ -188,6 +188,9 @@ class RedisCliAdministrationTest {
         }
         for (CliNode node : List.of(slot.owner, slot.other)) {
             Await.until("still open at " + node.address(), 20, () -> slot.isOpenAt(node), node::log);
+        }
+        // after a slow restart, any node may still flag these two as failed, and redis-cli skips such nodes
+        for (CliNode node : cluster.nodes()) {
             Await.until("cluster ok at " + node.address(), 20, node::clusterIsOk, node::log);
         }
         assertThat(slot.owner.cli("GET", slot.key(0))).isEqualTo("ASK " + slot.slot + " " + slot.other.address());
