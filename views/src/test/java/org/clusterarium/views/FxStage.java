@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
@@ -42,6 +43,7 @@ public final class FxStage {
                 started.complete(null);
             }
             Platform.setImplicitExit(false);
+            Platform.runLater(() -> Thread.currentThread().setUncaughtExceptionHandler(FxStage::report));
         }
         if (Platform.isFxApplicationThread()) {
             return task.get();
@@ -62,6 +64,19 @@ public final class FxStage {
             task.run();
             return true;
         });
+    }
+
+    /**
+     * Passes a failure on, unless the headless screen has overflowed. That screen has 1000 by 1000 pixels and does not clip. TestFX would keep the failure of a
+     * tall window, and throw it in a later test.
+     */
+    private static void report(Thread thread, Throwable failure) {
+        boolean isOverflow = failure instanceof IndexOutOfBoundsException
+                && Stream.of(failure.getStackTrace())
+                        .anyMatch(frame -> frame.getClassName().endsWith(".HeadlessWindow"));
+        if (!isOverflow) {
+            thread.getThreadGroup().uncaughtException(thread, failure);
+        }
     }
 
     private static <T> T await(CompletableFuture<T> future) {

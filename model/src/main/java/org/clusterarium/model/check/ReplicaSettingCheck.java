@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.ConfigValue;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.ClusterNode;
@@ -72,14 +73,14 @@ public final class ReplicaSettingCheck {
     }
 
     private void checkMaster(NodeId master) {
-        if (observation.factsOf(master).isBefore7()) {
+        if (!observation.factsOf(master).has(Ability.SHARED_REPLICATION_BUFFER)) {
             ReplicaBuffer.of(observation.settingsOf(master))
                     .ifPresent(buffer -> checkBuffer(master, ConfigurationCheck.OUTPUT_LIMIT, buffer.bytes(), master));
         }
     }
 
     private void checkReplica(NodeId replica, NodeId master) {
-        if (observation.factsOf(replica).isBefore7()) {
+        if (!observation.factsOf(replica).has(Ability.SHARED_REPLICATION_BUFFER)) {
             checkBuffer(replica, QUERY_LIMIT, bytes(replica, QUERY_LIMIT), master);
             long limit = bytes(replica, BULK_LIMIT);
             if (limit > 0 && limit < bytes(master, BULK_LIMIT)) {

@@ -9,10 +9,11 @@ import java.util.function.Function;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.parse.Abilities;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.NodeInfo.SyncStatistics;
 import org.clusterarium.model.parse.Platform;
-import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -211,11 +212,9 @@ public record ServerState(
                 .isPresent();
     }
 
-    /** Whether the server is older than Redis 7.0, or has not reported its version. Such servers apply more of their limits to replication. */
-    public boolean isBefore7() {
-        return ReportedVersion.named(version())
-                .filter(known -> known.isAtLeast(7, 0) || known.product() == ReportedVersion.Product.CLUSTERARIUM)
-                .isEmpty();
+    /** Whether the server's release has an option or behaviour. False if it has not reported its version. */
+    public boolean has(Ability ability) {
+        return Abilities.ofRelease(version()).has(ability);
     }
 
     /**

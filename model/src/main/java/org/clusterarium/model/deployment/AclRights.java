@@ -132,6 +132,7 @@ public final class AclRights {
             "restore ~ 0 value",
             "restore-asking ~ 0 value",
             "scan 0",
+            "slaveof value value",
             "type ~");
 
     private AclRights() {}

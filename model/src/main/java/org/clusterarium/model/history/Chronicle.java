@@ -65,17 +65,21 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
             throws IOException {
         List<Long> times = history.changes(deployment, fromMicros, toMicros);
         List<Change> changes = new ArrayList<>();
+        PendingPromotions promotions = new PendingPromotions();
         Optional<DeploymentSnapshot> before = Optional.empty();
         for (long time : times.subList(Math.max(0, times.size() - MAX_STATES), times.size())) {
             before = before.isPresent() ? before : history.snapshotAt(deployment, time - 1);
             Optional<DeploymentSnapshot> now = history.snapshotAt(deployment, time)
                     .filter(state -> !state.topology().nodes().isEmpty());
             if (before.isPresent() && now.isPresent()) {
+                changes.addAll(promotions.confirmedBy(now.get()));
                 TopologyChanges.between(
                                 before.get().topology(),
                                 before.get().timeMicros(),
                                 now.get().topology(),
                                 time)
+                        .stream()
+                        .filter(change -> !promotions.holdsBack(change, now.get()))
                         .forEach(change -> addOrMerge(changes, change));
                 if (time - before.get().timeMicros() > POLL_LAG_MICROS) {
                     // compare with a slightly later state: right after a gap, some servers may not have been polled

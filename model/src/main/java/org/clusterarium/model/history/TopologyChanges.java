@@ -65,13 +65,28 @@ final class TopologyChanges {
         TopologyChanges both = new TopologyChanges(before.topology(), now.topology());
         for (ClusterNode master : now.topology().masters()) {
             NodeStatus former = before.nodes()
-                    .get(both.formerMasterOf(master).orElse(master).id());
+                    .get(both.formerMasterOf(master)
+                            .filter(old -> !isStillMaster(old.address(), now))
+                            .orElse(master)
+                            .id());
             if (former != null && former.keys() > 0 && servesNoKeys(master, now)) {
                 changes.add(new Change.ShardEmptied(
                         before.timeMicros(), now.timeMicros(), master.address(), former.keys()));
             }
         }
         return changes;
+    }
+
+    /**
+     * Whether a server outside a cluster has kept its place, although one of its replicas has become a master. It has while it answers as a master, or while
+     * Sentinels name it.
+     */
+    static boolean isStillMaster(NodeAddress server, DeploymentSnapshot now) {
+        return !now.topology().has(Capability.SLOTS)
+                && now.topology().masters().stream()
+                        .filter(master -> master.address().equals(server))
+                        .anyMatch(master -> now.answers(master.id())
+                                || now.sentinels().nameOf(server).isPresent());
     }
 
     /** Whether a master is known to be empty. False if it has given away its slots or is still loading, because it has lost nothing then. */

@@ -62,14 +62,26 @@ public final class SentinelViews {
                 .with(NodeFlag.FAIL, server.state() != DownState.UP);
     }
 
-    /** Returns the snapshot with the Sentinel reports added. A dead master that was replaced cannot report that, so it gets its replica role from the Sentinels. */
-    public static DeploymentSnapshot withSentinels(DeploymentSnapshot snapshot, SentinelReports sentinels) {
+    /**
+     * Returns the snapshot with the Sentinel reports added. A dead master that was replaced cannot report that, so it gets its replica role from the Sentinels.
+     *
+     * @param before the topology of the previous result; such a master keeps its role from there while no Sentinel answers
+     */
+    public static DeploymentSnapshot withSentinels(
+            DeploymentSnapshot snapshot, SentinelReports sentinels, ClusterTopology before) {
         if (sentinels.isEmpty()) {
             return snapshot;
         }
         ClusterTopology topology = snapshot.topology();
         List<ClusterNode> nodes = topology.nodes().stream()
-                .map(node -> isUnreachableMaster(snapshot, node) ? withRoleFromSentinels(node, sentinels) : node)
+                .map(node -> {
+                    if (!isUnreachableMaster(snapshot, node)) {
+                        return node;
+                    }
+                    return sentinels.nameOf(node.address()).isPresent()
+                            ? withRoleFromSentinels(node, sentinels)
+                            : withEarlierRole(node, snapshot, before);
+                })
                 .toList();
         return (nodes.equals(topology.nodes()) ? snapshot : snapshot.with(topology.with(nodes))).with(sentinels);
     }
@@ -86,6 +98,16 @@ public final class SentinelViews {
                 .map(leading -> leading.master().instance().address())
                 .filter(master -> !master.hostAndPort().equals(node.address().hostAndPort()))
                 .map(master -> node.asReplicaOf(AddressId.of(master)))
+                .orElse(node);
+    }
+
+    /** Keeps the server a replica, unless a server that answers follows it. */
+    private static ClusterNode withEarlierRole(ClusterNode node, DeploymentSnapshot now, ClusterTopology before) {
+        boolean isFollowed = now.topology().replicasOf(node.id()).stream().anyMatch(one -> now.answers(one.id()));
+        return before.node(node.id())
+                .filter(any -> !isFollowed)
+                .flatMap(ClusterNode::masterId)
+                .map(node::asReplicaOf)
                 .orElse(node);
     }
 }

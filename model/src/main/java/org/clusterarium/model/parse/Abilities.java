@@ -15,7 +15,7 @@ import org.clusterarium.model.deployment.NodeReply;
  *
  * <p>COMMAND INFO cannot show options and behaviour, and it leaves out commands that an operator has disabled. For these, the server must list a data command of
  * the same release, and must not report an older version. So a disabled command counts as present: an operation then refuses and names it, instead of going
- * around the operator's decision. If the server refuses COMMAND INFO, its version decides.
+ * around the operator's decision. If the server refuses COMMAND INFO, its version decides. A server that hides its version too is treated like Redis 4.0.
  *
  * @param present the abilities that the server has
  */
@@ -24,6 +24,8 @@ public record Abilities(Set<Ability> present) {
             .flatMap(ability -> Stream.concat(ability.command().stream(), Stream.of(ability.commandOfSameRelease())))
             .distinct()
             .toList();
+
+    private static final Abilities NONE = new Abilities(Set.of());
 
     /** The commands that ask a server. They change nothing. Give their replies to {@link #of(List)}. */
     public static final List<NodeCommand> QUESTIONS = List.of(
@@ -43,7 +45,7 @@ public record Abilities(Set<Ability> present) {
         boolean isJavaNode = version.filter(server -> server.product() == ReportedVersion.Product.CLUSTERARIUM)
                 .isPresent();
         if (described.size() != NAMES.size() || isJavaNode) {
-            return version.map(Abilities::ofRelease).orElse(where(any -> true));
+            return version.map(Abilities::ofRelease).orElse(NONE);
         }
         Predicate<String> isListed =
                 name -> !described.get(NAMES.indexOf(name)).items().isEmpty();
@@ -55,6 +57,15 @@ public record Abilities(Set<Ability> present) {
     /** The abilities that this release has when nothing is changed. */
     public static Abilities ofRelease(ReportedVersion version) {
         return where(ability -> !ability.isNewerThan(version));
+    }
+
+    /**
+     * The abilities of a release as a poll names it. Use this only for options and behaviour, which a server cannot be asked about.
+     *
+     * @param version such as {@code redis 7.0.15}; any other text gives no ability
+     */
+    public static Abilities ofRelease(String version) {
+        return ReportedVersion.named(version).map(Abilities::ofRelease).orElse(NONE);
     }
 
     /** The abilities that all of these servers have. */

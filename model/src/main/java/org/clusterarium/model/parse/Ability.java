@@ -25,6 +25,10 @@ public enum Ability {
     ABSOLUTE_SET(6, 2),
     /** PEXPIRETIME. Replicas get each expiry as a point in time. */
     EXPIRY_TIME(7, 0, "pexpiretime"),
+    /** CONFIG GET with several parameters. */
+    SEVERAL_PARAMETERS(7, 0),
+    /** Replicas share the backlog as their output buffer, and the limits for clients do not apply to a master's stream. */
+    SHARED_REPLICATION_BUFFER(7, 0),
     /** ACL DRYRUN. */
     ACL_DRYRUN(7, 0, "acl|dryrun"),
     /** FUNCTION and FCALL. */

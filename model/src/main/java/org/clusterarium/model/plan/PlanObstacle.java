@@ -184,7 +184,7 @@ public enum PlanObstacle {
     NO_RIGHTS(
             "Nothing was changed, because this user lacks permissions for the plan. This command grants them:\n{0}\nRun it on {1}. If the servers have an ACL file, run ACL SAVE afterwards"),
     NO_COMMAND(
-            "Nothing was changed, because {0} does not have the command {1}. Its version has it, so its operator or its provider has taken it away"),
+            "Nothing was changed, because {0} does not have the command {1}. Its version has it, so its operator or its provider has taken it away.\nRemove the rename-command line and restart that server, or use the tools of the provider"),
     NO_COMMON_PORT(
             "Nothing was changed, because {0} cannot send keys to {1}. With tls-cluster {3} it needs the {2} of that server, which is 0 there"),
     TOO_FEW_DATABASES(

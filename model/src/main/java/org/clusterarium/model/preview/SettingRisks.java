@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.ConfigValue;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -101,7 +102,7 @@ final class SettingRisks {
             case "repl-backlog-size" -> ofNumber(value, size -> backlog(node, size, step));
             case "proto-max-bulk-len" ->
                 Optional.of(
-                        isLower(step) && isBefore7(node)
+                        isLower(step) && hasSeparateBuffers(node)
                                 ? SettingEffect.REPLICA_DROPS_WRITES
                                 : SettingEffect.NOT_EXAMINED);
             case "client-output-buffer-limit" -> outputBuffer(value);
@@ -137,8 +138,8 @@ final class SettingRisks {
                 < ConfigValue.bytes(step.before()).orElse(Long.MAX_VALUE);
     }
 
-    private boolean isBefore7(ClusterNode node) {
-        return picture.factsOf(node.id()).isBefore7();
+    private boolean hasSeparateBuffers(ClusterNode node) {
+        return !picture.factsOf(node.id()).has(Ability.SHARED_REPLICATION_BUFFER);
     }
 
     /** The effect of a new {@code maxmemory}. A cache normally runs at its limit, so raising the limit is harmless. */
@@ -161,7 +162,7 @@ final class SettingRisks {
         if (growth > 0 && facts.maxMemoryBytes() > 0 && used >= facts.maxMemoryBytes()) {
             return Optional.of(SettingEffect.BACKLOG_FILLS);
         }
-        return when(growth < 0 || isBefore7(node), SettingEffect.BACKLOG_LOST);
+        return when(growth < 0 || hasSeparateBuffers(node), SettingEffect.BACKLOG_LOST);
     }
 
     private static SettingEffect full(ClusterNode node) {

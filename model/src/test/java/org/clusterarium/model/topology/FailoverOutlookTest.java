@@ -44,6 +44,16 @@ class FailoverOutlookTest {
     }
 
     @Test
+    void replicasWhoseLinksTheLeaderHasJustClosedAreNoObstacle() {
+        Sentinels sentinels = new Sentinels(3).master("master,s_down,o_down");
+
+        assertThat(outlook(sentinels.replicas("slave,disconnected")).hindrance())
+                .isEqualTo(Obstacle.UNDER_WAY);
+        assertThat(outlook(sentinels.replicas("slave,s_down,disconnected")).hindrance())
+                .isNotIn(Obstacle.UNDER_WAY, Obstacle.NONE);
+    }
+
+    @Test
     void aFailoverIsPromisedOnlyIfTheServersObey() {
         SentinelReports reports = new Sentinels(3).reports();
         NodeId successor = AddressId.of(Sentinels.server(3));

@@ -153,7 +153,9 @@ final class VirtualWatch {
         List<NodeObservation> answers =
                 NodeObservation.inGroups(replication.assemble(members.of(observations()), removed), sentinelReports);
         DeploymentSnapshot next = SentinelViews.withSentinels(
-                SnapshotAssembler.assemble(latest, answers, surroundings(), now, views), sentinelReports);
+                SnapshotAssembler.assemble(latest, answers, surroundings(), now, views),
+                sentinelReports,
+                latest.topology());
         ChangeDetector.inLab(latest, next).forEach(timeline::append);
         int covered = next.health().coveredSlots().size();
         if (covered != latest.health().coveredSlots().size()) {

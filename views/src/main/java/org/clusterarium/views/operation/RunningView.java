@@ -164,7 +164,8 @@ final class RunningView extends VBox {
                     1,
                     words.get(
                             progress.estimated() ? "running.keys.estimated" : "running.keys",
-                            words.count(progress.movedKeys())));
+                            words.count(progress.movedKeys()),
+                            progress.movedKeys()));
             parts.add(2, words.get("running.rate", words.count(Math.round(progress.keysPerSecond()))));
         }
         return String.join(" · ", parts);

@@ -102,6 +102,9 @@ final class DeploymentView extends StackPane {
         if (isOutage) {
             strip.makeRoom();
         }
+        if (isOutage || now.equals(Optional.of(HealthState.HEALTHY))) {
+            column.setFailing(isOutage);
+        }
         if ((isOutage || isNewRisk)
                 && before.isPresent()
                 && window.moment().live().get()) {

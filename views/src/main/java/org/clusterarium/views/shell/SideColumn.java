@@ -43,6 +43,9 @@ final class SideColumn extends VBox {
     /** The tab on which the operation finished. A finished operation is shown only there and on the Live tab; other tabs need their width. */
     private Place finishedOn = Place.LIVE;
 
+    /** Whether an outage has begun since the operation finished, and the deployment is not healthy again. A short column then gives the operation's room to the story. */
+    private boolean isFailing;
+
     /** @param lessonColumn holds the lesson while one is given */
     SideColumn(DeploymentPage.Context context, OperationStrip strip, VBox lessonColumn) {
         window = context.window();
@@ -73,12 +76,14 @@ final class SideColumn extends VBox {
                         strip.filling(),
                         selected.node(),
                         selected.slot(),
+                        navigation.chaos(),
                         window.presenting(),
                         window.lesson().isBeside(),
                         heightProperty(),
                         lessonColumn.heightProperty()))
                 .and(strip.finished().subscribe(isFinished -> {
                     finishedOn = navigation.tab().get();
+                    isFailing = false;
                     arrange();
                 }))
                 .and(Changes.follow(this::foldSteps, strip.operating(), navigation.chaos()))
@@ -127,7 +132,10 @@ final class SideColumn extends VBox {
 
     private void placeStrip(VBox holder, boolean stripFillsColumn) {
         Place tab = navigation.tab().get();
-        boolean isNeeded = strip.needed().get() && (!strip.finished().get() || tab == Place.LIVE || tab == finishedOn);
+        boolean yieldsToStory = isFailing && strip.finished().get() && isCrowded();
+        boolean isNeeded = strip.needed().get()
+                && !yieldsToStory
+                && (!strip.finished().get() || tab == Place.LIVE || tab == finishedOn);
         if (strip.getParent() instanceof VBox before && (before != holder || !isNeeded)) {
             before.getChildren().remove(strip);
         }
@@ -136,6 +144,12 @@ final class SideColumn extends VBox {
         }
         VBox.setVgrow(strip, stripFillsColumn ? Priority.ALWAYS : Priority.NEVER);
         strip.setMaxHeight(stripFillsColumn ? Double.MAX_VALUE : STRIP_SHARE * holder.getHeight());
+    }
+
+    /** Tells the column that an outage has begun, or that the deployment is healthy again. */
+    void setFailing(boolean failing) {
+        isFailing = failing;
+        arrange();
     }
 
     /** Clears the selection, so that its details no longer cover the story. */

@@ -342,6 +342,25 @@ class LiveTabTest {
     }
 
     @Test
+    void aFinishedPlanGivesItsRoomToTheStoryOfAFailure() {
+        SampleDeployment lab = new SampleDeployment(SampleDeployment.START);
+        open(1280, 720, Locale.ENGLISH, lab.offering(port));
+        act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381));
+        act(() -> window.operations().apply());
+        act(() -> port.finishSteps(2));
+        assertThat(isShown("#operation-close")).isTrue();
+
+        act(() -> {
+            lab.setNow(SampleDeployment.FAIL);
+            view.renderFrame(SampleDeployment.FAIL - SampleDeployment.START);
+        });
+        assertThat(isShown("#operation-close")).isFalse();
+
+        press("#chaos-toggle");
+        assertThat(isShown("#operation-close")).isTrue();
+    }
+
+    @Test
     void aFailedPlanCanBeClosedAndFoldedToItsReason() {
         open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
         act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381));

@@ -31,6 +31,7 @@ import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.observe.SnapshotAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.recording.Recording;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Scenario;
@@ -105,7 +106,8 @@ public abstract class SimulationCommand extends ServerCommand {
         DeploymentSnapshot snapshot = SentinelViews.withSentinels(
                 SnapshotAssembler.assemble(
                         DeploymentSnapshot.EMPTY, session.answers(), Surroundings.REMOTE, WallClock.micros()),
-                session.sentinels());
+                session.sentinels(),
+                ClusterTopology.EMPTY);
         return TwinMaker.of(snapshot, session.survey(Set.of()).observation().configuration(), roundTrips(session));
     }
 

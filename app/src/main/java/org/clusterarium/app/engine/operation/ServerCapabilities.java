@@ -153,7 +153,7 @@ public final class ServerCapabilities {
         if (migrationCommands(target).contains("MIGRATESLOTS")) {
             nonAtomicSlots.put(
                     target,
-                    replicas.predateSlotMigration(target)
+                    replicas.lackSlotMigration(target)
                             ? SlotSet.ALL
                             : failedImports(gateway, addresses.addressOf(target)));
         }

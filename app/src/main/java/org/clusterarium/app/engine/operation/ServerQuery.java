@@ -64,7 +64,7 @@ public final class ServerQuery {
      * @return the replies
      * @throws RefusedException if one of them is missing
      */
-    static List<NodeReply> requireAnswers(Object server, List<NodeReply> replies) {
+    public static List<NodeReply> requireAnswers(Object server, List<NodeReply> replies) {
         firstUnreachable(replies).ifPresent(lost -> {
             throw new RefusedException(PlanObstacle.GIVES_NO_ANSWER, server, lost.reason());
         });

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.app.engine.monitor.survey.KeyFormat;
+import org.clusterarium.app.engine.monitor.survey.MasterProbes;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -15,11 +16,13 @@ import org.clusterarium.model.topology.NodeId;
 
 /** The replicas of masters that will get slots. A master passes on what it gets, whether its replicas can read that or not. */
 final class TargetReplicas {
+    private final ClusterGateway gateway;
     private final ClusterTopology now;
     private final Map<NodeAddress, KeyFormat> formats;
 
     /** Asks the replicas, and blocks. */
     TargetReplicas(ClusterGateway gateway, ClusterTopology now, Collection<NodeId> targets) {
+        this.gateway = gateway;
         this.now = now;
         formats = KeyFormat.ask(
                 gateway,
@@ -52,10 +55,11 @@ final class TargetReplicas {
         }
     }
 
-    /** Whether a replica would answer CLUSTER MIGRATESLOTS with errors: findings/valkey-8-replica-reports-errors-when-its-master-imports-a-slot.sh. */
-    boolean predateSlotMigration(NodeId target) {
+    /** Asks the replicas, and blocks. One without CLUSTER MIGRATESLOTS answers an import with errors:
+     * findings/valkey-8-replica-reports-errors-when-its-master-imports-a-slot.sh. */
+    boolean lackSlotMigration(NodeId target) {
         return of(target).stream()
-                .flatMap(replica -> format(replica).version().stream())
-                .anyMatch(version -> !version.isAtLeast(9, 0));
+                .map(replica -> gateway.ask(replica.address(), MasterProbes.SLOT_MOVE_QUESTION))
+                .anyMatch(reply -> !MasterProbes.slotMoveCommands(reply).contains("MIGRATESLOTS"));
     }
 }

@@ -78,6 +78,36 @@ class ManagedServicesTest {
         }
     }
 
+    /** Redis 6.0 has neither ACL DRYRUN nor FAILOVER. */
+    @Test
+    void anOldPairWithoutTheCommandsRefusesABackupAndAFailoverBeforeTheyBegin() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_6, 1, without("SYNC"))) {
+            String master = pair.addresses().get(0).hostAndPort();
+            String replica = pair.addresses().get(1).hostAndPort();
+
+            assertThat(commands.execute(
+                            "cluster",
+                            "backup",
+                            master,
+                            folder.resolve("backup").toString(),
+                            "--yes"))
+                    .isEqualTo(1);
+            assertThat(commands.said())
+                    .contains("Nothing was changed", "does not have the command sync", "rename-command");
+
+            pair.server(1).kill();
+            pair.server(1).startAgainWith(without("REPLICAOF SLAVEOF", "--replicaof", master.replace(':', ' ')));
+            Await.until(
+                    "the replica is linked", () -> pair.server(1).ask("INFO").contains("master_link_status:up"));
+            assertThat(commands.execute("cluster", "failover", master, replica, "--yes"))
+                    .isEqualTo(1);
+            assertThat(commands.said())
+                    .contains("Nothing was changed", replica + " does not have the command replicaof");
+            assertThat(pair.server(0).ask("INFO", "commandstats")).doesNotContain("cmdstat_replicaof");
+        }
+    }
+
     /** As Memorystore. */
     @Test
     void aServerWithoutClusterAclAndCommandCanBeUsed() {
@@ -146,6 +176,10 @@ class ManagedServicesTest {
                         TestServer.REDIS_6,
                         without(
                                 "SLAVEOF REPLICAOF",
+                                // the command exists, so the failover begins, but it answers with an error
+                                "--rename-command",
+                                "GETBIT",
+                                "REPLICAOF",
                                 "--replicaof",
                                 master.address().host(),
                                 "" + master.address().port()))) {

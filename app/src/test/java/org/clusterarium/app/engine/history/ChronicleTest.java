@@ -77,6 +77,31 @@ class ChronicleTest {
     }
 
     @Test
+    void aReplicaThatRestartsAsAMasterAndIsDemotedAgainHasReplacedNothing() throws IOException {
+        store.put("shop", polled(START, true, 5_000, Set.of()));
+        store.put("shop", twoMasters(START + 1_000_000));
+        store.put("shop", polled(START + 9_000_000, true, 5_000, Set.of()));
+
+        assertThat(read().changes()).isEmpty();
+    }
+
+    @Test
+    void aPromotionBesideALivingMasterCountsWhenThatMasterFollows() throws IOException {
+        store.put("shop", polled(START, true, 5_000, Set.of()));
+        store.put("shop", twoMasters(START + 1_000_000));
+        assertThat(read().changes()).isEmpty();
+
+        store.put("shop", state(START + 9_000_000, SECOND, FIRST));
+        assertThat(read().changes())
+                .containsExactly(new Change.MasterReplaced(START, START + 1_000_000, SECOND, FIRST));
+    }
+
+    private static DeploymentSnapshot twoMasters(long micros) {
+        return polled(micros, true, 5_000, Set.of())
+                .with(new ClusterTopology(Shape.REPLICATION, List.of(node(FIRST), node(SECOND))));
+    }
+
+    @Test
     void serversThatCameBackWithoutKeysDuringAGapAreReported() throws IOException {
         long later = START + 90 * MINUTE;
         store.put("shop", polled(START, false, 5_000, Set.of()));

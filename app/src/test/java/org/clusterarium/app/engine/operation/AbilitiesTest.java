@@ -60,6 +60,14 @@ class AbilitiesTest {
         }
     }
 
+    @Test
+    void aServerThatHidesItsVersionAndItsCommandsIsTrustedWithNothing() {
+        try (RedisProcess server =
+                RedisProcess.start("--rename-command", "COMMAND", "", "--rename-command", "INFO", "")) {
+            assertThat(Abilities.of(ask(server)).present()).isEmpty();
+        }
+    }
+
     private static List<NodeReply> ask(RedisProcess server) {
         return Abilities.QUESTIONS.stream()
                 .map(question -> server.send(

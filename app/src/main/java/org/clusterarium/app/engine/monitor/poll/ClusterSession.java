@@ -290,7 +290,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
             polls.pollLinks(polled);
         }
         DeploymentSnapshot linked = pauses.addTo(polled).withLinks(polls.links());
-        DeploymentSnapshot snapshot = SentinelViews.withSentinels(linked, sentinels.get());
+        DeploymentSnapshot snapshot = SentinelViews.withSentinels(linked, sentinels.get(), latest.topology());
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
                 ? ChangeDetector.between(latest, snapshot, poller.sinceMicros())
                 : ChangeDetector.inLab(latest, snapshot);

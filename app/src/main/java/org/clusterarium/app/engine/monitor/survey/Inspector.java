@@ -41,6 +41,8 @@ import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.observe.MemberViews;
 import org.clusterarium.model.observe.NodeObservation;
+import org.clusterarium.model.parse.Abilities;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -336,9 +338,7 @@ public final class Inspector {
         List<String> parameters = Stream.concat(
                         ConfigurationCheck.polledParameters().stream(), ReplicaSettingCheck.PARAMETERS.stream())
                 .toList();
-        if (ReportedVersion.named(server.info().version())
-                .filter(version -> version.isAtLeast(7, 0))
-                .isPresent()) {
+        if (Abilities.ofRelease(server.info().version()).has(Ability.SEVERAL_PARAMETERS)) {
             String[] words =
                     Stream.concat(Stream.of("GET"), parameters.stream()).toArray(String[]::new);
             List<NodeReply> replies = queries.ask(server.address(), List.of(NodeCommand.of("CONFIG", words)));

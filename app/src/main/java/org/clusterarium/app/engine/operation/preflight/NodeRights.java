@@ -63,7 +63,11 @@ final class NodeRights {
                 // test the rights with real commands too: a managed service may block some before they reach the ACL
                 undetermined.addAll(need.rights());
             }
+            if (undetermined.contains("replicaof") && !abilities().has(Ability.REPLICA_NAMES)) {
+                undetermined.add("slaveof");
+            }
             tryHarmlessCommands();
+            findUnlistedCommands();
             ignoreCommandsOfLaterVersions();
         }
         return answer();
@@ -169,6 +173,23 @@ final class NodeRights {
                 lacking.add(tried.get(i));
             } else if (replies.get(i).isUnknownCommand()) {
                 unknown.add(tried.get(i));
+            }
+        }
+    }
+
+    /** Looks up the commands that have no harmless form, such as SYNC. COMMAND INFO answers nil for a renamed one. */
+    private void findUnlistedCommands() {
+        List<String> untried = undetermined.stream()
+                .filter(right -> AclRights.harmless(right).isEmpty())
+                .toList();
+        List<NodeReply> replies = send(
+                0,
+                untried.stream()
+                        .map(right -> NodeCommand.of("COMMAND", "INFO", right.split("\\|", 2)[0]))
+                        .toList());
+        for (int i = 0; i < untried.size(); i++) {
+            if (replies.get(i).items().stream().anyMatch(NodeReply.Nil.class::isInstance)) {
+                unknown.add(untried.get(i));
             }
         }
     }

@@ -78,8 +78,13 @@ final class PromoteStep implements Step {
 
     @Override
     public void needs(RequiredRights rights) {
-        boolean usesFailoverCommand = step.mode() == FailoverMode.ORDERLY;
-        rights.at(usesFailoverCommand ? master : replica, usesFailoverCommand ? "failover" : "replicaof");
+        if (!isOrderly()) {
+            rights.at(replica, "replicaof");
+        } else if (rights.lacks(step.master(), Ability.FAILOVER)) {
+            rights.at(master, "client|kill", "client|pause", "replicaof").at(replica, "replicaof");
+        } else {
+            rights.at(master, "failover");
+        }
         for (ClusterNode follower : context.now().replicasOf(step.master())) {
             if (follower.isUsable()) {
                 rights.at(follower.id(), "info");

@@ -6,6 +6,10 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.clusterarium.app.engine.operation.ServerQuery;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.Abilities;
+import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -48,6 +52,15 @@ public final class RequiredRights {
     RequiredRights at(NodeAddress node, String... commands) {
         need(node).rights().addAll(List.of(commands));
         return this;
+    }
+
+    /** Whether a node answers that it lacks an ability, so that a step sends other commands. Blocks. */
+    boolean lacks(NodeId node, Ability ability) {
+        List<NodeReply> replies = ServerQuery.send(context.gateway(), context.addressOf(node), Abilities.QUESTIONS)
+                .toCompletableFuture()
+                .join();
+        return replies.stream().allMatch(NodeReply::answered)
+                && !Abilities.of(replies).has(ability);
     }
 
     RequiredRights atEach(List<NodeId> nodes, String... commands) {

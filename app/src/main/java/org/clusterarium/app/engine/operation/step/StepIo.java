@@ -202,9 +202,14 @@ public final class StepIo {
         return replies.stream().filter(reply -> !reply.isOk()).findFirst();
     }
 
-    /** Asks a node whether it has an ability. */
+    /**
+     * Asks a node whether it has an ability.
+     *
+     * @throws RefusedException if it does not answer
+     */
     boolean has(NodeId node, Ability ability) {
-        return Abilities.of(ask(node, Abilities.QUESTIONS)).has(ability);
+        return Abilities.of(ServerQuery.requireAnswers(node, ask(node, Abilities.QUESTIONS)))
+                .has(ability);
     }
 
     /** What a node answers to INFO; empty if it does not answer. */

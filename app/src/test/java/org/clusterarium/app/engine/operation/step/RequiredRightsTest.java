@@ -58,7 +58,7 @@ class RequiredRightsTest {
                 .toList();
         Plan plan = new Plan(PlanKind.FIX, DeploymentIdentity.of(CLUSTER), List.of(), steps);
         OperationContext servers =
-                new OperationContext(new Silent(), SecretSupplier.NONE, (node, sink) -> 0, Path.of(""));
+                new OperationContext(new TellsOnlyItsVersion(), SecretSupplier.NONE, (node, sink) -> 0, Path.of(""));
         StepContext context = new StepContext(
                 servers,
                 plan,
@@ -121,7 +121,7 @@ class RequiredRightsTest {
         }
     }
 
-    private record Silent() implements ClusterGateway {
+    private record TellsOnlyItsVersion() implements ClusterGateway {
         @Override
         public ConnectionMode mode() {
             return ConnectionMode.OPERATE;
@@ -129,7 +129,8 @@ class RequiredRightsTest {
 
         @Override
         public CompletionStage<NodeReply> send(NodeAddress node, NodeCommand command) {
-            return CompletableFuture.completedFuture(new NodeReply.Nil());
+            return CompletableFuture.completedFuture(
+                    command.name().equals("INFO") ? NodeReply.Text.of("redis_version:7.0.15") : new NodeReply.Nil());
         }
 
         @Override
