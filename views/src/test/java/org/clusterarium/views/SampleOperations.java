@@ -256,6 +256,11 @@ public final class SampleOperations implements Operations, Inspection {
                 : CompletableFuture.failedStage(new IllegalStateException("No node answers."));
     }
 
+    /** Reading of keys fails from now on. */
+    public void failToRead() {
+        keys = Optional.empty();
+    }
+
     /** What reading of keys gives from now on; without that it fails. */
     public void read(KeyInventory found) {
         keys = Optional.of(found);

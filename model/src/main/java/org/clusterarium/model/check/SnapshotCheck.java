@@ -37,14 +37,14 @@ public final class SnapshotCheck {
     /** @param servers what the servers said, by {@link ClusterObservation}; empty if none answers */
     public static List<Finding> check(DeploymentSnapshot now, Optional<ClusterObservation> servers) {
         SnapshotCheck check = new SnapshotCheck(now, HealthCheck.check(servers, now.sentinels()));
-        check.checkSilent();
+        check.addSilentNodes();
         if (check.topology.has(Capability.SLOTS)) {
-            check.checkRefused();
+            check.addRefusingMasters();
             check.findings.removeIf(finding -> finding instanceof SlotFinding.SlotsClaimedTwice twice
                     && RivalOwners.isHandover(now, twice.owners()));
         } else {
-            check.checkMasters();
-            check.checkWatched();
+            check.addMissingOrRivalMasters();
+            check.addDeadWatchedMasters();
         }
         return List.copyOf(check.findings);
     }
@@ -54,7 +54,8 @@ public final class SnapshotCheck {
         return !snapshot.nodes().isEmpty() && snapshot.nodes().values().stream().noneMatch(NodeStatus::reachable);
     }
 
-    private void checkSilent() {
+    /** Reports each server that does not answer: as failed if there is evidence, otherwise only as not asked. */
+    private void addSilentNodes() {
         Set<NodeId> alreadyReported = new HashSet<>();
         for (Finding finding : findings) {
             switch (finding) {
@@ -68,7 +69,7 @@ public final class SnapshotCheck {
                 continue;
             }
             List<NodeId> witnesses = witnesses(node);
-            boolean isDown = hasEnded(node) || !witnesses.isEmpty();
+            boolean isDown = isKilledOrPaused(node) || !witnesses.isEmpty();
             if (isDown && !alreadyReported.contains(node.id())) {
                 findings.remove(new MembershipFinding.NotAsked(node.id()));
                 findings.add(new MembershipFinding.NodeFailed(node.id(), witnesses));
@@ -82,7 +83,7 @@ public final class SnapshotCheck {
     }
 
     /** Whether the node's process is known to be killed or paused, which is only the case in a lab. */
-    private boolean hasEnded(ClusterNode node) {
+    private boolean isKilledOrPaused(ClusterNode node) {
         NodeStatus status = now.nodes().get(node.id());
         return status != null && (status.process() == ProcessState.KILLED || status.process() == ProcessState.PAUSED);
     }
@@ -118,7 +119,7 @@ public final class SnapshotCheck {
     }
 
     /** Finds masters that reply but do not serve their slots, because they consider the cluster down. */
-    private void checkRefused() {
+    private void addRefusingMasters() {
         SlotSet covered = now.health().coveredSlots();
         List<NodeId> refusing = topology.masters().stream()
                 .filter(master -> now.answers(master.id())
@@ -133,7 +134,7 @@ public final class SnapshotCheck {
     }
 
     /** Reports a dead master before its Sentinels notice, which takes some seconds, so that the user does not promote a replica manually meanwhile. */
-    private void checkWatched() {
+    private void addDeadWatchedMasters() {
         SentinelReports reports = now.sentinels();
         for (String name : reports.masterNames()) {
             reports.leading(name).ifPresent(leading -> {
@@ -149,7 +150,8 @@ public final class SnapshotCheck {
         }
     }
 
-    private void checkMasters() {
+    /** Outside a cluster: reports replicas that have no answering master, and several masters that accept writes. */
+    private void addMissingOrRivalMasters() {
         List<NodeId> masters = topology.masters().stream()
                 .map(ClusterNode::id)
                 .filter(now::answers)

@@ -43,6 +43,9 @@ public final class ConsoleViewModel {
     /** A server needs some milliseconds to write a value of this size, and its clients wait meanwhile. */
     static final long LARGE_BYTES = 4 << 20;
 
+    /** How many keys of a command are measured. Each takes a round trip. */
+    private static final int MAX_MEASURED_KEYS = 20;
+
     private static final int MAX_ENTRIES = 200;
 
     private final MomentViewModel moment;
@@ -237,7 +240,7 @@ public final class ConsoleViewModel {
                 && !traits.contains("fast");
     }
 
-    /** Runs MEMORY USAGE on the first key. Asks for confirmation if the value is large, and otherwise sends the command. */
+    /** Runs MEMORY USAGE on one key after the other. Asks for confirmation if a value is large, and otherwise sends the command. */
     private void checkSizeThenSend(String line, NodeCommand command, List<NodeAddress> nodes, List<byte[]> keys) {
         if (keys.isEmpty()) {
             send(line, command, nodes);
@@ -254,7 +257,7 @@ public final class ConsoleViewModel {
             if (bytes > LARGE_BYTES) {
                 state.set(new State.AwaitingConfirmation(line, command, nodes, bytes));
             } else {
-                send(line, command, nodes);
+                checkSizeThenSend(line, command, nodes, keys.subList(1, Math.min(keys.size(), MAX_MEASURED_KEYS)));
             }
         });
     }

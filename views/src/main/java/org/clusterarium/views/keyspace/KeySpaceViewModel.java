@@ -19,6 +19,9 @@ public final class KeySpaceViewModel {
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.NOTHING);
     private @Nullable Reading reading;
 
+    /** Where the keys of the state come from. After a failed reading, this is not the origin of that reading. */
+    private @Nullable KeyOrigin shownOrigin;
+
     /**
      * The state of the analysis.
      *
@@ -59,10 +62,10 @@ public final class KeySpaceViewModel {
     public void read(KeyOrigin origin) {
         moment.inspection().ifPresent(port -> {
             cancel();
-            Reading next = new Reading(origin);
+            Reading next = new Reading();
             Optional<KeyReport> before = state.get()
                     .keys()
-                    .filter(known -> reading != null && reading.origin.equals(origin))
+                    .filter(known -> origin.equals(shownOrigin))
                     .filter(known -> known.sources().stream().allMatch(KeySource::isComplete))
                     .map(KeyInventory::report);
             reading = next;
@@ -70,6 +73,7 @@ public final class KeySpaceViewModel {
             port.keySpace(origin, next)
                     .whenComplete((keys, failure) -> windowThread.execute(() -> {
                         if (reading == next) {
+                            shownOrigin = failure == null ? origin : shownOrigin;
                             state.set(
                                     failure == null
                                             ? new State(
@@ -97,13 +101,9 @@ public final class KeySpaceViewModel {
     }
 
     private static final class Reading implements ReadingProgress {
-        private final KeyOrigin origin;
+
         private volatile @Nullable ReadPosition place;
         private volatile boolean isWanted = true;
-
-        Reading(KeyOrigin origin) {
-            this.origin = origin;
-        }
 
         @Override
         public void reached(ReadPosition now) {

@@ -57,6 +57,20 @@ class ConsoleViewModelTest {
                     list(
                             list("get", 2, list("readonly", "fast"), 1, 1, 1, list(), list(), list(range)),
                             list("hgetall", 2, list("readonly"), 1, 1, 1, list(), list(), list(range)),
+                            list(
+                                    "sunion",
+                                    -2,
+                                    list("readonly"),
+                                    1,
+                                    -1,
+                                    1,
+                                    list(),
+                                    list(),
+                                    list(list(
+                                            "begin_search",
+                                            list("spec", list("index", 1)),
+                                            "find_keys",
+                                            list("spec", list("lastkey", -1))))),
                             list("set", 3, list("write"), 1, 1, 1, list(), list(), list(range))),
                     new NodeReply.Nil()));
         }
@@ -176,6 +190,16 @@ class ConsoleViewModelTest {
         console.confirm();
         console.enter("GET k");
         assertThat(servers.got).containsExactly("MEMORY USAGE to 1", "HGETALL to 1", "GET to 1");
+    }
+
+    @Test
+    void aLargeValueInALaterKeyNeedsConsentToo() {
+        servers.reply = node -> new NodeReply.Int(servers.got.size() == 2 ? ConsoleViewModel.LARGE_BYTES + 1 : 1);
+
+        console.enter("SUNION {k}small {k}large {k}other");
+
+        assertThat(servers.got).containsExactly("MEMORY USAGE to 1", "MEMORY USAGE to 1");
+        assertThat(console.state().get()).isInstanceOf(State.AwaitingConfirmation.class);
     }
 
     @Test

@@ -70,6 +70,20 @@ class KeySpaceViewModelTest {
     }
 
     @Test
+    void afterAFailedReadingTheServersAreNotComparedWithAFile() {
+        connect();
+        servers.read(keys(7, ""));
+        page.read(new KeyOrigin.Files(List.of("other.rdb")));
+        servers.failToRead();
+        page.read(REPLICAS);
+
+        servers.read(keys(9, ""));
+        page.read(REPLICAS);
+
+        assertThat(before()).isEmpty();
+    }
+
+    @Test
     void aPartOfTheKeysIsNotCompared() {
         connect();
         servers.read(keys(7, "Stopped"));

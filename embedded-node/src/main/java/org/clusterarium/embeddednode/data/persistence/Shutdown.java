@@ -43,13 +43,13 @@ final class Shutdown {
         boolean abort = false;
         boolean save = false;
         boolean nosave = false;
-        force = false;
+        boolean hasForce = false;
         for (int i = 1; i < call.args().length; i++) {
             switch (new String(call.args()[i], StandardCharsets.UTF_8).toLowerCase(Locale.ROOT)) {
                 case "nosave" -> nosave = true;
                 case "save" -> save = true;
                 case "now" -> now = true;
-                case "force" -> force = true;
+                case "force" -> hasForce = true;
                 case "abort" -> abort = true;
                 default -> {
                     call.reply().error("ERR syntax error");
@@ -66,6 +66,7 @@ final class Shutdown {
             call.reply().error(busy);
         } else {
             mode = save ? Mode.SAVE : nosave ? Mode.NOSAVE : Mode.BY_SAVE_POINTS;
+            force = hasForce;
             requester = call.client();
             node.clients().block(call.client());
             // Does not wait for replicas during a script, because no timer runs then.

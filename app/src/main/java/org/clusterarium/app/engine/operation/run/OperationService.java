@@ -33,7 +33,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Operations of one session: at most one is under way, on a thread of its own; the command line uses the same {@link OperationRun}. */
+/**
+ * Starts, pauses, resumes and cancels the operations of one session. At most one runs at a time. The command line uses {@link OperationRun} directly.
+ *
+ * <p>Thread-safe. Requests that ask servers run as background tasks, and the steps of an operation run on a thread of their own. The lock of this object guards
+ * the fields that change, and is never held while a server is asked.
+ */
 public final class OperationService implements SessionWork {
     private static final Logger LOG = LoggerFactory.getLogger(OperationService.class);
     private static final Duration TIMEOUT_AT_THE_END = Duration.ofSeconds(15);
@@ -47,9 +52,13 @@ public final class OperationService implements SessionWork {
     /** Lock that keeps an operation from being resumed and cancelled at the same time. */
     private final Object controlLock = new Object();
 
+    /** The latest operation, also after it has ended. */
     private @Nullable OperationRun run;
+    /** Runs the steps; null while the operation is paused or over. After a failure, it may still wait for a failover. */
     private @Nullable Thread runnerThread;
+    /** Whether a background task prepares a start or a resumption. Other such requests are refused meanwhile. */
     private boolean starting;
+
     private boolean closed;
 
     public OperationService(SessionAccess session, OperationContext context, OperationJournals journals) {
@@ -62,7 +71,7 @@ public final class OperationService implements SessionWork {
                 context,
                 files,
                 tasks,
-                () -> currentRun().filter(one -> !one.isOver()).isPresent());
+                () -> currentRun().filter(operation -> !operation.isOver()).isPresent());
     }
 
     /** Creates the service for the servers of a session. Backups go to a folder next to the journal folder. */
@@ -85,7 +94,8 @@ public final class OperationService implements SessionWork {
 
     @Override
     public CompletionStage<OperationProgress> start(Plan plan, OperationPace pace) {
-        return tasks.submit(() -> abandonFailed(plan)).thenCompose(next -> begin(() -> startNext(next, pace)));
+        return tasks.submit(() -> abandonFailed(plan))
+                .thenCompose(next -> startExclusively(() -> startNext(next, pace)));
     }
 
     /** Abandons a failed operation, as {@link #abandon} does, if the next plan passes the preflight checks. */
@@ -128,42 +138,45 @@ public final class OperationService implements SessionWork {
 
     @Override
     public void resume() {
-        OperationRun one;
+        OperationRun operation;
         synchronized (this) {
-            one = run;
+            operation = run;
             // a failed operation may be resumed while its thread still waits for a failover
-            if (one == null || one.isOver() || starting || (runnerThread != null && !one.hasFailed())) {
+            if (operation == null
+                    || operation.isOver()
+                    || starting
+                    || (runnerThread != null && !operation.hasFailed())) {
                 return;
             }
             starting = true;
         }
-        tasks.submit(() -> resumeRun(one)).whenComplete((progress, failure) -> {
+        tasks.submit(() -> resumeRun(operation)).whenComplete((progress, failure) -> {
             synchronized (this) {
                 starting = false;
             }
             if (failure != null) {
-                one.problem(Optional.of(Reason.of(failure)));
+                operation.problem(Optional.of(Reason.of(failure)));
             }
         });
     }
 
-    private OperationProgress resumeRun(OperationRun one) throws IOException, InterruptedException {
+    private OperationProgress resumeRun(OperationRun operation) throws IOException, InterruptedException {
         requireMayChange();
-        stopWaitingForFailover(one);
+        stopWaitingForFailover(operation);
         List<NodeView> views = inspection.views();
         synchronized (controlLock) {
-            return one.isOver() ? one.progress() : launch(one, one.attempt(views));
+            return operation.isOver() ? operation.progress() : launch(operation, operation.attempt(views));
         }
     }
 
     /** Stops a failed operation from waiting for a failover, because the user has decided otherwise. */
-    private void stopWaitingForFailover(OperationRun one) throws InterruptedException {
+    private void stopWaitingForFailover(OperationRun operation) throws InterruptedException {
         Thread last;
         synchronized (this) {
             last = runnerThread;
         }
-        if (last != null && one.hasFailed()) {
-            one.pause();
+        if (last != null && operation.hasFailed()) {
+            operation.pause();
             last.join();
         }
     }
@@ -171,23 +184,23 @@ public final class OperationService implements SessionWork {
     @Override
     public void cancel() {
         currentRun()
-                .ifPresent(one -> tasks.submit(() -> {
-                            stopWaitingForFailover(one);
+                .ifPresent(operation -> tasks.submit(() -> {
+                            stopWaitingForFailover(operation);
                             synchronized (controlLock) {
-                                one.cancel();
-                                closeIfOver(one);
+                                operation.cancel();
+                                closeIfOver(operation);
                             }
-                            return one.state();
+                            return operation.state();
                         })
                         .exceptionally(failure -> {
-                            one.problem(Optional.of(Reason.of(failure)));
-                            return one.state();
+                            operation.problem(Optional.of(Reason.of(failure)));
+                            return operation.state();
                         }));
     }
 
     @Override
     public void setPace(OperationPace pace) {
-        currentRun().ifPresent(one -> one.setPace(pace));
+        currentRun().ifPresent(operation -> operation.setPace(pace));
     }
 
     @Override
@@ -213,34 +226,34 @@ public final class OperationService implements SessionWork {
 
     @Override
     public CompletionStage<OperationProgress> resumeUnfinished(String id, OperationPace pace) {
-        return begin(() -> {
+        return startExclusively(() -> {
             List<NodeView> views = inspection.views();
-            OperationRun one = reopen(id, MergedView.of(views), pace);
+            OperationRun operation = reopen(id, MergedView.of(views), pace);
             OperationRun.Attempt attempt;
             try {
-                attempt = one.attempt(views);
+                attempt = operation.attempt(views);
             } catch (RuntimeException refused) {
                 // release the journal, or the operation could not be resumed once the cause is fixed
-                one.closeQuietly();
+                operation.closeQuietly();
                 throw refused;
             }
-            return launch(one, attempt);
+            return launch(operation, attempt);
         });
     }
 
     @Override
     public CompletionStage<OperationProgress> rollBackUnfinished(String id, OperationPace pace) {
-        return begin(() -> {
+        return startExclusively(() -> {
             List<NodeView> found = inspection.views();
-            try (OperationRun one = reopen(id, MergedView.of(found), pace)) {
-                List<NodeView> views = one.settle(found);
+            try (OperationRun operation = reopen(id, MergedView.of(found), pace)) {
+                List<NodeView> views = operation.settle(found);
                 ClusterTopology now = MergedView.of(views);
-                Recovery recovery = one.recovery(views);
+                Recovery recovery = operation.recovery(views);
                 if (recovery.requireRollBack().isEmpty()) {
-                    one.abandon(views);
-                    return one.progress();
+                    operation.abandon(views);
+                    return operation.progress();
                 }
-                OperationRun back = one.beginRollback(journals, recovery, now, OperationListener.NONE);
+                OperationRun back = operation.beginRollback(journals, recovery, now, OperationListener.NONE);
                 return launch(back, back.attempt(now));
             }
         });
@@ -250,9 +263,9 @@ public final class OperationService implements SessionWork {
     public CompletionStage<Void> abandon(String id) {
         return tasks.submit(() -> {
                     List<NodeView> views = inspection.views();
-                    try (OperationRun one = reopen(id, MergedView.of(views), OperationPace.FULL)) {
-                        one.abandon(one.settle(views));
-                        return one.state();
+                    try (OperationRun operation = reopen(id, MergedView.of(views), OperationPace.FULL)) {
+                        operation.abandon(operation.settle(views));
+                        return operation.state();
                     }
                 })
                 .thenAccept(state -> {});
@@ -288,52 +301,53 @@ public final class OperationService implements SessionWork {
         tasks.shutdown();
     }
 
-    private OperationProgress launch(OperationRun one, OperationRun.Attempt attempt) {
+    /** Makes the operation the latest one, and runs its steps on a new thread. */
+    private OperationProgress launch(OperationRun operation, OperationRun.Attempt attempt) {
         Thread thread = Thread.ofPlatform().name("operation").daemon().unstarted(() -> {
             try {
                 attempt.run();
             } catch (IOException | RuntimeException e) {
-                LOG.warn("The operation {} stopped", one.journal().getFileName(), e);
-                one.problem(Optional.of(Reason.of(e)));
+                LOG.warn("The operation {} stopped", operation.journal().getFileName(), e);
+                operation.problem(Optional.of(Reason.of(e)));
             } finally {
-                onAttemptEnded(one);
+                onAttemptEnded(operation);
             }
         });
         synchronized (this) {
             if (closed || runnerThread != null) {
-                one.closeQuietly();
+                operation.closeQuietly();
                 throw new RefusedException(closed ? PlanObstacle.CONNECTION_CLOSED : PlanObstacle.UNDER_WAY);
             }
             OperationRun before = run;
-            if (before != null && before != one) {
+            if (before != null && before != operation) {
                 before.closeQuietly();
             }
-            run = one;
+            run = operation;
             runnerThread = thread;
         }
-        one.problem(Optional.empty());
+        operation.problem(Optional.empty());
         thread.start();
-        return one.progress();
+        return operation.progress();
     }
 
-    private void onAttemptEnded(OperationRun one) {
+    private void onAttemptEnded(OperationRun operation) {
         synchronized (this) {
             runnerThread = null;
         }
-        closeIfOver(one);
-        files.note(one.state());
-        session.guide().stopped(one.state());
+        closeIfOver(operation);
+        files.note(operation.state());
+        session.guide().stopped(operation.state());
         session.guide().refresh();
     }
 
-    private void closeIfOver(OperationRun one) {
-        if (one.isOver()) {
-            one.closeQuietly();
+    private void closeIfOver(OperationRun operation) {
+        if (operation.isOver()) {
+            operation.closeQuietly();
         }
     }
 
     /** Runs work that starts an operation. Refuses while another operation is running or unfinished. */
-    private CompletionStage<OperationProgress> begin(Callable<OperationProgress> work) {
+    private CompletionStage<OperationProgress> startExclusively(Callable<OperationProgress> work) {
         return tasks.submit(() -> {
             requireMayChange();
             synchronized (this) {
