@@ -68,7 +68,10 @@ public final class DatabaseCluster implements AutoCloseable {
                         case "PTTL" -> keys.get(database).contains(words.get(1)) ? -1 : -2;
                         case "CLUSTER" -> cluster(words);
                         case "ACL" -> words.get(1).equals("WHOAMI") ? "default" : "OK";
-                        case "COMMAND" -> java.util.Arrays.asList(null, null);
+                        case "COMMAND" ->
+                            words.contains("select")
+                                    ? List.of(List.of("select", 2))
+                                    : java.util.Arrays.asList(null, null);
                         case "INFO" -> "role:master\r\nredis_mode:cluster\r\n" + keyspace();
                         default -> new RespServer.Failure("ERR unknown command");
                     };

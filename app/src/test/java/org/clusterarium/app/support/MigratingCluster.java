@@ -151,7 +151,8 @@ public final class MigratingCluster implements AutoCloseable {
 
         private Object known(String name) {
             String ours = kind == Kind.REDIS ? "cluster|migration" : "cluster|migrateslots";
-            return name.equals(ours) || COPY_COMMANDS.contains(name) ? List.of(name, -4, List.of(), 0, 0, 0) : null;
+            boolean isListed = name.equals(ours) || name.equals("cluster") || COPY_COMMANDS.contains(name);
+            return isListed ? List.of(name, -4, List.of(), 0, 0, 0) : null;
         }
 
         private String info() {

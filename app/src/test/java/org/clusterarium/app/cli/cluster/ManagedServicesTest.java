@@ -97,14 +97,21 @@ class ManagedServicesTest {
                     .contains("Nothing was changed", "does not have the command sync", "rename-command");
 
             pair.server(1).kill();
-            pair.server(1).startAgainWith(without("REPLICAOF SLAVEOF", "--replicaof", master.replace(':', ' ')));
+            pair.server(1)
+                    .startAgainWith(without(
+                            "REPLICAOF SLAVEOF",
+                            "--replicaof",
+                            pair.addresses().get(0).host(),
+                            "" + pair.addresses().get(0).port()));
             Await.until(
                     "the replica is linked", () -> pair.server(1).ask("INFO").contains("master_link_status:up"));
             assertThat(commands.execute("cluster", "failover", master, replica, "--yes"))
                     .isEqualTo(1);
             assertThat(commands.said())
                     .contains("Nothing was changed", replica + " does not have the command replicaof");
-            assertThat(pair.server(0).ask("INFO", "commandstats")).doesNotContain("cmdstat_replicaof");
+            assertThat(pair.server(0).ask("INFO", "replication"))
+                    .as("the master never gave up its role")
+                    .contains("role:master", "second_repl_offset:-1");
         }
     }
 

@@ -71,6 +71,10 @@ class RightsTest {
                 return NodeReply.Text.of(isDenied ? "User ann has no permissions to run this command" : "OK");
             }
             NodeReply known = new NodeReply.Array(List.of());
+            if (words.contains("shutdown")) {
+                // COMMAND INFO lists a command that the user may not run
+                return new NodeReply.Array(List.of(known));
+            }
             return new NodeReply.Array(List.of(movesSlots ? known : new NodeReply.Nil(), new NodeReply.Nil()));
         }
 
