@@ -185,6 +185,21 @@ class FailoverStoryTest {
     }
 
     @Test
+    void aReplicaThatHadJustMovedTakesBackTheWarningOfNoReplica() {
+        timeline.append(Sample.snapshot(KILL + 10_000_000, Sample.healthy()));
+        timeline.append(new TraceEvent.FaultInjected(KILL + 20_000_000, new Fault.KillNode(R1)));
+        timeline.append(new TraceEvent.FaultInjected(KILL + 20_100_000, new Fault.KillNode(M1)));
+        assertThat(step(NO_REPLICA).subject()).hasValue(M1);
+
+        timeline.append(new TraceEvent.Promoted(KILL + 26_000_000, Sample.R3, M1, 8));
+
+        assertThat(story(Long.MAX_VALUE).steps())
+                .extracting(StoryStep::kind)
+                .contains(PROMOTED)
+                .doesNotContain(NO_REPLICA);
+    }
+
+    @Test
     void mastersThatAreMissedInTheSamePollAreCountedOnce() {
         for (NodeId master : List.of(M1, M3, R2)) {
             timeline.append(new TraceEvent.Answering(KILL + 20_000_000, master, false));

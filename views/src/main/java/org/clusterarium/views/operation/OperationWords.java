@@ -129,11 +129,15 @@ final class OperationWords {
         }
         String slots = get("summary.slots", moved.size(), count(moved.size()));
         String keys = plan.preview().movedKeys().isPresent()
-                ? " · " + get("summary.keys", count(plan.preview().movedKeys().getAsLong()))
+                ? " · " + movedKeys(plan.preview().movedKeys().getAsLong())
                 : "";
         String bytes = plan.preview().movedBytes().isPresent()
                 ? " · " + bytes(plan.preview().movedBytes().getAsLong())
                 : "";
         return slots + keys + bytes + " · " + quantities.duration(plan.time(pace));
+    }
+
+    private String movedKeys(long keys) {
+        return get("summary.keys", count(keys), keys);
     }
 }

@@ -119,7 +119,7 @@ final class StagedView extends VBox {
     }
 
     private void showKeyProgress(SurveyProgress.Counts counts) {
-        keysSeen.setText(words.get("staged.keys", words.count(counts.questions())));
+        keysSeen.setText(words.get("staged.keys", words.count(counts.questions()), counts.questions()));
     }
 
     private HBox surveyLine() {

@@ -287,7 +287,7 @@ final class ServerActors {
         return status(node)
                 .filter(NodeStatus::hasFigures)
                 .map(known -> words.phrase(
-                        Token.MUTED, "note.keys", words.quantities().brief(known.keys())))
+                        Token.MUTED, "note.keys", words.quantities().brief(known.keys()), known.keys()))
                 .orElse(Phrase.NONE);
     }
 

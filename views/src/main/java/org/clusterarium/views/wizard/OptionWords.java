@@ -27,7 +27,7 @@ public final class OptionWords {
                     .isEmpty()) {
                 words.add(texts.get("option.slots", quantities.count(node.slots())));
             }
-            node.keys().ifPresent(keys -> words.add(texts.get("option.keys", quantities.count(keys))));
+            node.keys().ifPresent(keys -> words.add(texts.get("option.keys", quantities.count(keys), keys)));
         } else {
             node.masterId().ifPresent(master -> words.add(texts.get("option.replica", nameOf(master, subject))));
             words.add(lag(node));

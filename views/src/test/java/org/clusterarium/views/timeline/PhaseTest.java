@@ -79,6 +79,16 @@ class PhaseTest {
     }
 
     @Test
+    void theTimeOfEarlierFailoversDoesNotLookHealthyAfterAnOutage() {
+        List<Phase> phases = List.of(new Phase(Kind.BEFORE, 0, 9), new Phase(Kind.SUSPECTED, 9, 20));
+        List<StoryStep> steps = List.of(step(StoryKind.REFUSES, 2, 0), step(StoryKind.ACCEPTS, 3, 0));
+
+        assertThat(Outages.overlay(phases, steps))
+                .extracting(Phase::kind)
+                .containsExactly(Kind.BEFORE, Kind.REFUSED, Kind.BEFORE, Kind.SUSPECTED);
+    }
+
+    @Test
     void refusedWritesAndMissingSlotsAreOutagesThoughNoNodeFailed() {
         Phase whole = new Phase(Kind.HEALTHY, 0, 20);
 
