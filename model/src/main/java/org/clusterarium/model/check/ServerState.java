@@ -217,15 +217,20 @@ public record ServerState(
         return Abilities.ofRelease(version()).has(ability);
     }
 
-    /**
-     * Whether this replica has fewer than half of its master's keys, although its link is up. Each key that is still on its way takes at least a byte of
-     * the lag. A replica that was asked later than its master proves nothing, because one command can delete all keys.
-     */
+    /** Whether {@link #mayLackKeysOf} is proven. A replica that was asked later than its master proves nothing, because one command can delete all keys. */
     public boolean lacksKeysOf(ServerState master) {
-        long lag = master.replicationOffset() - replicationOffset();
+        return master.replicationOffset() >= replicationOffset() && mayLackKeysOf(master);
+    }
+
+    /**
+     * Whether this replica has reported fewer than half of its master's keys, although its link is up. The two answers come from different moments.
+     * Each key that was written or deleted between them takes at least a byte of the replication stream.
+     */
+    public boolean mayLackKeysOf(ServerState master) {
+        long bytesBetween = Math.abs(master.replicationOffset() - replicationOffset());
         boolean isCountKnown = !version().isEmpty() && !obstacles().contains(WriteObstacle.LOADING);
         boolean isInSync = masterLinkUp() && !isSyncing() && replicationOffset() > 0;
-        return isCountKnown && isInSync && lag >= 0 && master.keys() - keys() > lag + keys();
+        return isCountKnown && isInSync && master.keys() - keys() > bytesBetween + keys();
     }
 
     /** Whether this replica has no room for the data of its master. A full master uses a little more than its own limit, which need not be larger here. */

@@ -30,6 +30,9 @@ public final class SeedText {
 
     private static final Pattern DATABASE = Pattern.compile("://(?:.*@)?[^/@]*/([0-9]{1,9})/?(?:\\?[^@]*)?$");
 
+    /** A password in the query of a URI, as redis-py writes it, or after the address, as StackExchange.Redis does. */
+    private static final Pattern PASSWORD_OPTION = Pattern.compile("(?i)(?:^|[?&])password=([^&]*)");
+
     private final List<NodeAddress> seeds = new ArrayList<>();
     private String user = "";
     private Optional<String> password = Optional.empty();
@@ -81,6 +84,14 @@ public final class SeedText {
     }
 
     private void word(String word) {
+        Matcher option = PASSWORD_OPTION.matcher(word);
+        if (option.find()) {
+            password = Optional.of(option.start() == 0 ? word.substring(option.start(1)) : decoded(option.group(1)));
+            if (option.start() > 0) {
+                word(word.substring(0, option.start()));
+            }
+            return;
+        }
         int scheme = word.indexOf("://");
         if (scheme < 0) {
             seeds.add(address(word));
@@ -126,7 +137,7 @@ public final class SeedText {
             host = host.substring(1, host.length() - 1);
         }
         if (host.isEmpty() || !NodeAddress.isHost(host)) {
-            throw new IllegalArgumentException("Not an address (host:port): " + text);
+            throw new IllegalArgumentException("Not an address (host:port): " + withoutSecrets(text));
         }
         int port = hasPort ? port(text, text.substring(colon + 1)) : DEFAULT_PORT;
         return new NodeAddress(host, port, 0);
@@ -146,7 +157,13 @@ public final class SeedText {
         } catch (NumberFormatException notANumber) {
             // reported below, like a number out of range
         }
-        throw new IllegalArgumentException("The port must be a number from 1 to " + LARGEST_PORT + ": " + whole);
+        throw new IllegalArgumentException(
+                "The port must be a number from 1 to " + LARGEST_PORT + ": " + withoutSecrets(whole));
+    }
+
+    /** Hides what may be a password: the text before an "@", and the value of an option. */
+    private static String withoutSecrets(String text) {
+        return text.replaceFirst("^.*@", "...@").replaceFirst("=.*", "=...");
     }
 
     private static String decoded(String text) {

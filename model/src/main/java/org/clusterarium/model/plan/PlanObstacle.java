@@ -79,7 +79,8 @@ public enum PlanObstacle {
     EMPTY_HOST("No node of the cluster is on {0}"),
     NO_REPLICA_TO_READ(
             "No replica can be read instead of {0}. To read masters too, choose that above. They fork once, and need memory for what clients change meanwhile"),
-    NO_HEIR_ELSEWHERE("Master {0} on {1} has no replica on another host that could take over"),
+    NO_HEIR_ELSEWHERE(
+            "Master {0} on {1} has no replica on another host that could take over. If the host can stay up, restart its nodes one by one (--node-by-node)"),
     SAME_ID(
             "Two nodes have the same id. Either both addresses lead to the same node, or one node is a copy of the other"),
     ONE_HOT_SLOT("A rebalance would hardly help: slot {0} alone has {1} % of the load, and a slot cannot be divided"),

@@ -297,7 +297,7 @@ final class RiskAssessor {
         if (own.isTooSmallFor(masterFacts) && !risks.contains(risk)) {
             risks.add(risk);
         }
-        if (picture.topology().follows(successor, master) && own.lacksKeysOf(masterFacts)) {
+        if (picture.topology().follows(successor, master) && own.mayLackKeysOf(masterFacts)) {
             risks.add(new Risk.KeysMissing(successor, master, own.keys(), masterFacts.keys()));
         }
     }

@@ -33,6 +33,8 @@ public record Claim(Kind kind, String server, String other, long number) {
         /** The server began {@code number} full syncs. */
         SYNCS_REPEAT,
         CANNOT_SYNC,
+        /** The replica could not begin a connection to its master {@code other}. */
+        CANNOT_CONNECT,
         /** The master lost a replica that it was sending data to. */
         REPLICA_DROPPED,
         /** A replica, or a Sentinel, tried to fail over and did not succeed. */
@@ -67,6 +69,8 @@ public record Claim(Kind kind, String server, String other, long number) {
         HANDED_OVER,
         SENTINEL_REQUESTED,
         PROMOTED_BY_HAND,
+        /** A Sentinel gave the server its new role, and no log has the reason. */
+        SENTINEL_ORDERED,
         NO_MAJORITY,
         /** The node lost most masters, or a slot lost its owner. */
         MINORITY_OR_SLOT,
@@ -86,6 +90,10 @@ public record Claim(Kind kind, String server, String other, long number) {
         TILT,
         /** The host name {@code other} has no address. */
         UNRESOLVED,
+        /** The system gave the error {@code other} for a connection to an IP address, or an error of the network. */
+        SYSTEM_ERROR,
+        /** A connection to the host name {@code other} failed at once, as it does if the name has no address. */
+        NAME_SUSPECTED,
         UNKNOWN,
 
         /** The server was ready again {@code number} microseconds after the end of its process. */
@@ -94,7 +102,9 @@ public record Claim(Kind kind, String server, String other, long number) {
         WRITES_STOPPED,
         /** The takeover came {@code number} microseconds after the first witness; the real beginning is unknown. */
         BEGINNING_UNKNOWN,
-        CAME_BACK
+        CAME_BACK,
+        /** The log of a former master does not show whether {@code other} has replaced it, or has got its last slot. */
+        REPLACED_OR_EMPTIED
     }
 
     static Claim of(Kind kind, Identity server) {

@@ -17,7 +17,7 @@ final class Entries {
     static final long SECOND = 1_000_000;
 
     /** The lines that one change of the master causes are this close to each other. */
-    private static final long ONE_CHANGE_MICROS = 100_000;
+    static final long ONE_CHANGE_MICROS = 100_000;
 
     private static final Set<RemarkKind> MASTER_CHANGES = EnumSet.of(
             RemarkKind.FOLLOWS,

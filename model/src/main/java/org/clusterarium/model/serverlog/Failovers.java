@@ -56,6 +56,10 @@ final class Failovers {
                         draft.notes.add(Claim.of(Kind.CAME_BACK, one.server));
                     }
                 });
+        if (draft.causes.isEmpty()
+                && promotion.evidence.stream().anyMatch(entry -> entry.remark().isSentBySentinel())) {
+            draft.causes.add(Claim.of(Kind.SENTINEL_ORDERED, promotion.successor));
+        }
         entries.of(promotion.successor, promotion.micros() - REQUEST_MICROS, promotion.micros())
                 .filter(entry -> entry.is(RemarkKind.ELECTION))
                 .forEach(draft.evidence::add);
@@ -104,9 +108,8 @@ final class Failovers {
                 if (remark.other().startsWith("failover request")) {
                     yield Optional.of(Kind.HANDED_OVER);
                 }
-                // Sentinels name their connections, and send the command in a transaction
-                boolean isSentinel = remark.other().contains(" name=sentinel-")
-                        || remark.other().contains(" cmd=exec");
+                // a Sentinel may lack the right to name its connection, but sends the command in a transaction
+                boolean isSentinel = remark.isSentBySentinel() || remark.other().contains(" cmd=exec");
                 yield Optional.of(Kind.PROMOTED_BY_HAND)
                         .filter(any -> !isSentinel && remark.other().contains(" cmd="));
             }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -144,20 +145,36 @@ final class IncidentFinder {
         }
     }
 
-    /** Reports masters that became replicas without a known promotion. Their own log does not show whether they were replaced or gave away their last slot. */
+    /** Reports masters that became replicas without a known promotion. */
     private void addStepsDown() {
-        for (Entry follows : entries.all()) {
-            if (follows.is(RemarkKind.FOLLOWS) && follows.remark().role() == 'M') {
-                Identity master = entries.identities.withId(follows.remark().subject());
-                if (promotions.stream()
-                        .noneMatch(
-                                one -> one.successor == master && one.micros() <= follows.micros() + MAX_GAP_MICROS)) {
-                    Draft draft = new Draft(Claim.of(Kind.STEPPED_DOWN, follows.by(), master.name()), follows.micros());
-                    draft.evidence.add(follows);
-                    drafts.add(draft);
-                }
+        for (Entry entry : entries.all()) {
+            Remark remark = entry.remark();
+            if (entry.is(RemarkKind.FOLLOWS) && remark.role() == 'M') {
+                Identity master = entries.identities.withId(remark.subject());
+                addStepDown(entry, master)
+                        .ifPresent(draft ->
+                                draft.notes.add(Claim.of(Kind.REPLACED_OR_EMPTIED, entry.by(), master.name())));
+            } else if (entry.is(RemarkKind.TOLD_TO_FOLLOW)
+                    && remark.isSentBySentinel()
+                    && entries.wasMaster(entry.by(), entry.micros() - Entries.ONE_CHANGE_MICROS)) {
+                entries.identities
+                        .at(remark.subject())
+                        .flatMap(master -> addStepDown(entry, master))
+                        .ifPresent(draft -> draft.because(Claim.of(Kind.SENTINEL_ORDERED, entry.by()), entry));
             }
         }
+    }
+
+    /** Adds that the writer of a line became a replica; empty if a promotion of its new master tells that already. */
+    private Optional<Draft> addStepDown(Entry follows, Identity master) {
+        if (promotions.stream()
+                .anyMatch(one -> one.successor == master && one.micros() <= follows.micros() + MAX_GAP_MICROS)) {
+            return Optional.empty();
+        }
+        Draft draft = new Draft(Claim.of(Kind.STEPPED_DOWN, follows.by(), master.name()), follows.micros());
+        draft.evidence.add(follows);
+        drafts.add(draft);
+        return Optional.of(draft);
     }
 
     private Draft election(Identity candidate, Entry vote) {

@@ -21,4 +21,9 @@ record Remark(char role, long micros, RemarkKind kind, String subject, String ot
     boolean isEvent(String name) {
         return kind == RemarkKind.EVENT && subject.equals(name);
     }
+
+    /** Whether a Sentinel sent the command that changed the writer's role. Sentinels give their connections a name. */
+    boolean isSentBySentinel() {
+        return other.contains(" name=sentinel-");
+    }
 }

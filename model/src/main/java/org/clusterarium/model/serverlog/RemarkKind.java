@@ -95,7 +95,11 @@ enum RemarkKind {
     CONNECTS("Connecting to |Reconnecting to ", "(?:MASTER|PRIMARY) (?<subject>\\S+).*"),
     MASTER_LOST("Connection with ", "(?:master|primary) lost\\."),
     /** No server listens at the address of its master. */
-    REFUSED("Error condition on socket for SYNC: Connection refused", ".*"),
+    REFUSED(
+            "Error condition on socket for SYNC: Connection refused|Unable to connect to MASTER: Connection refused|Unable to connect to PRIMARY: Connection refused",
+            ".*"),
+    /** The system would not begin a connection to the master, with the error {@code subject}. If a name has no address, that error is left over from another call. */
+    CANNOT_CONNECT("Unable to connect to MASTER: |Unable to connect to PRIMARY: ", "(?<subject>.*)"),
     /** The server's master does not answer. */
     MASTER_SILENT(
             "MASTER timeout|PRIMARY timeout|Timeout connecting to the |Error condition on socket for SYNC: No route to host"

@@ -2,9 +2,12 @@ package org.clusterarium.model.serverlog;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.clusterarium.model.serverlog.Claim.Kind;
+import org.clusterarium.model.topology.NodeAddress;
 
 /** Finds what goes wrong at a server that keeps running: a full disk, replication that fails, TILT, and host names that do not resolve. */
 final class ServerTroubles {
@@ -12,6 +15,10 @@ final class ServerTroubles {
     private static final long MAX_GAP_MICROS = 600 * Entries.SECOND;
 
     private static final int MIN_REPEATED_SYNCS = 3;
+
+    /** The errors of {@code socket} and {@code connect}, which servers call only after a name has resolved. */
+    private static final Pattern SOCKET_ERROR =
+            Pattern.compile("unreachable|No route|Too many open files|assign requested address|not permitted|denied");
 
     private final Entries entries;
     private final List<Draft> found = new ArrayList<>();
@@ -32,6 +39,11 @@ final class ServerTroubles {
         addEach(own, RemarkKind.COPY_TIMED_OUT, Kind.CANNOT_SYNC, Kind.COPY_TIMED_OUT);
         addEach(own, RemarkKind.UNRESOLVED, Kind.NAME_UNUSABLE, Kind.UNRESOLVED);
         addEach(own, RemarkKind.FORMAT_UNKNOWN, Kind.CANNOT_SYNC, Kind.FORMAT_UNKNOWN);
+        series(
+                        own,
+                        entry -> entry.is(RemarkKind.CANNOT_CONNECT) && entry.master() != null,
+                        ServerTroubles::explainsSync)
+                .forEach(this::addFailedConnections);
         series(
                         own,
                         entry -> entry.remark().isEvent("+tilt"),
@@ -77,6 +89,20 @@ final class ServerTroubles {
         Draft draft =
                 Draft.of(Claim.of(Kind.SENTINEL_IDLE, first.by(), micros), Claim.of(Kind.TILT, first.by()), first);
         end.ifPresent(draft.evidence::add);
+        found.add(draft);
+    }
+
+    private void addFailedConnections(List<Entry> series) {
+        Entry first = series.getFirst();
+        Identity master = Objects.requireNonNull(first.master());
+        String host = master.address().host();
+        String error = first.remark().subject();
+        Claim cause = NodeAddress.IpText.isAddress(host)
+                        || SOCKET_ERROR.matcher(error).find()
+                ? Claim.of(Kind.SYSTEM_ERROR, first.by(), error)
+                : Claim.of(Kind.NAME_SUSPECTED, first.by(), host);
+        Draft draft = Draft.of(Claim.of(Kind.CANNOT_CONNECT, first.by(), master.name()), cause, first);
+        draft.evidence.add(series.getLast());
         found.add(draft);
     }
 

@@ -38,6 +38,9 @@ final class StoryBuilder {
     private static final int MILLI_MICROS = 1_000;
     private static final long NEXT_POLL_MICROS = 3_000_000;
 
+    /** After all nodes are back, a new replica this long after the last step is no part of the story. */
+    private static final long MAX_PAUSE_MICROS = 30_000_000;
+
     private final Timeline timeline;
     private final long start;
     private final DeploymentSnapshot before;
@@ -101,6 +104,9 @@ final class StoryBuilder {
     }
 
     void accept(TraceEvent event) {
+        if ((event instanceof BecameReplica || event instanceof Synchronised) && isOver(event.timeMicros())) {
+            return;
+        }
         switch (event) {
             case FaultInjected fault -> onFault(fault);
             case ProcessChanged change -> onProcessChanged(change);
@@ -123,6 +129,10 @@ final class StoryBuilder {
 
     FailoverStory story() {
         return new FailoverStory(start, steps);
+    }
+
+    private boolean isOver(long micros) {
+        return hasReportedAllReturned && micros - steps.getLast().timeMicros() > MAX_PAUSE_MICROS;
     }
 
     private void onSentinelEvent(TraceEvent.SentinelPublished event) {

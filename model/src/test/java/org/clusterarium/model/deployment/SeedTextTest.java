@@ -1,6 +1,7 @@
 package org.clusterarium.model.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.clusterarium.model.topology.NodeAddress;
@@ -81,5 +82,26 @@ class SeedTextTest {
         assertThat(SeedText.parse("valkey://ann@db.example:6380"))
                 .isEqualTo(SeedText.parse("redis://ann@db.example:6380"));
         assertThat(SeedText.parse("VALKEYS://db.example").encrypted()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "redis://db:7000?password=se%2Bcret",
+                "redis://db:7000/2?timeout=1&Password=se+cret&db=1",
+                "db:7000,password=se+cret"
+            })
+    void aPasswordIsAlsoFoundAmongOptions(String text) {
+        SeedText.Parsed parsed = SeedText.parse(text);
+        assertThat(parsed.password()).contains("se+cret");
+        assertThat(parsed.seeds()).containsExactly(new NodeAddress("db", 7000, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"secret@db:7000", "ann:secret@db", "db:7000,auth=secret", "db:7000?auth=secret"})
+    void anErrorQuotesNothingThatMayBeAPassword(String text) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> SeedText.parse(text))
+                .withMessageNotContaining("secret");
     }
 }

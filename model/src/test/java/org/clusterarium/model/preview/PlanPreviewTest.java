@@ -47,6 +47,8 @@ import org.clusterarium.model.topology.SlotLoad;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanPreviewTest {
     @Test
@@ -198,6 +200,18 @@ class PlanPreviewTest {
                 .anyMatch(risk -> risk instanceof Risk.Irreversible);
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {900, 1_000, 1_100})
+    void aSuccessorThatLacksKeysIsNamedEvenIfItAnsweredLaterThanItsMaster(long offset) {
+        Map<NodeId, ServerState> facts = Map.of(
+                id(0),
+                holding(1_001, "role:master\r\nmaster_repl_offset:1000"),
+                id(3),
+                holding(1, "role:slave\r\nmaster_link_status:up\r\nslave_repl_offset:" + offset));
+        assertThat(failoverRisks(Clusters.fresh(3, 0, 1), facts))
+                .contains(new Risk.KeysMissing(id(3), id(0), 1, 1_001));
+    }
+
     @Test
     void aSuccessorThatIsTooSmallForItsMastersDataIsNamed() {
         Map<NodeId, ServerState> facts = Map.of(
@@ -228,6 +242,11 @@ class PlanPreviewTest {
         Plan away = ReplicatePlanner.plan(mixed, id(3), Optional.of(id(1)));
         assertThat(PlanPreview.of(away, mixed, MoveRates.DEFAULT).risks())
                 .contains(new Risk.CannotFollow(id(3), "Valkey 8.1.1", id(1), "Valkey 9.1.2"));
+    }
+
+    private static ServerState holding(long keys, String replication) {
+        String info = "redis_version:4.0.7\r\n" + replication + "\r\ndb0:keys=" + keys + ",expires=0\r\n";
+        return ServerState.of(NodeInfo.of(InfoReply.parse(info)), false);
     }
 
     private static ServerState running(String version) {

@@ -29,6 +29,7 @@ class LogIncidentsTest {
     private static final String CLEAR =
             "30 M * Clear FAIL state for node " + A + ": master without slots is reachable again.\n";
 
+    private static final String BY_SENTINEL = " (user request from 'id=11 name=sentinel-8fb6fa3f-cmd cmd=exec')";
     private static final String SHUTDOWN = "5 M # Redis is now ready to exit, bye bye...\n";
     private static final String RESTART_FROM_SNAPSHOT =
             "9 M * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n9 M * DB loaded from disk: 0.1 seconds\n"
@@ -93,6 +94,23 @@ class LogIncidentsTest {
                                 .mapToObj(at -> at + " S * Full resync from master: " + A + ":1\n")
                                 .collect(Collectors.joining())),
                 of("CANNOT_WRITE DISK_FULL", START + "5 C # Write error saving DB on disk: No space left on device"),
+                of(
+                        "CANNOT_CONNECT NAME_SUSPECTED",
+                        "1 S * Connecting to MASTER redis-0.redis:6379\n1 S # Unable to connect to MASTER: Invalid argument"),
+                of(
+                        "CANNOT_CONNECT SYSTEM_ERROR",
+                        "1 S * Connecting to PRIMARY db1:6379\n1 S # Unable to connect to PRIMARY: Network is unreachable"),
+                of(
+                        "CANNOT_CONNECT SYSTEM_ERROR",
+                        "1 S * Connecting to MASTER 10.0.0.1:6379\n1 S # Unable to connect to MASTER: Invalid argument"),
+                of(
+                        "MASTER_LOST NOT_RUNNING",
+                        "1 S * Connecting to MASTER 10.0.0.1:6379\n1 S # Unable to connect to MASTER: Connection refused"),
+                of(
+                        "STEPPED_DOWN SENTINEL_ORDERED",
+                        "1 M * Ready to accept connections\n9 S * Connecting to MASTER 10.0.0.2:6379\n9 S * REPLICAOF 10.0.0.2:6379 enabled"
+                                + BY_SENTINEL),
+                of("FAILOVER SENTINEL_ORDERED", "9 M * MASTER MODE enabled" + BY_SENTINEL),
                 of("SENTINEL_IDLE TILT", "1 X # +tilt #tilt mode entered\n31 X # -tilt #tilt mode exited"),
                 of("NAME_UNUSABLE UNRESOLVED", "1 X # Failed to resolve hostname 'redis-0.redis'"));
     }
@@ -122,6 +140,16 @@ class LogIncidentsTest {
         assertThat(file.processes())
                 .extracting(process -> process.source.process())
                 .containsExactly(9127);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "1 S * Ready to accept connections\n9 S * REPLICAOF 10.0.0.2:6379 enabled" + BY_SENTINEL,
+                "1 M * Ready to accept connections\n9 S * REPLICAOF 10.0.0.2:6379 enabled (user request from 'id=3 name= cmd=replicaof')"
+            })
+    void settingUpAReplicaOrGivingItAnotherMasterIsNoIncident(String log) {
+        assertThat(read(List.of(log)).incidents()).isEmpty();
     }
 
     @Test

@@ -238,6 +238,16 @@ class FailoverStoryTest {
     }
 
     @Test
+    void aNewReplicaLongAfterTheRecoveryIsNoPartOfTheStory() {
+        long pause = KILL + 20_000_000;
+        timeline.append(new TraceEvent.FaultInjected(pause, new Fault.PauseNode(R3)));
+        timeline.append(new TraceEvent.FaultInjected(pause + 5_500_000, new Fault.HealAll()));
+        timeline.append(new TraceEvent.ProcessChanged(pause + 5_501_000, R3, ProcessState.RUNNING));
+        timeline.append(new TraceEvent.BecameReplica(pause + 600_000_000, R3, M1));
+        assertThat(story(Long.MAX_VALUE).steps()).extracting(StoryStep::kind).endsWith(ALL_RETURNED);
+    }
+
+    @Test
     void aSuspicionThatPassesIsReported() {
         long pause = KILL + 20_000_000;
         timeline.append(new TraceEvent.FaultInjected(pause, new Fault.PauseNode(R3)));

@@ -15,7 +15,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -154,8 +153,10 @@ public final class ReportView extends VBox {
 
         Label time = new Label(line.time());
         time.getStyleClass().addAll("story-time", "mood-" + line.mood().name().toLowerCase(Locale.ROOT));
-        time.setMinWidth(Region.USE_PREF_SIZE);
         Label text = new Label(WrappedAddresses.unbroken(line.text()));
+        // the text takes the rest of the row, so a long time is never cut
+        text.setPrefWidth(0);
+        text.setMaxWidth(Double.MAX_VALUE);
         text.setWrapText(true);
         text.getStyleClass().add("story-text");
         HBox.setHgrow(text, Priority.ALWAYS);

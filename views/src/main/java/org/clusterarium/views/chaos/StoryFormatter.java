@@ -172,7 +172,7 @@ public final class StoryFormatter {
         return messages.get("writes.busy");
     }
 
-    /** Keeps one vote of a large election: the latest that the candidate has counted, or else the latest. */
+    /** Leaves out votes that came too late to count. Keeps one vote of a large election: the latest that the candidate has counted, or else the latest. */
     private static List<StoryStep> withoutEarlierVotes(List<StoryStep> steps) {
         Map<List<Object>, List<StoryStep>> elections = new HashMap<>();
         for (StoryStep step : steps) {
@@ -184,6 +184,10 @@ public final class StoryFormatter {
         }
         Set<StoryStep> leftOut = new HashSet<>();
         for (List<StoryStep> votes : elections.values()) {
+            if (votes.stream().anyMatch(vote -> vote.needed() > 0 && vote.count() >= vote.needed())) {
+                // the candidate no longer counts votes when it has won
+                votes.stream().filter(vote -> vote.needed() == 0).forEach(leftOut::add);
+            }
             if (votes.size() > MAX_VOTES_SHOWN) {
                 List<StoryStep> counted =
                         votes.stream().filter(vote -> vote.needed() > 0).toList();

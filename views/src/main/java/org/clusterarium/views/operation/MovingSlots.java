@@ -1,12 +1,15 @@
 package org.clusterarium.views.operation;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Successor;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -23,7 +26,7 @@ public final class MovingSlots {
     private record Ends(NodeId source, NodeId target) {}
 
     /**
-     * The slots that are migrating now, one move for each pair of masters that answer. These are the slots that the running operation has not moved yet, and the
+     * The slots that are migrating now, one move for each pair of masters that answer. These are the slots that the running operation has yet to move between the pairs that have their turn, and the
      * open slots of a master that has just given others away. An open slot alone may be stuck.
      *
      * @param earlier the cluster a few seconds before
@@ -66,14 +69,21 @@ public final class MovingSlots {
         // after a failover, the operation goes on with the new master
         UnaryOperator<NodeId> currentMaster = node ->
                 Successor.of(node, before, topology).map(ClusterNode::id).orElse(node);
-        for (OperationStep step : operation.progress().state().operation().steps()) {
-            if (operation.progress().state().status(step.number()) != StepStatus.DONE) {
-                step.move().ifPresent(move -> {
-                    // keep only the slots that the source still owns: the others of this step have arrived
-                    Ends ends = new Ends(currentMaster.apply(move.source()), currentMaster.apply(move.target()));
-                    moving.merge(ends, move.slots().and(topology.slotsOf(ends.source())), SlotSet::plus);
-                });
-            }
+        OperationState state = operation.progress().state();
+        Set<Ends> active = new HashSet<>();
+        for (OperationStep step : state.operation().steps()) {
+            StepStatus status = state.status(step.number());
+            step.move().filter(move -> status != StepStatus.DONE).ifPresent(move -> {
+                // keep only the slots that the source still owns: the others of this step have arrived
+                Ends ends = new Ends(currentMaster.apply(move.source()), currentMaster.apply(move.target()));
+                moving.merge(ends, move.slots().and(topology.slotsOf(ends.source())), SlotSet::plus);
+                if (status == StepStatus.BEGUN) {
+                    active.add(ends);
+                }
+            });
         }
+        // between two steps, the next one counts as active, so that the ribbon does not flicker
+        moving.keySet()
+                .retainAll(active.isEmpty() ? moving.keySet().stream().limit(1).toList() : active);
     }
 }

@@ -127,11 +127,16 @@ public final class OperationStrip extends VBox {
         }
         boolean hasPlan = model.staged().staged().get().isPresent()
                 || model.staged().surveying().get() && waitedMicros >= PROGRESS_DELAY_MICROS;
-        boolean isRunning = model.running().shown().get().isPresent();
+        boolean showsPlan = hasPlan && !model.running().isUnderWay();
+        // an operation that is over leaves its room to the next plan
+        boolean isRunning = model.running()
+                .shown()
+                .get()
+                .filter(shown -> !showsPlan || !shown.isOver())
+                .isPresent();
         if (isRunning) {
             parts.add(running);
         }
-        boolean showsPlan = hasPlan && !model.running().isUnderWay();
         running.setBrief(showsPlan);
         VBox.setVgrow(running, showsPlan ? Priority.NEVER : Priority.ALWAYS);
         if (showsPlan) {

@@ -19,6 +19,7 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.Changes;
@@ -218,8 +219,13 @@ final class RunningView extends VBox {
         Optional<NodeAddress> sentinel = operation.sentinelToRestart();
         OperationState state = operation.progress().state();
         boolean isDone = state.phase() == OperationPhase.DONE;
-        String contentKey = host + "" + sentinel + reason + interrupted + awaited + problem + keysLeft + isDone
-                + (isDone ? state.operation().id() : "");
+        boolean awaitsReplica = operation
+                .progress()
+                .awaited()
+                .filter(why -> why.what() == PlanObstacle.HEIR_MISSING)
+                .isPresent();
+        String contentKey = host + "" + awaitsReplica + sentinel + reason + interrupted + awaited + problem + keysLeft
+                + isDone + (isDone ? state.operation().id() : "");
         if (contentKey.equals(notes.getUserData())) {
             return;
         }
@@ -227,7 +233,8 @@ final class RunningView extends VBox {
         List<Node> shown = notes.getChildren();
         shown.clear();
         if (!reason.isEmpty()) {
-            shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", words.get("running.failed", reason), ""));
+            String next = awaitsReplica ? words.get("running.failed.awaitsReplica") : "";
+            shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", words.get("running.failed", reason), next));
         } else if (interrupted) {
             shown.add(note(Tone.WARN, "mdi2a-alert", "", words.get("running.interrupted.help")));
         }

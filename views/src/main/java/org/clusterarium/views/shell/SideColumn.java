@@ -99,7 +99,11 @@ final class SideColumn extends VBox {
         return strip.operating().get()
                 && navigation.isShown("chaos")
                 && navigation.chaos().get()
-                && getHeight() < MIN_HEIGHT_FOR_BOTH * window.em();
+                && isShort();
+    }
+
+    private boolean isShort() {
+        return getHeight() < MIN_HEIGHT_FOR_BOTH * window.em();
     }
 
     private void foldSteps() {
@@ -132,7 +136,7 @@ final class SideColumn extends VBox {
 
     private void placeStrip(VBox holder, boolean stripFillsColumn) {
         Place tab = navigation.tab().get();
-        boolean yieldsToStory = isFailing && strip.finished().get() && isCrowded();
+        boolean yieldsToStory = isFailing && strip.finished().get() && tab == Place.LIVE && isShort();
         boolean isNeeded = strip.needed().get()
                 && !yieldsToStory
                 && (!strip.finished().get() || tab == Place.LIVE || tab == finishedOn);

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
@@ -103,9 +104,20 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 .filter(ClusterNode::isReplica)
                 .isPresent();
         Predicate<StoryStep> isFailure = step -> FAILURES.contains(step.kind());
-        return steps.stream().anyMatch(isFailure.and(isOfReplica.negate()))
-                ? steps.stream().filter(isFailure.and(isOfReplica).negate()).toList()
-                : steps;
+        Predicate<StoryStep> isFailureOfReplica = isFailure.and(isOfReplica);
+        boolean hasMasterFailed = steps.stream().anyMatch(isFailure.and(isOfReplica.negate()));
+        return steps.stream()
+                .filter(step -> !isFailureOfReplica.test(step)
+                        || !hasMasterFailed && !isAnyMasterOff(timeline.snapshotAt(step.timeMicros())))
+                .toList();
+    }
+
+    /** Whether a lab knows that a master is off, which the other nodes may not have noticed yet. */
+    private static boolean isAnyMasterOff(DeploymentSnapshot snapshot) {
+        return snapshot.topology().owners().stream()
+                .map(master -> snapshot.nodes().get(master.id()))
+                .anyMatch(status -> status != null
+                        && (status.process() == ProcessState.KILLED || status.process() == ProcessState.PAUSED));
     }
 
     /** Whether nothing had gone wrong before an incident, in all the time that the bar shows. */

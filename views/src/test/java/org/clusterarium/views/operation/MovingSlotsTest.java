@@ -63,6 +63,18 @@ class MovingSlotsTest {
     }
 
     @Test
+    void aSourceThatWaitsForItsTurnSendsNothing() {
+        ClusterTopology topology = moment.snapshot().get().topology();
+        operations.staged().stageSlots(SlotSet.of(new SlotRange(0, 9), new SlotRange(6_000, 6_009)), HOST03_6381);
+        operations.apply();
+        port.happens(new OperationEvent.Begun(0));
+        assertThat(moves(topology)).containsExactly(move(0, 9));
+
+        port.happens(new OperationEvent.Begun(1));
+        assertThat(moves(topology)).hasSize(2);
+    }
+
+    @Test
     void openSlotsCountAsMovingOnlyWhileOthersArrive() {
         ClusterTopology topology = moment.snapshot().get().topology();
         topology = changed(
