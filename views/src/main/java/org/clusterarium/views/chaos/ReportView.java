@@ -15,6 +15,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -25,6 +26,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** Shows write outages as stopwatches, and the story of the latest failover, scrolled to its newest line. A click on a line jumps to its moment. */
 public final class ReportView extends VBox {
     private static final PseudoClass RUNNING = PseudoClass.getPseudoClass("running");
+    private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
+    private static final int TIME_COLUMN_CHARACTERS = "100.00 s".length();
     private static final int OUTAGES_SHOWN = 4;
     /** A replay begins this long before the fault. */
     private static final long LEAD_MICROS = 1_000_000;
@@ -153,10 +156,9 @@ public final class ReportView extends VBox {
 
         Label time = new Label(line.time());
         time.getStyleClass().addAll("story-time", "mood-" + line.mood().name().toLowerCase(Locale.ROOT));
+        time.pseudoClassStateChanged(LONG, line.time().length() > TIME_COLUMN_CHARACTERS);
+        time.setMinWidth(Region.USE_PREF_SIZE);
         Label text = new Label(WrappedAddresses.unbroken(line.text()));
-        // the text takes the rest of the row, so a long time is never cut
-        text.setPrefWidth(0);
-        text.setMaxWidth(Double.MAX_VALUE);
         text.setWrapText(true);
         text.getStyleClass().add("story-text");
         HBox.setHgrow(text, Priority.ALWAYS);

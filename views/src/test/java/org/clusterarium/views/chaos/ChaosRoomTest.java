@@ -10,6 +10,7 @@ import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.layout.StackPane;
+import javafx.scene.text.Text;
 import javafx.stage.Stage;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProcessState;
@@ -19,6 +20,8 @@ import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing of the panel is cut off where there is little room. */
 class ChaosRoomTest {
@@ -43,6 +46,24 @@ class ChaosRoomTest {
             assertThat(place.getMaxY()).as(lines + " lines").isLessThanOrEqualTo(301);
         }
         FxStage.onFx(stage::close);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7.91 s", "100.00 s", "6616.35 s"})
+    void aLineOfTheStoryShowsItsWholeTimeAndIsNoTallerThanItsText(String time) {
+        ReportView report = FxStage.onFx(() -> new ReportView(new MomentViewModel(), texts, ""));
+        Stage stage = FxStage.show(report, Theme.DARK, 250, 300);
+        StorySentence line = new StorySentence(
+                0, time, "B2 promoted: 2 votes, 2 needed", StorySentence.Mood.GOOD, StoryKind.PROMOTED, "");
+        FxStage.onFx(() -> report.show(new ChaosReport(0, List.of(line), List.of(), "", List.of(), "", true)));
+        FxStage.settle(stage, () -> {});
+        FxStage.onFx(() -> {
+            Text drawn = (Text) report.lookup("#story .story-time .text");
+            assertThat(drawn.getText()).isEqualTo(time);
+            assertThat(report.lookup("#story").getLayoutBounds().getHeight())
+                    .isLessThan(4 * drawn.getLayoutBounds().getHeight());
+            stage.close();
+        });
     }
 
     @Test
