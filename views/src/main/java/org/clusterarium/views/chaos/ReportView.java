@@ -26,6 +26,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** Shows write outages as stopwatches, and the story of the latest failover, scrolled to its newest line. A click on a line jumps to its moment. */
 public final class ReportView extends VBox {
     private static final PseudoClass RUNNING = PseudoClass.getPseudoClass("running");
+    private static final PseudoClass EMPTY = PseudoClass.getPseudoClass("empty");
     private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
     private static final int TIME_COLUMN_CHARACTERS = "100.00 s".length();
     private static final int OUTAGES_SHOWN = 4;
@@ -122,6 +123,12 @@ public final class ReportView extends VBox {
         replay.setVisible(!report.story().isEmpty());
         replay.setText(messages.get(report.hasFailover() ? "story.replay" : "story.replay.fault"));
         Parts.show(none, report.story().isEmpty());
+        pseudoClassStateChanged(
+                EMPTY,
+                report.story().isEmpty()
+                        && report.outages().isEmpty()
+                        && report.later().isEmpty()
+                        && report.next().isEmpty());
         Parts.show(card, !report.outages().isEmpty());
 
         causeLine.setText(report.cause());

@@ -10,6 +10,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.FailoverOutlook.Obstacle;
+import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.FailoverStory;
@@ -131,9 +132,13 @@ final class SentinelMomentWriter {
         }
         FailoverOutlook outlook = FailoverOutlook.of(reports, watched.get());
         boolean isHindered = outlook.hindrance() != Obstacle.NONE && outlook.hindrance() != Obstacle.UNDER_WAY;
-        String now = isHindered
-                ? silent
-                : lastSentinelSentence(timeline, shown, nowMicros).orElse(silent);
-        return new MomentSentence(now, isHindered ? outlooks.hindrance(outlook) : "");
+        if (isHindered) {
+            return new MomentSentence(silent, outlooks.hindrance(outlook));
+        }
+        boolean isUnnoticed = reports.leading(watched.get()).stream()
+                .allMatch(opinion -> opinion.master().instance().state() == DownState.UP);
+        return lastSentinelSentence(timeline, shown, nowMicros)
+                .map(now -> new MomentSentence(now, ""))
+                .orElseGet(() -> new MomentSentence(silent, isUnnoticed ? messages.get("moment.group.waiting") : ""));
     }
 }

@@ -153,7 +153,10 @@ public final class HealthViewModel {
         if (!isChecking && isJudgementDue(now)) {
             judge(now);
         }
-        advanceSurvey(elapsedWallMicros, now);
+        // a survey sees the present: it must not tell the result of an election that the picture is still playing
+        if (!moment.waiting().get() || !moment.playing().get()) {
+            advanceSurvey(elapsedWallMicros, now);
+        }
         isVisible = false;
     }
 

@@ -3,12 +3,16 @@ package org.clusterarium.views.metrics;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Font;
+import java.util.stream.IntStream;
 import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.axis.DateAxis;
+import org.jfree.chart.axis.DateTickUnit;
+import org.jfree.chart.axis.DateTickUnitType;
 import org.jfree.chart.axis.NumberAxis;
+import org.jfree.chart.axis.TickUnits;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.XYPlot;
 import org.jfree.chart.ui.RectangleInsets;
@@ -27,8 +31,8 @@ final class ChartTheme {
 
     void applyTo(JFreeChart chart) {
         chart.setBackgroundPaint(colour(Token.SURFACE));
-        // half a line above, for the uppermost figure of the axis
-        chart.setPadding(new RectangleInsets(palette.em() / 2, 0, 0, 4));
+        // leave room for the uppermost figure, and for half of the last time
+        chart.setPadding(new RectangleInsets(palette.em() / 2, 0, 0, 2 * palette.em()));
         XYPlot plot = chart.getXYPlot();
         plot.setBackgroundPaint(colour(Token.SURFACE));
         plot.setOutlineVisible(false);
@@ -48,7 +52,19 @@ final class ChartTheme {
         axis.setTickMarksVisible(false);
         if (axis instanceof NumberAxis number) {
             number.setAutoRangeIncludesZero(true);
+        } else if (axis instanceof DateAxis) {
+            axis.setStandardTickUnits(wholeSecondTicks());
         }
+    }
+
+    /** The distances between the labels of a time axis. The labels show whole seconds, so a shorter distance would repeat them. */
+    private static TickUnits wholeSecondTicks() {
+        TickUnits ticks = new TickUnits();
+        IntStream.of(1, 5, 10, 30).forEach(count -> ticks.add(new DateTickUnit(DateTickUnitType.SECOND, count)));
+        IntStream.of(1, 2, 5, 10, 30).forEach(count -> ticks.add(new DateTickUnit(DateTickUnitType.MINUTE, count)));
+        IntStream.of(1, 2, 6, 12).forEach(count -> ticks.add(new DateTickUnit(DateTickUnitType.HOUR, count)));
+        IntStream.of(1, 2, 7, 30, 365).forEach(count -> ticks.add(new DateTickUnit(DateTickUnitType.DAY, count)));
+        return ticks;
     }
 
     BasicStroke line() {

@@ -17,6 +17,7 @@ import org.clusterarium.model.topology.BusMessageType;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.metrics.ChartData.Point;
 import org.clusterarium.views.metrics.TimeChart.Line;
+import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Token;
 import org.clusterarium.views.words.Messages;
@@ -35,6 +36,8 @@ public final class MetricsView extends StackPane {
     private final TimeChart lag;
     private final TimeChart memory;
     private final ChartLegend legend;
+    private final PageView page;
+    private final VBox busColumn;
     private final Label opsNow = figure();
     private final Label busNow = figure();
     private final Label lagNow = figure();
@@ -53,10 +56,12 @@ public final class MetricsView extends StackPane {
         legend = new ChartLegend(palette);
         getStyleClass().add("metrics");
         Parts.style(this, MetricsView.class, "Metrics.css");
-        VBox busColumn = column("bus", busNow, bus);
+        busColumn = column("bus", busNow, bus);
         busColumn.getChildren().add(legend);
         HBox upper = row(column("ops", opsNow, ops), column("memory", memoryNow, memory));
-        getChildren().setAll(palette, Parts.column("metrics-row", upper, row(busColumn, column("lag", lagNow, lag))));
+        page = new PageView(
+                Parts.column("metrics-row", upper, row(busColumn, column("lag", lagNow, lag))), messages.locale());
+        getChildren().setAll(palette, page);
         updates = Subscription.combine(
                 viewModel.data().subscribe(this::show), palette.revision().subscribe(value -> applyTheme()));
     }
@@ -102,7 +107,26 @@ public final class MetricsView extends StackPane {
         show(viewModel.data().get());
     }
 
+    private void showHeadline(ChartData data) {
+        OptionalDouble commands = peak(data.opsPerSecond());
+        if (commands.isEmpty()) {
+            page.setHeadline(messages.get("headline.none"), "");
+        } else {
+            page.setHeadline(
+                    messages.get("headline", rounded(commands.getAsDouble())),
+                    messages.get("headline.detail", bytes(peak(data.memoryBytes())), bytes(peak(data.lagBytes()))));
+        }
+    }
+
+    private static OptionalDouble peak(List<Point> points) {
+        return points.stream()
+                .mapToDouble(Point::value)
+                .filter(Double::isFinite)
+                .max();
+    }
+
     private void show(ChartData data) {
+        showHeadline(data);
         ops.show(data, List.of(new Line(messages.get("chart.ops"), theme.colour(Token.ACCENT), data.opsPerSecond())));
         lag.show(data, List.of(new Line(messages.get("chart.lag"), theme.colour(Token.ACCENT), data.lagBytes())));
         memory.show(
@@ -113,6 +137,8 @@ public final class MetricsView extends StackPane {
                         types.add(new Line(type.name(), theme.colour(ChartTheme.token(type)), points)));
         legend.show(data.messagesPerSecond().keySet());
         bus.show(data, types);
+        // servers outside a cluster have no bus
+        Parts.show(busColumn, !types.isEmpty());
         OptionalDouble opsAt = at(data, data.opsPerSecond());
         opsNow.setText(opsAt.isPresent() ? messages.get("now.ops", rounded(opsAt.getAsDouble())) : "");
         lagNow.setText(bytes(at(data, data.lagBytes())));

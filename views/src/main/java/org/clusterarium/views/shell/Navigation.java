@@ -13,6 +13,7 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.util.Subscription;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.shell.DeploymentPage.Place;
@@ -36,7 +37,8 @@ final class Navigation {
                 .subscribe(kind -> offer(DeploymentPages.of(moment)));
         moment.deployment().subscribe(shown -> {
             offer(DeploymentPages.of(moment));
-            selectDefaultPage();
+            selectDefaultPage(
+                    shown.flatMap(Deployment::lab).isPresent() && moment.clock().isEmpty());
         });
     }
 
@@ -49,10 +51,10 @@ final class Navigation {
         }
     }
 
-    /** Selects a new deployment's default page: chaos for a lab, state otherwise. Other pages stay selected, so the user can compare deployments. */
-    private void selectDefaultPage() {
+    /** Selects a new deployment's default page: chaos for a lab, state otherwise. Other pages stay selected, so the user can compare deployments. A lab of running nodes also replaces the forecast. */
+    private void selectDefaultPage(boolean isRunningLab) {
         chaos.set(true);
-        if (isShown("state") || isShown("chaos")) {
+        if (isShown("state") || isShown("chaos") || isRunningLab && isShown("whatif")) {
             choose(pages(Place.LIVE).getFirst());
         }
     }

@@ -136,7 +136,8 @@ final class SideColumn extends VBox {
 
     private void placeStrip(VBox holder, boolean stripFillsColumn) {
         Place tab = navigation.tab().get();
-        boolean yieldsToStory = isFailing && strip.finished().get() && tab == Place.LIVE && isShort();
+        boolean crowdsFindings = tab == Place.LIVE && navigation.isShown("state") && isShort();
+        boolean yieldsToStory = isFailing && strip.finished().get() && (isCrowded() || crowdsFindings);
         boolean isNeeded = strip.needed().get()
                 && !yieldsToStory
                 && (!strip.finished().get() || tab == Place.LIVE || tab == finishedOn);

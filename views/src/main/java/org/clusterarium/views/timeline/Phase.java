@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProbeReport;
@@ -94,6 +95,15 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 keepsFirstStep && wasHealthy(timeline, start) && !ClientOutages.isAnyBefore(interruptions, start);
         Phase whole = new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros);
         return ClientOutages.overlay(of(whole, steps), interruptions);
+    }
+
+    /** Merges the oldest phases into one of the kind {@link Kind#BEFORE} until the labels fit side by side. The widths may have any one unit. */
+    static List<Phase> fitting(List<Phase> phases, ToDoubleFunction<Phase> labelWidth, double width) {
+        List<Phase> kept = new ArrayList<>(phases);
+        while (kept.size() > 2 && kept.stream().mapToDouble(labelWidth).sum() > width) {
+            kept.set(0, new Phase(Kind.BEFORE, kept.getFirst().fromMicros, kept.remove(1).toMicros));
+        }
+        return kept;
     }
 
     /** Leaves out what happens to replicas if a master fails, too. The phases and their durations are then those of the master. */

@@ -3,6 +3,7 @@ package org.clusterarium.views.timeline;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.canvas.GraphicsContext;
@@ -31,6 +32,7 @@ final class PhaseBar {
     private final Quantities quantities;
     private final CanvasStack canvas = new CanvasStack(1);
     private List<Phase> phases = List.of(new Phase(Phase.Kind.CALM, 0, 0));
+    private List<Phase> shown = phases;
     private PhaseScale scale = PhaseScale.of(phases, phase -> 1, 1);
     private Optional<Timeline> phasesTimeline = Optional.empty();
     private OptionalLong incidentStartMicros = OptionalLong.empty();
@@ -62,11 +64,13 @@ final class PhaseBar {
         readPhases(moment);
         Brush brush = canvas.brush();
         double width = canvas.canvasWidth();
-        scale = PhaseScale.of(phases, phase -> brush.width(name(phase), Lettering.BODY) + 8 * brush.zoom(), width);
+        ToDoubleFunction<Phase> labelWidth = phase -> brush.width(name(phase), Lettering.BODY) + 8 * brush.zoom();
+        shown = Phase.fitting(phases, labelWidth, width);
+        scale = PhaseScale.of(shown, labelWidth, width);
         long mark = Math.round(
                 moment.live().get() ? width : scale.x(moment.timeMicros().get()));
         List<String> labels =
-                IntStream.range(0, phases.size()).mapToObj(this::label).toList();
+                IntStream.range(0, shown.size()).mapToObj(this::label).toList();
         List<Object> next = List.of(
                 labels,
                 scale.edges().stream().map(Math::round).toList(),
@@ -125,11 +129,11 @@ final class PhaseBar {
 
     /** A phase's label. The bar is not to scale, so a finished phase also shows its duration if there is room. */
     private String label(int index) {
-        Phase phase = phases.get(index);
+        Phase phase = shown.get(index);
         Brush brush = canvas.brush();
         double room = scale.width(index) - 4 * brush.zoom();
         String timed = name(phase) + " · " + quantities.seconds(phase.micros());
-        boolean isOver = index > 0 && index < phases.size() - 1 && phase.micros() > 0;
+        boolean isOver = index > 0 && index < shown.size() - 1 && phase.micros() > 0;
         return isOver && brush.width(timed, Lettering.BODY) <= room
                 ? timed
                 : brush.cut(name(phase), room, Lettering.BODY);
@@ -139,9 +143,9 @@ final class PhaseBar {
         Brush brush = canvas.brush();
         double zoom = brush.zoom();
         double top = 21 * zoom;
-        for (int i = 0; i < phases.size(); i++) {
+        for (int i = 0; i < shown.size(); i++) {
             double x = Math.round(scale.edges().get(i));
-            graphics.setFill(brush.palette().color(phases.get(i).kind().colour));
+            graphics.setFill(brush.palette().color(shown.get(i).kind().colour));
             graphics.fillRoundRect(x, top, Math.max(1, scale.width(i) - 2 * zoom), 11 * zoom, 5 * zoom, 5 * zoom);
             graphics.setFill(brush.palette().color(Token.MUTED));
             brush.text(graphics, labels.get(i), x, 8 * zoom, Lettering.BODY, TextAlignment.LEFT);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.Finding;
@@ -93,16 +94,17 @@ public final class FindingWords {
 
     /** Describes a group of findings in a few words, for a line with room for two such texts. Empty except for frequent kinds of findings. */
     public Optional<String> brief(List<Finding> alike, List<Finding> all) {
-        // with full coverage, a master that is down stops the keys of all masters
-        boolean stopsAll = alike.get(0) instanceof SlotFinding.SlotsOfFailedOwner
-                && all.stream().anyMatch(SlotFinding.ClusterDown.class::isInstance);
-        boolean stopsWrites = alike.get(0) instanceof ServiceFinding.DiskRefused disk && disk.refusesWrites();
-        String key = kind(alike.get(0)) + (stopsAll ? ".brief.all" : stopsWrites ? ".brief.outage" : ".brief");
-        // the subjects of a finding are servers only
-        List<NodeId> named = (alike.get(0) instanceof SentinelFinding.Silent silent
-                        ? List.of(silent.sentinel())
-                        : FindingSubjects.nodes(alike))
-                .stream().sorted(Comparator.comparing(names)).toList();
+        String key = kind(alike.get(0)) + ".brief" + briefVariant(alike, all);
+        List<NodeId> named = alike.stream()
+                .flatMap(finding -> switch (finding) {
+                    // the subjects of a finding are servers only
+                    case SentinelFinding.Silent silent -> Stream.of(silent.sentinel());
+                    case SentinelFinding.Dead dead -> Stream.of(dead.sentinel());
+                    default -> FindingSubjects.nodes(finding).stream();
+                })
+                .distinct()
+                .sorted(Comparator.comparing(names))
+                .toList();
         int last = Math.max(0, named.size() - 1);
         return Optional.of(key)
                 .filter(texts::has)
@@ -113,6 +115,18 @@ public final class FindingWords {
                         nodes(named.subList(0, last)),
                         nodes(named.subList(last, named.size())),
                         named.size()));
+    }
+
+    private static String briefVariant(List<Finding> alike, List<Finding> all) {
+        return switch (alike.getFirst()) {
+            // with full coverage, a master that is down stops the keys of all masters
+            case SlotFinding.SlotsOfFailedOwner _
+            when all.stream().anyMatch(SlotFinding.ClusterDown.class::isInstance) -> ".all";
+            case ServiceFinding.DiskRefused disk when disk.refusesWrites() -> ".outage";
+            // a failover that is hindered has no short text: its reason must be told
+            case SentinelFinding.MasterDown down when alike.size() == 1 -> "." + down.hindrance();
+            default -> "";
+        };
     }
 
     /**

@@ -203,4 +203,17 @@ class PhaseTest {
         assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 20), steps))
                 .endsWith(new Phase(Kind.STUCK, 2, 9), new Phase(Kind.ANSWERS, 9, 20));
     }
+
+    @Test
+    void theOldestPhasesAreMergedIfTheLabelsDoNotFit() {
+        List<Phase> phases = List.of(
+                new Phase(Kind.HEALTHY, 0, 1),
+                new Phase(Kind.OFF, 1, 2),
+                new Phase(Kind.PROMOTED, 2, 3),
+                new Phase(Kind.BACK, 3, 4));
+
+        assertThat(Phase.fitting(phases, phase -> 10, 40)).isEqualTo(phases);
+        assertThat(Phase.fitting(phases, phase -> 10, 39))
+                .containsExactly(new Phase(Kind.BEFORE, 0, 2), phases.get(2), phases.get(3));
+    }
 }

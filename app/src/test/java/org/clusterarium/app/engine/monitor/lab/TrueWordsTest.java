@@ -71,6 +71,14 @@ class TrueWordsTest {
     }
 
     @Test
+    void theHeadlineCountsADeadSentinelToo() {
+        VirtualLab lab = form(LabOptions.SENTINELS);
+        play(lab, new Fault.KillHost("host03"), 15);
+
+        assertThat(headline(lab)).contains("1 node is down", "Sentinel ");
+    }
+
+    @Test
     void theLossOfMostSentinelsComesBeforeNodesThatAreDown() {
         VirtualLab lab = form(LabOptions.SENTINELS);
         play(lab, new Fault.KillHost("host02"), 0);
