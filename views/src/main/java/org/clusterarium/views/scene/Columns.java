@@ -86,10 +86,19 @@ final class Columns {
         List<Choice> choices = new ArrayList<>();
         for (int tiers = 1; tiers <= Math.min(MAX_TIERS, columns.size()); tiers++) {
             for (int rows = 1; rows <= Math.clamp(maxServers, 1, MAX_ROWS); rows++) {
-                choices.add(chooseCaption(grid(tiers, rows), preference(tiers, rows, maxServers)));
+                if (!hasEmptyRow(rows)) {
+                    choices.add(chooseCaption(grid(tiers, rows), preference(tiers, rows, maxServers)));
+                }
             }
         }
         return choices.stream().max(Comparator.comparingDouble(Choice::score)).orElseThrow();
+    }
+
+    /** Whether the last of these rows would stay empty, because the Sentinels make the boxes wide enough for all servers. */
+    private boolean hasEmptyRow(int rows) {
+        return hasSentinels
+                && rows > 1
+                && columns.stream().allMatch(column -> column.servers().size() <= column.across(rows) * (rows - 1));
     }
 
     /** A score bonus, in pixels of radius, for readable grids: masters above replicas, and the nodes of a box in one column. */
