@@ -151,7 +151,9 @@ public record ServerState(
         Set<WriteObstacle> now = EnumSet.noneOf(WriteObstacle.class);
         now.addAll(status.map(NodeStatus::obstacles).orElse(surveyed));
         // most servers do not show a pause in INFO, so it counts until the next survey
-        if (surveyed.contains(WriteObstacle.PAUSED)) {
+        boolean isInInfo = info.filter(known -> known.obstacles().contains(WriteObstacle.PAUSED))
+                .isPresent();
+        if (surveyed.contains(WriteObstacle.PAUSED) && !isInInfo) {
             now.add(WriteObstacle.PAUSED);
         }
         return now;

@@ -33,6 +33,8 @@ public final class SeedText {
     /** A password in the query of a URI, as redis-py writes it, or after the address, as StackExchange.Redis does. */
     private static final Pattern PASSWORD_OPTION = Pattern.compile("(?i)(?:^|[?&])password=([^&]*)");
 
+    private static final Pattern ANY_PASSWORD = Pattern.compile("(?i)://.*:.*@|password=");
+
     private final List<NodeAddress> seeds = new ArrayList<>();
     private String user = "";
     private Optional<String> password = Optional.empty();
@@ -70,6 +72,11 @@ public final class SeedText {
             }
         }
         return new Parsed(parser.seeds.stream().distinct().toList(), parser.user, parser.password, parser.encrypted);
+    }
+
+    /** Whether a text seems to hold a password, even if it is no valid address. */
+    public static boolean hasPassword(String text) {
+        return ANY_PASSWORD.matcher(text).find();
     }
 
     /** The number of the database in the first URI that has one, as in {@code redis://host/3}; 0 if none has. */

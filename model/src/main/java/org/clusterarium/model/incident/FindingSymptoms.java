@@ -41,6 +41,9 @@ final class FindingSymptoms {
     /** When a server was last seen to be lost; far in the past if never. */
     private long lastLossMicros = Long.MIN_VALUE / 2;
 
+    /** Whether an operation has run since the start. What it leaves behind is new, even during the warm-up. */
+    private boolean hasSeenOperation;
+
     /**
      * @param startMicros when monitoring begins: risks present at that time cause no symptom, but an outage does
      * @param report receives each symptom that begins
@@ -59,9 +62,15 @@ final class FindingSymptoms {
     void note(Health health, boolean hasLoss, boolean isOperating, long nowMicros, long changeMicros) {
         Map<Class<?>, Finding> found = kinds(health);
         lastLossMicros = hasLoss ? nowMicros : lastLossMicros;
+        boolean isOperationRunning = isOperating
+                || health.findings().stream()
+                        .anyMatch(finding ->
+                                finding instanceof ServiceFinding.OperationUnfinished open && open.isUnderWay());
+        hasSeenOperation |= isOperationRunning;
         if (nowMicros - startMicros < WARM_UP_MICROS && lastLossMicros < startMicros) {
             found.values().stream()
                     .filter(finding -> finding.state() != HealthState.OUTAGE)
+                    .filter(finding -> !hasSeenOperation || !mayBeLeftByOperation(finding))
                     .forEach(finding -> baseline.put(finding.getClass(), nowMicros));
         }
         baseline.replaceAll((kind, seen) -> found.containsKey(kind) || hasLoss ? nowMicros : seen);
@@ -75,10 +84,6 @@ final class FindingSymptoms {
         });
         endOutagesThatBecameRisks(found, changeMicros);
         boolean hasNoRecentLoss = nowMicros - lastLossMicros >= Episode.SETTLE_MICROS;
-        boolean isOperationRunning = isOperating
-                || health.findings().stream()
-                        .anyMatch(finding ->
-                                finding instanceof ServiceFinding.OperationUnfinished open && open.isUnderWay());
         found.forEach((kind, finding) -> {
             boolean isRiskOfOperation =
                     isOperationRunning && finding.state() != HealthState.OUTAGE && !symptoms.containsKey(kind);
@@ -93,6 +98,10 @@ final class FindingSymptoms {
                 }
             }
         });
+    }
+
+    private static boolean mayBeLeftByOperation(Finding finding) {
+        return finding instanceof ServiceFinding.OperationUnfinished || finding instanceof SlotFinding;
     }
 
     /** A finding can stay although its outage is over: a master still cannot save, but clients use its successor. The risk then gets a symptom of its own. */

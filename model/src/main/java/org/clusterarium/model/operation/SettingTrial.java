@@ -46,7 +46,12 @@ public final class SettingTrial {
         if (!now.isOk() || !before.isOk()) {
             return Optional.of(Reason.fromReply(now.isOk() ? before : now));
         }
-        Set<WriteObstacle> obstacles = new TreeSet<>(NodeInfo.parse(now.exact()).obstacles());
+        NodeInfo info = NodeInfo.parse(now.exact());
+        Set<WriteObstacle> obstacles = new TreeSet<>(info.obstacles());
+        if (!info.master()) {
+            // a replica needs no replicas of its own until it is promoted
+            obstacles.remove(WriteObstacle.REPLICAS);
+        }
         obstacles.removeAll(NodeInfo.parse(before.exact()).obstacles());
         obstacles.removeAll(NOT_FROM_OPTIONS);
         if (increaseOf(now, "evicted_keys") > 0 && !wasFull()) {

@@ -169,7 +169,11 @@ public record NodeInfo(
             }
             // since Valkey 9.1
             if (info.text("paused_actions").filter(what -> !what.equals("none")).isPresent()) {
-                all.add(WriteObstacle.PAUSED);
+                // skip the pause in which a server hands over slots: it takes milliseconds, and the server ends it
+                // itself
+                if (!info.text("paused_reason").orElse("").equals("slot_migration_in_progress")) {
+                    all.add(WriteObstacle.PAUSED);
+                }
             } else if (info.number("blocked_clients").orElse(0) > 0) {
                 all.add(WriteObstacle.CLIENTS_WAIT);
             }

@@ -155,6 +155,8 @@ class OddStatesTest {
         assertThat(ofFirstMaster(fine + "paused_reason:client_pause\r\npaused_actions:write\r\n"))
                 .containsExactly(new ServiceFinding.ClientsPaused(id(0)));
         assertThat(ofFirstMaster(fine + "paused_actions:none\r\n")).isEmpty();
+        assertThat(ofFirstMaster(fine + "paused_reason:slot_migration_in_progress\r\npaused_actions:write\r\n"))
+                .isEmpty();
     }
 
     @Test

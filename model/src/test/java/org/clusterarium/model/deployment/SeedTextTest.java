@@ -104,4 +104,16 @@ class SeedTextTest {
                 .isThrownBy(() -> SeedText.parse(text))
                 .withMessageNotContaining("secret");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "redis://:a@db:7000, true",
+        "redis://ann:a/b@db, true",
+        "db:7000?password=a, true",
+        "redis://ann@db:7000, false",
+        "db:7000@17000, false"
+    })
+    void aPasswordIsNoticedInTheNameOfANode(String text, boolean hasOne) {
+        assertThat(SeedText.hasPassword(text)).isEqualTo(hasOne);
+    }
 }

@@ -399,4 +399,16 @@ class IncidentTrackerTest {
         poll(5);
         assertThat(only().facts()).singleElement().isInstanceOf(IncidentFact.NewFinding.class);
     }
+
+    @Test
+    void anOperationThatBreaksOffSoonAfterTheStartIsAnIncident() {
+        poll(1);
+        findings = List.of(new ServiceFinding.OperationUnfinished("reshard.journal", true));
+        poll(5);
+        assertThat(tracker.incidents()).isEmpty();
+
+        findings = List.of(new ServiceFinding.OperationUnfinished("reshard.journal", false));
+        poll(30);
+        assertThat(only().facts()).singleElement().isInstanceOf(IncidentFact.NewFinding.class);
+    }
 }

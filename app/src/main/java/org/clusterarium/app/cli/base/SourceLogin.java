@@ -35,12 +35,18 @@ public final class SourceLogin {
      * Returns the source server with this login.
      *
      * @param address empty if the address comes from the plan
+     * @param userOfAddress the user of the server's {@code redis://} address, which {@code --from-user} overrides; empty if it has none
      * @throws CommandLine.ParameterException if a password is an argument
      */
-    public ConnectionRequest.OtherServer at(Optional<NodeAddress> address, BaseCommand command) {
+    public ConnectionRequest.OtherServer at(Optional<NodeAddress> address, String userOfAddress, BaseCommand command) {
         if (refused != null) {
             throw command.usageError(ServerCommand.NO_PASSWORDS);
         }
-        return new ConnectionRequest.OtherServer(address, user, passwordFile, ask);
+        return new ConnectionRequest.OtherServer(address, user.isEmpty() ? userOfAddress : user, passwordFile, ask);
+    }
+
+    /** Returns this login for a server that a plan or another argument names. Throws as {@link #at} does. */
+    public ConnectionRequest.OtherServer withoutAddress(BaseCommand command) {
+        return at(Optional.empty(), "", command);
     }
 }

@@ -12,6 +12,7 @@ import org.clusterarium.app.engine.monitor.survey.OutsideServer;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Environment;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.plan.ImportPlanner;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -61,7 +62,8 @@ public final class ImportCommand extends OperationCommand.Throttled {
         if (database != null && database < 0) {
             throw usageError("--from-db needs a number from 0.");
         }
-        return request(seeds.all).with(login.at(Optional.of(source), this));
+        return request(seeds.all)
+                .with(login.at(Optional.of(source), SeedText.parse(from).user(), this));
     }
 
     @Override

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.app.cli.base.ServerCommand;
@@ -21,6 +20,7 @@ import org.clusterarium.app.engine.session.MigrationSide;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.SeedText;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.Migrations;
 import org.clusterarium.model.migration.Notice.Kind;
@@ -180,7 +180,7 @@ public final class MigrateCommand extends ServerCommand {
             throw usageError("--redirect and --keep-following need --switch.");
         }
         List<String> names = confirmations.isEmpty() ? List.of("") : confirmations;
-        ConnectionRequest.OtherServer sourceLogin = login.at(Optional.empty(), this);
+        ConnectionRequest.OtherServer sourceLogin = login.withoutAddress(this);
         MigrateJob job = new MigrateJob(this);
         if (target.isEmpty()) {
             return job.reopen(side(environment, requestFor(source), source, sourceMaster, names.getFirst()));
@@ -195,7 +195,10 @@ public final class MigrateCommand extends ServerCommand {
         ConnectionRequest from =
                 usesTargetLogin || !hasOwnLogin && namedSource.saved().isPresent()
                         ? namedSource
-                        : namedSource.as(sourceLogin.user(), sourceLogin.passwordFile(), sourceLogin.ask());
+                        : namedSource.as(
+                                sourceLogin.user().isEmpty() ? userOfAddress(source, namedSource) : sourceLogin.user(),
+                                sourceLogin.passwordFile(),
+                                sourceLogin.ask());
         Side sourceSide = side(
                 usesTargetLogin ? environment : environment.forSource(), from, source, sourceMaster, names.getFirst());
         Side targetSide;
@@ -209,6 +212,11 @@ public final class MigrateCommand extends ServerCommand {
             throw e;
         }
         return job.run(sourceSide, targetSide);
+    }
+
+    /** The user of a {@code redis://} address; empty if it has none. The option {@code --user} belongs to the target. */
+    private static String userOfAddress(String text, ConnectionRequest request) {
+        return request.saved().isPresent() ? "" : SeedText.parse(text).user();
     }
 
     /** The risks that the user has accepted with options. */

@@ -49,7 +49,7 @@ final class OperationReport implements OperationListener {
     /** Message for a forced stop. The journal lets the operation continue from any point. */
     private static final String INTERRUPTED =
             "no safe point was reached in time, so the operation is interrupted where it stands. What a server has begun may"
-                    + " go on there. To continue, run clusterarium cluster resume; to undo, add --roll-back.";
+                    + " go on there. To continue, run clusterarium cluster resume HOST:PORT; to undo, add --roll-back.";
 
     private final Console console;
     private final InputStream in;
@@ -239,11 +239,11 @@ final class OperationReport implements OperationListener {
 
     private static String nextSteps(OperationState state) {
         if (!state.losses().isEmpty()) {
-            return "No more keys move. To end the operation, run clusterarium cluster resume with --leave or --roll-back.";
+            return "No more keys move. To end the operation, run clusterarium cluster resume HOST:PORT with --leave or --roll-back.";
         }
         return state.hasChangedNothing()
                 ? "Nothing was changed."
-                : "To continue, run clusterarium cluster resume; to undo, add --roll-back.";
+                : "To continue, run clusterarium cluster resume HOST:PORT; to undo, add --roll-back.";
     }
 
     private List<String> texts(List<Reason> reasons) {

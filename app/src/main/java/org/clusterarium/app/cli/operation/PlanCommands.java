@@ -95,7 +95,7 @@ public final class PlanCommands {
         protected ConnectionRequest servers() {
             List<String> seeds = new ArrayList<>(words);
             seeds.remove(file());
-            return request(seeds).with(login.at(Optional.empty(), this));
+            return request(seeds).with(login.withoutAddress(this));
         }
 
         @Override

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.clusterarium.app.cli.base.ServerCommand;
@@ -81,7 +80,7 @@ public final class ResumeCommand extends ServerCommand {
     protected int run() throws IOException {
         boolean rollsBack = ending != null && ending.rollBack;
         boolean leaves = ending != null && ending.leave && !dryRun;
-        ConnectionRequest request = request(seeds.all).with(login.at(Optional.empty(), this));
+        ConnectionRequest request = request(seeds.all).with(login.withoutAddress(this));
         Session session = connect(request, dryRun ? ConnectionMode.OBSERVE : ConnectionMode.OPERATE, confirmation.name);
         session.troubles().stream().map(TroubleWords::inEnglish).forEach(console::warn);
         OperationJournals journals = environment.journals(console::warn);

@@ -189,6 +189,9 @@ public record Session(
      * @throws RefusedException unless exactly one node is meant
      */
     public NodeId node(String text, ClusterTopology now) {
+        if (SeedText.hasPassword(text)) {
+            throw new RefusedException(PlanObstacle.NAME_WITH_PASSWORD);
+        }
         AddressMap routes = gateway.routes();
         String place = address(text).map(NodeAddress::hostAndPort).orElse("");
         List<NodeId> found = now.nodes().stream()

@@ -14,6 +14,8 @@ import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An import that stops, and is carried on by another command. */
 class ImportCommandTest {
@@ -81,6 +83,36 @@ class ImportCommandTest {
                     .isZero();
             assertThat(commands.execute("cluster", "info", seed)).isZero();
             assertThat(commands.out()).contains(seed, "1 keys in 1 master.");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cluster import %1$s --from %2$s --dry-run", "migrate %2$s %1$s --dry-run"})
+    void theSourceIsAskedAsTheUserOfItsAddress(String line) {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0);
+                RedisProcess source = RedisProcess.start()) {
+            source.send("SET", "key", "of the source");
+            source.send("ACL", "SETUSER", "app", "on", ">of-the-source-alone", "~*", "&*", "+@all");
+            commands.set("CLUSTERARIUM_FROM_AUTH", "of-the-source-alone");
+            String words = line.formatted(
+                    cluster.server(0).address().hostAndPort(),
+                    "redis://app@" + source.address().hostAndPort());
+
+            assertThat(commands.execute(words.split(" "))).as(commands.said()).isZero();
+        }
+    }
+
+    @Test
+    void aPasswordInTheNameOfANodeIsRefusedAndNotRepeated() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0)) {
+            String seed = cluster.server(0).address().hostAndPort();
+
+            assertThat(commands.execute(
+                            "cluster", "reshard", seed, "--to", "redis://:s3cr3t@" + seed, "--slots", "1", "--yes"))
+                    .isNotZero();
+            assertThat(commands.said()).contains("REDISCLI_AUTH").doesNotContain("s3cr3t");
         }
     }
 }

@@ -315,6 +315,21 @@ class ProofOfResultTest {
     }
 
     @Test
+    void replicasTakeAValueThatAsksForReplicas() throws Exception {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1)) {
+            Await.until(
+                    "the replica is online",
+                    () -> pair.server(0).ask("INFO", "replication").contains("state=online"));
+
+            assertThat(run("cluster set-config {0} min-replicas-to-write=1", pair.addresses(), List.of()))
+                    .as(commands.said())
+                    .isZero();
+
+            assertThat(pair.server(1).ask("INFO", "replication")).contains("min_slaves_good_slaves");
+        }
+    }
+
+    @Test
     void aValueThatMakesAMasterWantMoreReplicasIsUndone() throws Exception {
         try (TestDeployment cluster =
                 TestDeployment.cluster(3, 3, "--min-replicas-max-lag", "0", "--min-replicas-to-write", "2")) {
