@@ -40,6 +40,7 @@ public record FindingAction(Optional<WizardKind> wizard, Optional<NodeId> node, 
             case ReplicationFinding.SplitMasters f -> demoteOneMaster(f.masters(), cluster, keys);
             case ReplicationFinding.SeveralMasters f -> demoteOneMaster(f.masters(), cluster, keys);
             case SentinelFinding.NoFitReplica f -> openWizard(WizardKind.ADD_NODE, Optional.empty());
+            case SentinelFinding.RestartsEmpty f -> showPage("configuration");
             // open the Sentinel page: it shows which Sentinel differs, and can make them forget dead servers
             case SentinelFinding f -> showPage("sentinels");
             case ServiceFinding.MemoryFull f -> showPage("configuration");

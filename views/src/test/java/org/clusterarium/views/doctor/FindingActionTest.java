@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
@@ -38,5 +39,13 @@ class FindingActionTest {
                         "action.sentinels",
                         "action.slowlog",
                         "action.configuration");
+    }
+
+    @Test
+    void aMasterThatSavesNothingLeadsToItsConfiguration() {
+        Finding finding = new SentinelFinding.RestartsEmpty("shop", new NodeId("a".repeat(40)));
+
+        assertThat(FindingAction.of(finding, ClusterTopology.EMPTY, node -> 0).map(FindingAction::page))
+                .contains("configuration");
     }
 }
