@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.clusterarium.test.Repository;
 import org.clusterarium.test.server.Tools;
@@ -32,7 +33,12 @@ class StartCacheTest {
 
     @BeforeEach
     void isBuiltWithCache() {
-        Tools.needThat(Files.exists(DIST.resolve(CACHE)), "the program has no cache: build it with -Prelease");
+        // a build without that profile leaves the cache of an earlier build, which is older than the libraries
+        long cacheMillis = DIST.resolve(CACHE).toFile().lastModified();
+        boolean isCurrent = cacheMillis > 0
+                && Stream.of(Objects.requireNonNull(DIST.resolve("lib").toFile().listFiles()))
+                        .allMatch(library -> library.lastModified() <= cacheMillis);
+        Tools.needThat(isCurrent, "the program has no current cache: build it with -Prelease");
     }
 
     /** With this option the virtual machine refuses to start if it cannot use the cache. */
