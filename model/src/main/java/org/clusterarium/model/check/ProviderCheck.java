@@ -57,8 +57,9 @@ public final class ProviderCheck {
     }
 
     /**
-     * Whether a master has online replicas, and either INFO names a managed service or all servers lack CONFIG.
-     * Operators disable CONFIG too, so that case needs a second sign: replicas that we cannot reach, or one host for a whole cluster.
+     * Whether a master has online replicas, and either INFO names a managed service or all servers forbid CONFIG.
+     * Operators remove CONFIG too, so that case needs a second sign: replicas that we cannot ask, or one host for a whole cluster.
+     * Restricted users are more common still, so a denied CONFIG counts only with a replica that we cannot even reach.
      */
     private boolean isManaged() {
         Collection<ServerState> asked = servers.facts().values();
@@ -68,10 +69,14 @@ public final class ProviderCheck {
         } else if (asked.stream().anyMatch(server -> server.platform().isProvided())) {
             return true;
         }
-        boolean lacksConfig = asked.stream()
-                .allMatch(server ->
-                        server.probes().filter(ServerState.Probes::lacksConfig).isPresent());
-        return lacksConfig
+        if (allHave(ServerState.ConfigAccess.DENIED)) {
+            return !topology.has(Capability.BUS)
+                    && topology.masters().stream()
+                            .anyMatch(master ->
+                                    servers.factsOf(master.id()).platform().onlineReplicas()
+                                            > topology.replicasOf(master.id()).size());
+        }
+        return allHave(ServerState.ConfigAccess.REMOVED)
                 && (topology.has(Capability.BUS)
                         ? topology.nodes().stream()
                                         .map(servers::hostOf)
@@ -79,6 +84,13 @@ public final class ProviderCheck {
                                         .count()
                                 == 1
                         : topology.masters().stream().anyMatch(master -> unaskedReplicas(master.id()) > 0));
+    }
+
+    private boolean allHave(ServerState.ConfigAccess access) {
+        return servers.facts().values().stream()
+                .allMatch(server -> server.probes()
+                        .filter(probes -> probes.config() == access)
+                        .isPresent());
     }
 
     private static boolean isProvidersMatter(Finding finding) {

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
@@ -43,7 +45,7 @@ public record ServerState(
      * @param wantedReplicas {@code min-replicas-to-write}; 0 if it is off or unknown
      * @param hiddenKeys keys that the server holds, but shows in none of its slots; see {@link org.clusterarium.model.parse.KnownDefect#KEYS_HIDDEN}
      * @param repeatedImport a slot migration to this server that keeps failing
-     * @param lacksConfig whether it does not know CONFIG at all, as the servers of most managed services
+     * @param config whether this user can run CONFIG
      */
     public record Probes(
             long maxMemoryBytes,
@@ -52,10 +54,30 @@ public record ServerState(
             int wantedReplicas,
             long hiddenKeys,
             Optional<RepeatedImport> repeatedImport,
-            boolean lacksConfig) {
+            ConfigAccess config) {
 
         public Probes {
             obstacles = Set.copyOf(obstacles);
+        }
+    }
+
+    /** Whether a user can run CONFIG at a server. Managed services remove the command, or deny it to their customers by an ACL rule. */
+    public enum ConfigAccess {
+        /** No reply has shown that CONFIG is forbidden. */
+        NOT_FORBIDDEN,
+        REMOVED,
+        DENIED;
+
+        /** Returns a cheap CONFIG command, whose reply {@link #of} reads. */
+        public static NodeCommand question() {
+            return NodeCommand.of("CONFIG", "GET", "port");
+        }
+
+        public static ConfigAccess of(NodeReply reply) {
+            if (reply.isUnknownCommand()) {
+                return REMOVED;
+            }
+            return reply instanceof NodeReply.Error error && error.forbidsCommand() ? DENIED : NOT_FORBIDDEN;
         }
     }
 

@@ -71,6 +71,11 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         OUTSIDE_LAB,
         OTHER;
 
+        /** Whether no connection was made, because nothing listens at the address or the network does not lead there. */
+        public boolean isNetworkFailure() {
+            return this == REFUSED || this == TIMED_OUT || this == UNKNOWN_HOST || this == NO_ROUTE;
+        }
+
         /** Whether this is an authentication failure. */
         public boolean isLoginFailure() {
             return this == PASSWORD_NEEDED || this == WRONG_PASSWORD || this == PASSWORD_NOT_WANTED;

@@ -8,8 +8,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.clusterarium.model.check.ServerState.ConfigAccess;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
@@ -17,15 +20,19 @@ import org.clusterarium.model.topology.NodeId;
 
 /**
  * Finds the replicas of a managed service that only their master reaches. They are left out of the deployment, because they would count as dead. Such a replica
- * has never answered, and its master does not know CONFIG. Thread-safe.
+ * has never answered, and its master forbids CONFIG. Thread-safe.
  */
 public final class ProviderReplicas {
     private final ClusterGateway gateway;
+    private final UnaryOperator<NodeAddress> reachable;
     private final Set<NodeId> everAnswered = ConcurrentHashMap.newKeySet();
     private final Set<NodeAddress> hiddenReplicas = ConcurrentHashMap.newKeySet();
-    private final Map<NodeAddress, CompletableFuture<Boolean>> lacksConfig = new ConcurrentHashMap<>();
+    private final Map<NodeAddress, CompletableFuture<ConfigAccess>> configByMaster = new ConcurrentHashMap<>();
+    private final Map<NodeAddress, CompletableFuture<Boolean>> isUnreachable = new ConcurrentHashMap<>();
 
-    public ProviderReplicas(ClusterGateway gateway) {
+    /** @param reachable turns an announced address into one that the gateway takes */
+    public ProviderReplicas(ClusterGateway gateway, UnaryOperator<NodeAddress> reachable) {
+        this.reachable = reachable;
         this.gateway = gateway;
     }
 
@@ -45,18 +52,36 @@ public final class ProviderReplicas {
                             && !everAnswered.contains(AddressId.of(replica))
                             && hasFailed.test(replica))
                     .toList();
-            if (!silent.isEmpty()) {
-                questions.add(lacksConfig
-                        .computeIfAbsent(master.address(), this::askIfConfigIsUnknown)
-                        .thenAccept(isManaged -> hiddenReplicas.addAll(isManaged ? silent : List.of())));
+            for (NodeAddress replica : silent) {
+                questions.add(isHidden(master.address(), replica).thenAccept(isHidden -> {
+                    if (isHidden) {
+                        hiddenReplicas.add(replica);
+                    }
+                }));
             }
         }
         return CompletableFuture.allOf(questions.toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletableFuture<Boolean> askIfConfigIsUnknown(NodeAddress master) {
-        return gateway.send(master, NodeCommand.of("CONFIG", "GET", "port"))
-                .handle((reply, failure) -> reply != null && reply.isUnknownCommand())
+    private CompletableFuture<Boolean> isHidden(NodeAddress master, NodeAddress replica) {
+        return configByMaster
+                .computeIfAbsent(master, this::askConfig)
+                .thenCompose(config -> config == ConfigAccess.DENIED
+                        ? isUnreachable.computeIfAbsent(replica, this::askIfUnreachable)
+                        : CompletableFuture.completedFuture(config == ConfigAccess.REMOVED));
+    }
+
+    private CompletableFuture<ConfigAccess> askConfig(NodeAddress master) {
+        return gateway.send(master, ConfigAccess.question())
+                .handle((reply, failure) -> reply == null ? ConfigAccess.NOT_FORBIDDEN : ConfigAccess.of(reply))
+                .toCompletableFuture();
+    }
+
+    /** A replica that refuses a restricted user's login is reachable. It only lacks that user, as is common on servers that people run themselves. */
+    private CompletableFuture<Boolean> askIfUnreachable(NodeAddress replica) {
+        return gateway.send(reachable.apply(replica).withoutBus(), NodeCommand.of("PING"))
+                .handle((reply, failure) -> reply instanceof NodeReply.Unreachable lost
+                        && lost.kind().isNetworkFailure())
                 .toCompletableFuture();
     }
 

@@ -168,12 +168,11 @@ public record NodeInfo(
                 all.add(WriteObstacle.CONNECTIONS);
             }
             // since Valkey 9.1
-            if (info.text("paused_actions").filter(what -> !what.equals("none")).isPresent()) {
-                // skip the pause in which a server hands over slots: it takes milliseconds, and the server ends it
-                // itself
-                if (!info.text("paused_reason").orElse("").equals("slot_migration_in_progress")) {
-                    all.add(WriteObstacle.PAUSED);
-                }
+            // A handover of slots pauses writes for milliseconds. Its waiting clients make a survey test whether it
+            // lasts.
+            if (info.text("paused_actions").filter(what -> !what.equals("none")).isPresent()
+                    && !is(info, "paused_reason", "slot_migration_in_progress")) {
+                all.add(WriteObstacle.PAUSED);
             } else if (info.number("blocked_clients").orElse(0) > 0) {
                 all.add(WriteObstacle.CLIENTS_WAIT);
             }

@@ -29,6 +29,7 @@ public final class ServerStates {
                         isLinkUp,
                         "",
                         false))
-                .with(new ServerState.Probes(maxBytes, false, Set.of(), 0, 0, Optional.empty(), false));
+                .with(new ServerState.Probes(
+                        maxBytes, false, Set.of(), 0, 0, Optional.empty(), ServerState.ConfigAccess.NOT_FORBIDDEN));
     }
 }

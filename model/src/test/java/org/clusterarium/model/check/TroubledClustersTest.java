@@ -324,7 +324,8 @@ class TroubledClustersTest {
                 id(0),
                 node -> node.withOpenSlots(List.of(new OpenSlot(9, OpenSlot.Direction.MIGRATING, id(1)))));
         ServerState hiding = ServerStates.state(500, 0, 0, 0, true)
-                .with(new ServerState.Probes(0, false, Set.of(), 0, 500, Optional.empty(), false));
+                .with(new ServerState.Probes(
+                        0, false, Set.of(), 0, 500, Optional.empty(), ServerState.ConfigAccess.NOT_FORBIDDEN));
         ClusterObservation half = observation(views(open, Set.of()), Map.of(id(4), hiding), Map.of());
         assertThat(HealthCheck.check(half)).contains(new SlotFinding.KeysHidden(id(4), 500));
         assertThat(fix(half).steps()).startsWith(new PlanStep.MoveSlots(new SlotMove(id(0), id(4), slot)));
@@ -342,8 +343,8 @@ class TroubledClustersTest {
         HEALTHY.nodes()
                 .forEach(node -> facts.put(
                         node.id(),
-                        ServerState.UNKNOWN.with(
-                                new ServerState.Probes(0, false, Set.of(), 1, 0, Optional.empty(), false))));
+                        ServerState.UNKNOWN.with(new ServerState.Probes(
+                                0, false, Set.of(), 1, 0, Optional.empty(), ServerState.ConfigAccess.NOT_FORBIDDEN))));
         ClusterPicture picture = new ClusterPicture(HEALTHY, Map.of(), facts, SlotFigures.UNKNOWN);
         assertThat(stops(
                         picture,

@@ -205,7 +205,8 @@ class OddRepairsTest {
         ClusterTopology replica = Clusters.change(HEALTHY, id(3), node -> node.withOpenSlots(List.of(open)));
         Map<NodeId, ServerState> facts = Map.of(
                 id(0),
-                ServerState.UNKNOWN.with(new ServerState.Probes(0, true, Set.of(), 0, 0, Optional.empty(), false)));
+                ServerState.UNKNOWN.with(new ServerState.Probes(
+                        0, true, Set.of(), 0, 0, Optional.empty(), ServerState.ConfigAccess.NOT_FORBIDDEN)));
         ClusterObservation shared =
                 new ClusterObservation(views(replica, Set.of()), Map.of(), new TreeMap<>(facts), Map.of(), Map.of());
         assertThat(FixPlanner.plan(new FixRequest(shared, SlotHoldings.NONE, Set.of()))

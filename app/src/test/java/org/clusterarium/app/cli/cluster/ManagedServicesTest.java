@@ -17,6 +17,8 @@ import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real servers that imitate managed services: they lack the commands that the documents of the services list as blocked. */
 @Tag("slow")
@@ -75,6 +77,33 @@ class ManagedServicesTest {
             assertThat(commands.execute("cluster", "check", address))
                     .as(commands.said())
                     .isEqualTo(AT_RISK);
+        }
+    }
+
+    /** Some services leave CONFIG in place, and deny it to their customers. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestrictedUserMeansAProviderOnlyIfThereIsNoWayToTheReplica(boolean isHidden) {
+        Commands commands = new Commands(folder);
+        try (RedisProcess master = RedisProcess.start(TestServer.REDIS_7);
+                RedisProcess replica = RedisProcess.start(
+                        TestServer.REDIS_7,
+                        "--replica-announce-port",
+                        isHidden ? "1" : "0",
+                        "--replicaof",
+                        master.address().host() + " " + master.address().port())) {
+            Await.until(
+                    "the replica is online",
+                    () -> master.ask("INFO", "replication").contains("state=online"));
+            replica.send("CONFIG", "SET", "requirepass", "only-here");
+            master.send("ACL", "SETUSER", "default", "-@admin");
+
+            int code = commands.execute("cluster", "check", master.address().hostAndPort());
+
+            assertThat(code == 0).as(commands.said()).isEqualTo(isHidden);
+            assertThat(commands.out().contains("The provider manages failover"))
+                    .as(commands.said())
+                    .isEqualTo(isHidden);
         }
     }
 

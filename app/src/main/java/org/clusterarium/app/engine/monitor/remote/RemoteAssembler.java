@@ -34,7 +34,7 @@ final class RemoteAssembler {
      * @param gateway gets each changed address map
      */
     RemoteAssembler(Collection<NodeAddress> seeds, AddressMap saved, ServerGateway gateway, NodeTroubles troubles) {
-        this.providerReplicas = new ProviderReplicas(gateway.forPolling());
+        this.providerReplicas = new ProviderReplicas(gateway.forPolling(), announced -> known().reachable(announced));
         this.troubles = troubles;
         this.seeds = seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toSet());
         this.saved = saved;

@@ -274,10 +274,9 @@ public final class Inspector {
                 .orElse(0L);
         Optional<ServerState.RepeatedImport> repeatedImport =
                 ofClusterMaster.flatMap(version -> MasterProbes.repeatedImport(queries, node, version));
-        // find out why there is no configuration: a managed service lacks CONFIG, while an ACL rule only denies it
-        boolean lacksConfig = configuration.isEmpty()
-                && queries.ask(node, List.of(NodeCommand.of("CONFIG", "GET", "port"))).stream()
-                        .anyMatch(NodeReply::isUnknownCommand);
+        ServerState.ConfigAccess config = configuration.isEmpty()
+                ? ServerState.ConfigAccess.of(queries.ask(node, ServerState.ConfigAccess.question()))
+                : ServerState.ConfigAccess.NOT_FORBIDDEN;
         return answer.facts()
                 .with(new ServerState.Probes(
                         maxMemoryBytes,
@@ -286,7 +285,7 @@ public final class Inspector {
                         WriteCheck.wantedReplicas(configuration),
                         hiddenKeys,
                         repeatedImport,
-                        lacksConfig));
+                        config));
     }
 
     /** Whether a node has keys that are in none of its slots. */

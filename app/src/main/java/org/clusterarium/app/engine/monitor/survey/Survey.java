@@ -44,7 +44,7 @@ public final class Survey {
     public Survey(ClusterGateway gateway, AddressMap routes) {
         this.reader = new NodeReader(gateway, WallClock::micros, new ReaderContext(routes::announced));
         this.routes = routes;
-        this.hidden = new ProviderReplicas(gateway);
+        this.hidden = new ProviderReplicas(gateway, routes::reachable);
     }
 
     /** The answers of all nodes that gave one, the seeds' first. */
