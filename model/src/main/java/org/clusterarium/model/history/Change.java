@@ -13,6 +13,11 @@ public sealed interface Change {
     /** When an operation last did something, or when the new state was first seen. */
     long toMicros();
 
+    /** Where the change stands in lists and charts: when it was first seen. It may have happened earlier, but nothing proves that. */
+    default long timeMicros() {
+        return toMicros();
+    }
+
     /**
      * An operation that this program has carried out, on this computer.
      *
@@ -21,7 +26,12 @@ public sealed interface Change {
      */
     @WireName("Operated")
     record Operated(long fromMicros, long toMicros, PlanKind kind, boolean isDone, String setting, int slots)
-            implements Change {}
+            implements Change {
+        @Override
+        public long timeMicros() {
+            return fromMicros;
+        }
+    }
 
     @WireName("MasterReplaced")
     record MasterReplaced(long fromMicros, long toMicros, NodeAddress successor, NodeAddress former)

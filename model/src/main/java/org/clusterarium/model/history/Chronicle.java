@@ -46,13 +46,17 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         List<Incident> incidents = history.incidents(deployment, fromMicros, toMicros);
         long earliest = incidents.stream().mapToLong(Incident::startMicros).reduce(fromMicros, Math::min);
         List<Change.Operated> operations = history.operations(deployment, earliest - SHORTLY_BEFORE_MICROS, toMicros);
-        List<Change> changes = new ArrayList<>(seenChanges(history, deployment, fromMicros, toMicros));
-        changes.removeIf(change -> operations.stream().anyMatch(operation -> explains(operation, change))
-                || incidents.stream().anyMatch(incident -> reportsTakeover(incident, change)));
+        List<Change> changes = new ArrayList<>();
+        // merge last: a sum over two operations would lie within neither of them
+        seenChanges(history, deployment, fromMicros, toMicros).stream()
+                .filter(change -> operations.stream().noneMatch(operation -> explains(operation, change)))
+                .filter(change -> incidents.stream()
+                        .noneMatch(incident -> reportsTakeover(incident, change) || reportsReturn(incident, change)))
+                .forEach(change -> addOrMerge(changes, change));
         operations.stream()
                 .filter(operation -> operation.toMicros() >= fromMicros)
                 .forEach(changes::add);
-        changes.sort(Comparator.comparingLong(Change::fromMicros).reversed());
+        changes.sort(Comparator.comparingLong(Change::timeMicros).reversed());
         return new Chronicle(
                 incidents.stream()
                         .filter(incident -> operations.stream().noneMatch(operation -> isPartOf(operation, incident)))
@@ -80,7 +84,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                                 time)
                         .stream()
                         .filter(change -> !promotions.holdsBack(change, now.get()))
-                        .forEach(change -> addOrMerge(changes, change));
+                        .forEach(changes::add);
                 if (time - before.get().timeMicros() > POLL_LAG_MICROS) {
                     // compare with a slightly later state: right after a gap, some servers may not have been polled
                     DeploymentSnapshot settled = history.snapshotAt(deployment, time + POLL_LAG_MICROS)
@@ -119,6 +123,18 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                 && incident.facts().stream()
                         .anyMatch(fact -> fact instanceof IncidentFact.TookOver
                                 && Math.abs(fact.timeMicros() - change.toMicros()) < POLL_LAG_MICROS);
+    }
+
+    /** Whether the incident has seen these servers return. The long time before that was then calm, and no gap in the recording. */
+    private static boolean reportsReturn(Incident incident, Change change) {
+        return change instanceof Change.NodesReturned returned
+                && incident.startMicros() <= change.fromMicros() + POLL_LAG_MICROS
+                && incident.facts().stream().noneMatch(IncidentFact.NotWatched.class::isInstance)
+                && incident.facts().stream()
+                                .filter(fact -> fact instanceof IncidentFact.Returned
+                                        && Math.abs(fact.timeMicros() - change.toMicros()) < POLL_LAG_MICROS)
+                                .count()
+                        >= returned.nodes().size();
     }
 
     /** Whether an incident is only a state through which an operation has passed. An outage is an incident, except for the gap in a planned failover. */

@@ -190,7 +190,7 @@ final class ChartPainter {
     }
 
     private void mark(GraphicsContext graphics, Change change) {
-        double at = Math.round(x(change.fromMicros()));
+        double at = Math.round(x(change.timeMicros()));
         graphics.setFill(palette.color(Token.ACCENT));
         graphics.fillRect(at, top, 1, height);
         Brush.polygon(graphics, at + 0.5, top * 0.6, top * 0.3, 4, 0, palette.color(Token.ACCENT));

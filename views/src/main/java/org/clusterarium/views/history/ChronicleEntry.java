@@ -24,7 +24,7 @@ public sealed interface ChronicleEntry {
     record OfChange(Change change) implements ChronicleEntry {
         @Override
         public long timeMicros() {
-            return change.fromMicros();
+            return change.timeMicros();
         }
     }
 

@@ -188,7 +188,7 @@ public final class HistoryWords {
 
     /** A change, with its time. */
     public String title(Change change) {
-        return text("change.title", second(change.fromMicros()), incidents.change(change));
+        return text("change.title", second(change.timeMicros()), incidents.change(change));
     }
 
     private static String outcome(Incident incident) {

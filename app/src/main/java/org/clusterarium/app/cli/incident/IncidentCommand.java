@@ -156,8 +156,8 @@ public abstract class IncidentCommand extends BaseCommand {
                                                 heading(one) + "\n  " + words.summary(one.getValue()))),
                                 changes.stream()
                                         .map(one -> Map.entry(
-                                                one.getValue().fromMicros(),
-                                                words.dateAndTime(one.getValue().fromMicros()) + "  " + one.getKey()
+                                                one.getValue().timeMicros(),
+                                                words.dateAndTime(one.getValue().timeMicros()) + "  " + one.getKey()
                                                         + "  " + words.change(one.getValue()))))
                         .sorted(Map.Entry.<Long, String>comparingByKey().reversed())
                         .forEach(entry -> ("\n" + entry.getValue()).lines().forEach(out::println));

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
@@ -118,6 +119,49 @@ class ChronicleTest {
                         title -> assertThat(title).contains("10.0.0.1:6379, 10.0.0.2:6379 answer again."),
                         title -> assertThat(title)
                                 .contains("Master 10.0.0.1:6379 has no keys. Its shard had 5,000 keys."));
+    }
+
+    @Test
+    void aReturnThatAnIncidentHasSeenIsNoChangeDuringAGap() throws IOException {
+        long back = START + 5 * MINUTE;
+        store.put("shop", polled(START, false, 5_000, Set.of()));
+        store.put("shop", polled(back - 1_000_000, false, 5_000, Set.of()));
+        store.put("shop", polled(back, true, 5_000, Set.of()));
+        assertThat(read().changes())
+                .extracting(Change::timeMicros)
+                .as("dated when it was seen")
+                .containsExactly(back);
+
+        store.put(
+                "shop",
+                incident(
+                        back,
+                        HealthState.OUTAGE,
+                        new IncidentFact.Returned(back, AddressId.of(FIRST)),
+                        new IncidentFact.Returned(back, AddressId.of(SECOND))));
+
+        assertThat(read().changes()).isEmpty();
+    }
+
+    @Test
+    void twoOwnReshardsWithinAMinuteAreNotSummedUpAgain() throws IOException {
+        store.put("shop", withSlotsOfFirst(START, 100));
+        for (int i = 1; i <= 2; i++) {
+            long begin = START + i * 40_000_000L;
+            operations.add(new Change.Operated(begin, begin + 1_000_000, PlanKind.RESHARD, true, "", 100));
+            store.put("shop", withSlotsOfFirst(begin - 1_000_000, 100 * i));
+            store.put("shop", withSlotsOfFirst(begin + 1_000_000, 100 * i + 100));
+        }
+
+        assertThat(read().changes()).containsExactlyInAnyOrderElementsOf(operations);
+    }
+
+    private static DeploymentSnapshot withSlotsOfFirst(long micros, int count) {
+        SlotSet own = SlotSet.ofSlots(IntStream.range(0, count).boxed().toList());
+        return state(micros, FIRST, SECOND)
+                .with(new ClusterTopology(
+                        Shape.CLUSTER,
+                        List.of(node(FIRST).withSlots(own), node(SECOND).withSlots(SlotSet.ALL.minus(own)))));
     }
 
     @Test
