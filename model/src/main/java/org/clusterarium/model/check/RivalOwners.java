@@ -103,6 +103,18 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
         return slots.values().stream().reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
+    /** The slots with several owners, without those whose outdated owner is cut off and so refuses commands. The newer owner alone serves those. */
+    public SlotSet writtenTwice(DeploymentSnapshot snapshot) {
+        return slots.entrySet().stream()
+                .filter(rival -> isOutdated(rival.getKey())
+                        && snapshot.topology()
+                                .node(rival.getKey())
+                                .filter(snapshot::isCutOff)
+                                .isEmpty())
+                .map(Map.Entry::getValue)
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
+    }
+
     /** The topology for display, in which each rival also has the disputed slots that it claims. */
     public ClusterTopology shown(ClusterTopology topology) {
         return slots.isEmpty()

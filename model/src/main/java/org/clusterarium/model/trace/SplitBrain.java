@@ -2,6 +2,7 @@ package org.clusterarium.model.trace;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -32,13 +33,14 @@ public final class SplitBrain {
         List<DeploymentSnapshot> polls =
                 timeline.snapshots(event.timeMicros(), event.timeMicros() + POLL_MICROS).stream()
                         .filter(then -> event instanceof TraceEvent.Promoted || then.answers(former))
-                        .limit(2)
                         .toList();
-        // With a cluster or Sentinels, require two polls.
+        // With a cluster or Sentinels, require two polls in a row. The first ones may have begun before the event.
         // In a planned failover, one poll can find the new master before the old one has stepped down.
         boolean isSplit = !polls.isEmpty()
                 && (bothWrite(former, successor, polls.getFirst())
-                        || polls.size() > 1 && polls.stream().allMatch(then -> areRivals(former, successor, then)));
+                        || IntStream.range(1, polls.size())
+                                .anyMatch(i -> areRivals(former, successor, polls.get(i - 1))
+                                        && areRivals(former, successor, polls.get(i))));
         return isSplit
                 ? Optional.of(new StoryStepBuilder(StoryKind.SPLIT_BRAIN, event)
                         .subject(former)

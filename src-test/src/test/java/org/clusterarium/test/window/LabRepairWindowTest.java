@@ -8,9 +8,11 @@ import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.testservers.Await;
+import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,37 @@ class LabRepairWindowTest {
             window.onFx(() -> ((Button) window.find(".doctor-action").getFirst()).fire());
 
             window.awaitText("wizard-title", "Failover");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CLUSTER", "SENTINELS"})
+    void theFindingAboutAKilledHostBootsIt(NewLab.Kind kind) {
+        boolean isCluster = kind == NewLab.Kind.CLUSTER;
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(kind, true, 3, isCluster ? 3 : 1, 1, isCluster ? 0 : 3, 2_000, 42));
+            awaitMaster(window, "A");
+            MomentViewModel moment = window.window().moment();
+            window.get(() -> moment.deployment().get().flatMap(Deployment::lab).orElseThrow())
+                    .inject(new Fault.KillHost("host01"));
+            awaitMaster(window, "A2");
+            window.press("show.state");
+            window.awaitText("doctor", "Boot host01");
+
+            window.onFx(() -> window.find(".doctor-action").stream()
+                    .map(Button.class::cast)
+                    .filter(button -> button.getText().equals("Boot host01"))
+                    .findFirst()
+                    .orElseThrow()
+                    .fire());
+
+            Await.until(
+                    "all hosts run",
+                    TIMEOUT_SECONDS,
+                    () -> window.get(() -> moment.snapshot().get().hosts().stream()
+                            .allMatch(host -> host.state() == ProcessState.RUNNING)));
         }
     }
 

@@ -57,6 +57,7 @@ public final class ConsoleViewModel {
     private final ReadOnlyObjectWrapper<CommandTable> table = new ReadOnlyObjectWrapper<>(CommandTable.EMPTY);
     private Optional<ServerConsole.Sent> sent = Optional.empty();
     private boolean isTableRequested;
+
     private final LatestRequest request;
 
     /** A part of the output. */
@@ -141,8 +142,19 @@ public final class ConsoleViewModel {
         return moment.mode();
     }
 
+    /** Enters a line for one node. The node stays the target. */
+    public void enterAt(NodeAddress node, String line) {
+
+        target.set(Optional.of(nodes().stream()
+                .filter(one -> one.withoutBus().equals(node.withoutBus()))
+                .findFirst()
+                .orElse(node)));
+        enter(line);
+    }
+
     /** Called once per frame while the page is shown. */
     public void pulse() {
+
         if (!isTableRequested && !nodes().isEmpty()) {
             isTableRequested = true;
             NodeAddress node = target.get().orElseGet(() -> nodes().getFirst());

@@ -37,7 +37,7 @@ final class CardView extends VBox {
      * The actions of a card's buttons.
      *
      * @param plan stages a plan that repairs what can be repaired
-     * @param open opens a wizard or page
+     * @param open performs the action of a finding
      * @param accept takes the kind of a risk, and the reason why the user accepts it
      */
     record Actions(
@@ -81,7 +81,7 @@ final class CardView extends VBox {
         card.action()
                 .ifPresent(action -> getChildren()
                         .add(Parts.button(
-                                texts.get(action.key()),
+                                texts.get(action.key(), action.subject()),
                                 () -> actions.open().accept(action),
                                 "compact",
                                 "accent",

@@ -5,10 +5,14 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -40,7 +44,7 @@ public final class DoctorViewModel {
     public DoctorViewModel(HealthViewModel health, MomentViewModel moment, Messages texts, ZoneId zone) {
         this.health = health;
         this.moment = moment;
-        writer = new ReportWriter(texts, zone, this::isPossible);
+        writer = new ReportWriter(texts, zone, this::isPossible, this::labRepair);
     }
 
     public ReadOnlyObjectProperty<State> state() {
@@ -56,14 +60,23 @@ public final class DoctorViewModel {
         health.opener().ifPresent(window -> window.accept(action));
     }
 
-    /** Whether the window can perform the action now. Simulated nodes have no configuration or slow log page. */
+    /** Whether the window can perform the action now. Simulated nodes have no console, and no page for their configuration or slow log. */
     private boolean isPossible(FindingAction action) {
+        boolean needsServers = action instanceof FindingAction.Command
+                || action instanceof FindingAction.Page page && !page.id().equals("sentinels");
         return health.opener().isPresent()
                 && moment.operations().isPresent()
                 && moment.live().get()
-                && (action.wizard().isPresent()
-                        || action.page().equals("sentinels")
-                        || moment.clock().isEmpty());
+                && (!needsServers || moment.clock().isEmpty());
+    }
+
+    private Optional<FindingAction> labRepair(Finding finding) {
+        DeploymentSnapshot now = moment.snapshot().get();
+        return moment.deployment()
+                .get()
+                .flatMap(Deployment::lab)
+                .flatMap(lab -> moment.timeline())
+                .flatMap(timeline -> new LabRepairs(now, LastingFaults.at(timeline, now.timeMicros())).of(finding));
     }
 
     public boolean canPlan() {

@@ -94,7 +94,7 @@ public final class HealthViewModel {
         moment.deployment().subscribe(this::resetFor);
     }
 
-    /** Sets the handler that opens the wizard or page that repairs a finding; without it no such button is offered. */
+    /** Sets the handler that repairs a finding; without it no such button is offered. */
     public void setOnAction(Consumer<FindingAction> action) {
         opener = Optional.of(action);
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.Finding;
@@ -42,9 +43,18 @@ final class ReportWriter {
     private final TroubleWords troubles;
     private final HealthWords health;
     private final Predicate<FindingAction> isPossible;
+    private final Function<Finding, Optional<FindingAction>> labRepair;
 
-    /** @param isPossible whether the window can perform an action for the deployment shown */
-    ReportWriter(Messages texts, ZoneId zone, Predicate<FindingAction> isPossible) {
+    /**
+     * @param isPossible whether the window can perform an action for the deployment shown
+     * @param labRepair gives the action that ends the lab's fault behind a finding; it comes before other actions
+     */
+    ReportWriter(
+            Messages texts,
+            ZoneId zone,
+            Predicate<FindingAction> isPossible,
+            Function<Finding, Optional<FindingAction>> labRepair) {
+        this.labRepair = labRepair;
         this.isPossible = isPossible;
         this.texts = texts;
         quantities = new Quantities(texts.locale());
@@ -126,7 +136,10 @@ final class ReportWriter {
                 links,
                 FindingSubjects.slot(finding),
                 hasRepairPlan && finding.remedy() == Finding.Remedy.FIX,
-                FindingAction.of(finding, merged, node -> keys(node, diagnosis)).filter(isPossible),
+                labRepair
+                        .apply(finding)
+                        .or(() -> FindingActions.of(finding, merged, node -> keys(node, diagnosis)))
+                        .filter(isPossible),
                 finding.state() == HealthState.AT_RISK ? Optional.of(WireNames.of(finding)) : Optional.empty());
     }
 

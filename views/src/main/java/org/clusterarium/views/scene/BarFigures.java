@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.RivalOwners;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
@@ -42,7 +44,10 @@ final class BarFigures {
         this.words = words;
     }
 
-    List<Figure> draw(Collection<Actor> actors, Map<NodeId, Refusal> refusals, SlotSet disputed, Focus focus) {
+    List<Figure> draw(
+            Collection<Actor> actors, Map<NodeId, Refusal> refusals, DeploymentSnapshot snapshot, Focus focus) {
+        RivalOwners rivals = RivalOwners.of(snapshot);
+        SlotSet disputed = rivals.writtenTwice(snapshot);
         SlotSet unowned = SlotSet.ALL;
         Map<SlotSet, Phrase> refusing = new LinkedHashMap<>();
         for (Actor actor : actors) {
@@ -50,7 +55,7 @@ final class BarFigures {
                 continue;
             }
             unowned = unowned.minus(actor.slots());
-            SlotSet own = actor.slots().minus(disputed);
+            SlotSet own = actor.slots().minus(rivals.isOutdated(actor.id()) ? rivals.disputed() : disputed);
             Refusal refusal = refusals.get(actor.id());
             if (actor.isDown()) {
                 refusing.put(

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeId;
@@ -75,12 +74,8 @@ public final class LiveScene {
         figures.addAll(hosts.figures());
         bar.ifPresent(shown -> {
             drawRibbons(new Ribbons(shown, layout), focus);
-            figures.addAll(new BarFigures(shown, words)
-                    .draw(
-                            actors.values(),
-                            servers.refusals(),
-                            RivalOwners.of(moment.snapshot()).disputed(),
-                            focus));
+            figures.addAll(
+                    new BarFigures(shown, words).draw(actors.values(), servers.refusals(), moment.snapshot(), focus));
         });
         figures.addAll(new LinkFigures(moment, events, actors, layout, routes).draw(focus));
         layout.spots()

@@ -53,6 +53,8 @@ public final class MessageSource {
                 .toList();
         List<Particle> sentinelMessages = SentinelMessages.at(timeline, now, messageMicros).stream()
                 .filter(message -> !options.hidden().contains(message.kind()))
+                // a lab runs our own Sentinels, so their events tell what they send
+                .map(message -> motion.scene().moment().isLab() ? message.certain() : message)
                 .toList();
         if (options.asFlows() || sent.size() > MAX_PARTICLES) {
             addFlows(motion, sent, now);

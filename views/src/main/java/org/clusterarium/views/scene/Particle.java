@@ -35,6 +35,11 @@ public record Particle(
         return new Particle(kind, from, to, sentMicros, progress, fadeOut, inferred, node, content);
     }
 
+    /** Returns a copy that is drawn solid. */
+    Particle certain() {
+        return new Particle(kind, from, to, sentMicros, progress, fadeOut, false, about, content);
+    }
+
     /** Whether this is the vote that the other message asked for. */
     public boolean answers(Particle other) {
         return kind == MessageKind.AUTH_ACK

@@ -27,7 +27,7 @@ import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.trace.TraceEvent.SentinelPublished;
 
 /**
- * The Sentinel messages in flight at a moment. They are inferred from the Sentinels' events and reports, so they count as estimated. A failover sends most of them
+ * The Sentinel messages in flight at a moment. They are inferred from the Sentinels' events and reports, so they count as estimated on real servers. A failover sends most of them
  * within a tenth of a second. Here each kind waits for the previous one, so that the viewer sees them in order.
  */
 public final class SentinelMessages {

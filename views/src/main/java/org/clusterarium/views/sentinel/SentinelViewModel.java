@@ -2,37 +2,30 @@ package org.clusterarium.views.sentinel;
 
 import java.time.ZoneId;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.plan.SentinelPlanner;
-import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
-import org.clusterarium.views.words.PlanWords;
 
 /** The view model of the Sentinel page: the Sentinels' reports at the displayed moment, and the actions that stage plans. */
 public final class SentinelViewModel {
     private final MomentViewModel moment;
     private final Messages texts;
-    private final Executor windowThread;
+    private final SentinelPlans plans;
     private final ZoneId zone;
     private final ReadOnlyObjectWrapper<SentinelBoard> board = new ReadOnlyObjectWrapper<>(SentinelBoard.EMPTY);
     private final ReadOnlyObjectWrapper<Optional<String>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final Subscription updates;
-    private BiConsumer<Plan, ClusterSurvey> stage = (plan, survey) -> {};
 
     /**
      * @param zone the time zone for times of day
@@ -41,7 +34,7 @@ public final class SentinelViewModel {
     public SentinelViewModel(MomentViewModel moment, Messages texts, ZoneId zone, Executor windowThread) {
         this.moment = moment;
         this.texts = texts;
-        this.windowThread = windowThread;
+        this.plans = new SentinelPlans(moment, texts.locale(), windowThread, problem::set);
         this.zone = zone;
         this.updates = moment.snapshot().subscribe(this::show);
     }
@@ -58,43 +51,17 @@ public final class SentinelViewModel {
 
     /** Sets the callback that receives each new plan, with the survey that it was made from. */
     public void setOnPlan(BiConsumer<Plan, ClusterSurvey> action) {
-        stage = action;
+        plans.setOnPlan(action);
     }
 
     /** Stages a plan that fails over the named master to a replica. */
     public void failOver(String master) {
-        plan(survey -> SentinelPlanner.failOver(survey.picture(), master, Optional.empty()));
+        plans.plan(picture -> SentinelPlanner.failOver(picture, master, Optional.empty()));
     }
 
     /** Stages a plan that makes the Sentinels forget dead replicas and Sentinels. */
     public void forgetDead(String master) {
-        plan(survey -> SentinelPlanner.forgetDead(survey.picture(), master));
-    }
-
-    private void plan(Function<ClusterSurvey, Plan> planner) {
-        Optional<Inspection> inspection = moment.live().get() ? moment.inspection() : Optional.empty();
-        if (inspection.isEmpty()) {
-            problem.set(Optional.of(texts.get("problem.past")));
-            return;
-        }
-        inspection
-                .get()
-                .survey(Set.of())
-                .whenComplete((survey, failure) -> windowThread.execute(() -> {
-                    problem.set(Optional.ofNullable(failure).map(Failures::message));
-                    if (failure == null) {
-                        stage(planner, survey);
-                    }
-                }));
-    }
-
-    private void stage(Function<ClusterSurvey, Plan> planner, ClusterSurvey survey) {
-        try {
-            stage.accept(planner.apply(survey), survey);
-        } catch (RefusedException impossible) {
-            NodeNames names = NodeNames.of(moment.snapshot().get());
-            problem.set(Optional.of(new PlanWords(texts.locale(), names::of).reason(impossible.reason())));
-        }
+        plans.plan(picture -> SentinelPlanner.forgetDead(picture, master));
     }
 
     private void show(DeploymentSnapshot now) {

@@ -73,6 +73,7 @@ final class WindowContent extends StackPane {
                 window.moment(), window.windowThread(), (fault, reason) -> showFaultFailure(faults.of(fault), reason));
         dialogs = new ConnectionDialogs(window, language);
         wizards = new WizardDialogs(window, language);
+        window.health().setOnAction(new FindingButtons(window, wizards, lab, language)::perform);
         Messages operationTexts = Messages.of(OperationStrip.class, "Operation", language);
         ghost = new DragGhost(window.operations().drag(), window.moment(), operationTexts);
         ghost.follow(this);

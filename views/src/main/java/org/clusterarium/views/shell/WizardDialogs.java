@@ -47,11 +47,6 @@ final class WizardDialogs extends StackPane {
                 (plan, survey) -> window.staged().stage(plan, survey),
                 language);
         setPickOnBounds(false);
-        window.health()
-                .setOnAction(action -> action.wizard()
-                        .ifPresentOrElse(
-                                kind -> open(kind, action.node(), Optional.empty()),
-                                () -> window.navigation().show(action.page())));
         // subscribe after the wizard frame, which closes the open wizard when another deployment is shown
         deployments = window.moment().deployment().subscribe(shown -> shown.ifPresent(this::createIfAwaited));
     }
@@ -102,7 +97,7 @@ final class WizardDialogs extends StackPane {
         frame.open(request);
     }
 
-    private void open(WizardKind kind, Optional<NodeId> node, Optional<String> host) {
+    void open(WizardKind kind, Optional<NodeId> node, Optional<String> host) {
         if (kind == WizardKind.CREATE) {
             create();
             return;

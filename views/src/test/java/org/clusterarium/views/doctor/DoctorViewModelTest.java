@@ -98,8 +98,10 @@ class DoctorViewModelTest {
         assertThat(report().cards())
                 .filteredOn(card -> card.what().contains("no replica"))
                 .isNotEmpty()
-                .allSatisfy(card ->
-                        assertThat(card.action().flatMap(FindingAction::wizard)).contains(WizardKind.ADD_NODE));
+                .allSatisfy(card -> assertThat(card.action().orElseThrow())
+                        .isInstanceOfSatisfying(
+                                FindingAction.Wizard.class,
+                                wizard -> assertThat(wizard.kind()).isEqualTo(WizardKind.ADD_NODE)));
     }
 
     @Test

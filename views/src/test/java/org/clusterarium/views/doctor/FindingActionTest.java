@@ -3,6 +3,7 @@ package org.clusterarium.views.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MembershipFinding;
@@ -30,13 +31,13 @@ class FindingActionTest {
                                 new SentinelFinding.Dead(master, "main", 3, 2),
                                 new MembershipFinding.SlowNode(master, 650),
                                 new ServiceFinding.MemoryFull(master, 1))
-                        .map(finding -> FindingAction.of(finding, topology, node -> 0)
+                        .map(finding -> FindingActions.of(finding, topology, node -> 0)
                                 .orElseThrow()
                                 .key()))
                 .containsExactly(
                         "action.FAILOVER",
                         "action.ADD_NODE",
-                        "action.sentinels",
+                        "action.forget",
                         "action.slowlog",
                         "action.configuration");
     }
@@ -45,7 +46,40 @@ class FindingActionTest {
     void aMasterThatSavesNothingLeadsToItsConfiguration() {
         Finding finding = new SentinelFinding.RestartsEmpty("shop", new NodeId("a".repeat(40)));
 
-        assertThat(FindingAction.of(finding, ClusterTopology.EMPTY, node -> 0).map(FindingAction::page))
-                .contains("configuration");
+        assertThat(FindingActions.of(finding, ClusterTopology.EMPTY, node -> 0))
+                .contains(new FindingAction.Page("configuration", "appendonly"));
+    }
+
+    @Test
+    void aFindingThatOneCommandRepairsHasThatCommand() {
+        assertThat(Stream.of(
+                                new ServiceFinding.ClientsPaused(master),
+                                new ServiceFinding.AofRewriteFailed(master),
+                                new SentinelFinding.RightsMissing("shop", master, "watcher", "+slaveof +multi"),
+                                new SentinelFinding.WithoutData("shop", master))
+                        .map(finding -> (FindingAction.Command) action(finding)))
+                .allMatch(command -> command.server().equals(master))
+                .extracting(FindingAction.Command::line)
+                .containsExactly(
+                        "CLIENT UNPAUSE",
+                        "BGREWRITEAOF",
+                        "ACL SETUSER watcher +slaveof +multi",
+                        "CONFIG SET replica-priority 0");
+    }
+
+    @Test
+    void sentinelsGetTheSettingOfTheirMajorityButATieIsLeftToTheUser() {
+        List<NodeId> two = List.of(master, master);
+        assertThat(action(new SentinelFinding.SettingsDiffer("shop", "quorum", Map.of("1", List.of(master), "2", two)))
+                        .subject())
+                .isEqualTo("quorum 2");
+        assertThat(action(new SentinelFinding.SettingsDiffer("shop", "quorum", Map.of("1", two, "2", two))))
+                .isEqualTo(new FindingAction.Page("sentinels", ""));
+        assertThat(action(new SentinelFinding.QuorumTooHigh("shop", 6, 5)).subject())
+                .isEqualTo("quorum 3");
+    }
+
+    private FindingAction action(Finding finding) {
+        return FindingActions.of(finding, topology, node -> 0).orElseThrow();
     }
 }

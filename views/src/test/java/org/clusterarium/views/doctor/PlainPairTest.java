@@ -176,16 +176,14 @@ class PlainPairTest {
 
     @Test
     void aDeadMasterAndASplitBrainHaveAButton() {
-        assertThat(FindingAction.of(
+        assertThat(FindingActions.of(
                         new ServiceFinding.NoMaster(List.of(REPLICA.id())),
                         at(1, MASTER, REPLICA).topology(),
                         node -> 0))
-                .contains(new FindingAction(
-                        Optional.of(WizardKind.FAILOVER), Optional.of(MASTER.id()), "", "action.FAILOVER"));
-        assertThat(FindingAction.of(
+                .contains(new FindingAction.Wizard(WizardKind.FAILOVER, Optional.of(MASTER.id()), "action.FAILOVER"));
+        assertThat(FindingActions.of(
                         SPLIT, at(1, MASTER, PROMOTED).topology(), node -> node.equals(MASTER.id()) ? 100 : 0))
                 .as("the emptier master follows")
-                .contains(new FindingAction(
-                        Optional.of(WizardKind.REPLICATE), Optional.of(PROMOTED.id()), "", "action.follow"));
+                .contains(new FindingAction.Wizard(WizardKind.REPLICATE, Optional.of(PROMOTED.id()), "action.follow"));
     }
 }

@@ -145,7 +145,9 @@ class OneTruthTest {
             compareWithPicture(situation, picture, moment);
             assertThat(picture.figures().stream().anyMatch(Figure.Hatch.class::isInstance))
                     .as("hatched in the picture, " + moment)
-                    .isEqualTo(slots.contains(SlotState.CONFLICT)
+                    // a cut-off master refuses commands, so its successor alone serves the slots
+                    .isEqualTo(situation instanceof Situation.Split split
+                                    && split.writes() != Situation.Split.Writes.REFUSED
                             || shown.health().coveredSlots().size() < HashSlot.COUNT);
         }
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ServiceFinding;
@@ -25,7 +26,10 @@ import org.clusterarium.views.chaos.StorySentence;
 import org.clusterarium.views.doctor.HealthWords;
 import org.clusterarium.views.scene.Focus;
 import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.MessageSource;
 import org.clusterarium.views.scene.Moment;
+import org.clusterarium.views.scene.Motion;
+import org.clusterarium.views.scene.Particle;
 import org.clusterarium.views.scene.Viewport;
 import org.clusterarium.views.timeline.Phase;
 import org.clusterarium.views.words.NodeNames;
@@ -152,6 +156,25 @@ class TrueWordsTest {
         Moment moment = Moment.of(lab, lab.nowMicros(), new ShardHistory(lab.timeline()).at(lab.nowMicros()));
         LiveScene scene = new LiveScene(moment, Focus.NONE, new Viewport(900, 450, Locale.ENGLISH, true, false));
         assertThat(scene.labels().toString()).contains("paused").doesNotContain("suspected");
+    }
+
+    @Test
+    void theMessagesOfALabsSentinelsAreNotDrawnAsEstimates() {
+        VirtualLab lab = form(LabOptions.SENTINELS);
+        lab.runFor(3 * SECOND);
+        long now = lab.nowMicros();
+        Moment moment = Moment.of(lab, now, new ShardHistory(lab.timeline()).at(now));
+        Motion motion =
+                new Motion(new LiveScene(moment, Focus.NONE, new Viewport(900, 450, Locale.ENGLISH, true, false)), now);
+
+        new MessageSource()
+                .addTo(
+                        motion,
+                        lab.timeline(),
+                        now,
+                        new MessageSource.DisplayOptions(Optional.empty(), Set.of(), false));
+
+        assertThat(motion.messages().keySet()).isNotEmpty().noneMatch(Particle::inferred);
     }
 
     private static VirtualLab form(LabOptions options) {

@@ -1,0 +1,72 @@
+package org.clusterarium.views.sentinel;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.clusterarium.model.operation.Inspection;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.text.Failures;
+import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.NodeNames;
+import org.clusterarium.views.words.PlanWords;
+
+/** Surveys the deployment, makes a plan for its Sentinels, and stages it. */
+public final class SentinelPlans {
+    private final MomentViewModel moment;
+    private final Messages texts;
+    private final Executor windowThread;
+    private final Consumer<Optional<String>> onProblem;
+    private BiConsumer<Plan, ClusterSurvey> stage = (plan, survey) -> {};
+
+    /**
+     * @param windowThread runs a task later on the window's thread
+     * @param onProblem gets the reason why no plan was made, or empty if one was made
+     */
+    public SentinelPlans(
+            MomentViewModel moment, Locale language, Executor windowThread, Consumer<Optional<String>> onProblem) {
+        this.moment = moment;
+        this.texts = Messages.of(SentinelView.class, "Sentinel", language);
+        this.windowThread = windowThread;
+        this.onProblem = onProblem;
+    }
+
+    /** Sets the callback that receives each new plan, with the survey that it was made from. */
+    public void setOnPlan(BiConsumer<Plan, ClusterSurvey> action) {
+        stage = action;
+    }
+
+    /** Returns at once. The planner may refuse with a {@link RefusedException}. */
+    public void plan(Function<ClusterPicture, Plan> planner) {
+        Optional<Inspection> inspection = moment.live().get() ? moment.inspection() : Optional.empty();
+        if (inspection.isEmpty()) {
+            onProblem.accept(Optional.of(texts.get("problem.past")));
+            return;
+        }
+        inspection
+                .get()
+                .survey(Set.of())
+                .whenComplete((survey, failure) -> windowThread.execute(() -> {
+                    onProblem.accept(Optional.ofNullable(failure).map(Failures::message));
+                    if (failure == null) {
+                        stage(planner, survey);
+                    }
+                }));
+    }
+
+    private void stage(Function<ClusterPicture, Plan> planner, ClusterSurvey survey) {
+        try {
+            stage.accept(planner.apply(survey.picture()), survey);
+        } catch (RefusedException impossible) {
+            NodeNames names = NodeNames.of(moment.snapshot().get());
+            onProblem.accept(Optional.of(new PlanWords(texts.locale(), names::of).reason(impossible.reason())));
+        }
+    }
+}
