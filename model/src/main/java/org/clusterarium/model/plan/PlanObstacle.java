@@ -314,6 +314,7 @@ public enum PlanObstacle {
     CHECKED_SETTINGS("the new values were read back"),
     CHECKED_SENTINELS("the Sentinels report the planned state"),
     CHECKED_FUNCTIONS("the functions were read back"),
+    CHECKED_NO_FUNCTIONS("the cluster lists no functions to copy"),
     CHECKED_GONE("the server no longer accepts connections"),
     CHECKED_CLEAN("the keys were listed again after the repair"),
     CHECKED_IMPORT("the masters have all imported keys that were looked up by name ({0})"),

@@ -163,14 +163,18 @@ final class MaintenanceRisks {
                         step,
                         picture,
                         master,
-                        futureVersion(picture, successor, restarted.contains(successor), wanted));
+                        restarted.contains(successor)
+                                ? wanted
+                                : picture.factsOf(successor).version());
             } else if (step instanceof SentinelStep.FailOver failover) {
                 NodeId successor = failover.replica();
                 risk = rollbackRisk(
                         step,
                         picture,
                         failover.master(),
-                        futureVersion(picture, successor, restarted.contains(successor), wanted));
+                        restarted.contains(successor)
+                                ? wanted
+                                : picture.factsOf(successor).version());
             }
             if (risk.isPresent()) {
                 return risk;
@@ -179,20 +183,14 @@ final class MaintenanceRisks {
         return Optional.empty();
     }
 
-    /** The version that the successor will run; empty if unknown. */
-    private static String futureVersion(ClusterPicture picture, NodeId successor, boolean isRestarted, String wanted) {
-        String now = picture.factsOf(successor).version();
-        if (!isRestarted || wanted.contains(" ")) {
-            return isRestarted ? wanted : now;
-        }
-        return wanted.isEmpty() ? "" : now.substring(0, now.indexOf(' ') + 1) + wanted;
-    }
-
+    /** @param futureVersion that the successor will run, with or without a product; empty if unknown */
     private static Optional<Risk> rollbackRisk(
             PlanStep step, ClusterPicture picture, NodeId master, String futureVersion) {
         String now = picture.factsOf(master).version();
+        // a bare number probably means the same product, but that guess is not shown
+        String product = futureVersion.contains(" ") ? "" : now.substring(0, now.indexOf(' ') + 1);
         boolean mayPreventRollback =
-                futureVersion.isEmpty() ? !isMixed(picture) : !RdbVersions.canCopy(now, futureVersion);
+                futureVersion.isEmpty() ? !isMixed(picture) : !RdbVersions.canCopy(now, product + futureVersion);
         return now.isEmpty() || !mayPreventRollback
                 ? Optional.empty()
                 : Optional.of(

@@ -211,7 +211,8 @@ public final class InvestigationWords {
         Map<String, Set<String>> lacking = new TreeMap<>();
         participation.refusals().forEach((node, refusal) -> {
             if (refusal.rights().isEmpty() && !refusal.unknownCommand().isEmpty()) {
-                missing.add(texts.get("missing.command", node.hostAndPort(), refusal.unknownCommand()));
+                String key = refusal.unknownCommand().equals("MONITOR") ? "missing.monitor" : "missing.command";
+                missing.add(texts.get(key, node.hostAndPort(), refusal.unknownCommand()));
             } else if (refusal.rights().isEmpty()) {
                 missing.add(texts.get("missing.reason", node.hostAndPort(), refusal.reason()));
             } else {

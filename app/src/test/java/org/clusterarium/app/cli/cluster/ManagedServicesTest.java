@@ -40,7 +40,7 @@ class ManagedServicesTest {
     void oneAddressWithAReplicaThatOnlyItsMasterReachesIsHealthy() {
         Commands commands = new Commands(folder);
         try (RedisProcess master =
-                RedisProcess.start(TestServer.REDIS_7, without("CONFIG MIGRATE SAVE BGSAVE DEBUG"))) {
+                RedisProcess.start(TestServer.REDIS_7, without("CONFIG MIGRATE SAVE BGSAVE DEBUG MONITOR"))) {
             String address = master.address().hostAndPort();
             // no server listens on port 1
             try (RedisProcess replica = RedisProcess.start(
@@ -62,6 +62,8 @@ class ManagedServicesTest {
                 assertThat(commands.execute("cluster", "slowlog", address))
                         .as(commands.said())
                         .isZero();
+                commands.execute("cluster", "hotkeys", address, "--yes");
+                assertThat(commands.said()).contains("does not offer the command MONITOR", "allkeys-lfu");
                 assertThat(commands.execute("cluster", "config", address)).isEqualTo(1);
                 assertThat(commands.said())
                         .contains("does not offer the command CONFIG")

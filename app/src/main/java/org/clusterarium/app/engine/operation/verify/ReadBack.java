@@ -91,13 +91,7 @@ public final class ReadBack {
             case PlanStep.Detach detach ->
                 passIf(info(detach.node()).text("role").equals(Optional.of("master")), detach.node(), ROLES);
             case PlanStep.Reset reset -> passIf(isReset(reset), reset.node(), VIEWS);
-            case PlanStep.CopyFunctions copy ->
-                passIf(
-                        functions(copy.node())
-                                .entrySet()
-                                .containsAll(functions(copy.source()).entrySet()),
-                        copy.node(),
-                        Verification.passed(PlanObstacle.CHECKED_FUNCTIONS));
+            case PlanStep.CopyFunctions copy -> checkFunctions(copy);
             case PlanStep.Configure set -> checkSetting(set.node(), set.parameter(), set.value());
             case SentinelStep.Prefer prefer ->
                 checkSetting(prefer.replica(), "replica-priority", Integer.toString(prefer.priority()));
@@ -144,6 +138,15 @@ public final class ReadBack {
                 .noneMatch(node -> node.has(NodeFlag.MYSELF)
                         ? step.hard() && node.id().equals(step.node())
                         : reader.routes().knows(node.id()));
+    }
+
+    private Verification checkFunctions(PlanStep.CopyFunctions copy) {
+        Map<String, String> wanted = functions(copy.source());
+        return passIf(
+                functions(copy.node()).entrySet().containsAll(wanted.entrySet()),
+                copy.node(),
+                Verification.passed(
+                        wanted.isEmpty() ? PlanObstacle.CHECKED_NO_FUNCTIONS : PlanObstacle.CHECKED_FUNCTIONS));
     }
 
     private Map<String, String> functions(NodeId node) {
