@@ -2,6 +2,7 @@ package org.clusterarium.app.cli.cluster;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
@@ -33,7 +35,8 @@ final class AbilityTrial {
             "backup",
             "restore",
             "pair failover",
-            "migrate from");
+            "migrate from",
+            "upgrade");
 
     private static final int KEYS = 40;
 
@@ -59,6 +62,7 @@ final class AbilityTrial {
             nodes.forEach(RedisProcess::close);
         }
         onPair();
+        upgradePair();
         return failures;
     }
 
@@ -165,6 +169,41 @@ final class AbilityTrial {
                     "migrate from",
                     "migrate " + at(young) + " " + at(target) + " --switch --yes --scripts-name-keys",
                     () -> target.ask("GET", "count").equals(count));
+        }
+    }
+
+    /** Upgrades the replica and then the master to the newest version of their product. */
+    private void upgradePair() {
+        TestServer newest = version.name().startsWith("VALKEY") ? TestServer.VALKEY_9 : TestServer.REDIS_8_8;
+        String number = newest == TestServer.VALKEY_9 ? "9.1" : "8.8";
+        try (TestDeployment pair = TestDeployment.replicated(version, 1)) {
+            List<RedisProcess> both = List.of(pair.server(1), pair.server(0));
+            pair.server(0).send("SET", "cart", "lamp");
+            pair.server(0).send("WAIT", "1", "10000");
+            Iterator<RedisProcess> waiting = both.iterator();
+            Operator operator = new Operator(commands::err, question -> {
+                RedisProcess server = waiting.next();
+                NodeAddress other = both.get(1 - both.indexOf(server)).address();
+                server.send("SAVE");
+                server.stop();
+                server.startAgain(newest, "--replicaof", other.host(), "" + other.port());
+                return "";
+            });
+            int status = commands.execute(
+                    operator,
+                    "cluster",
+                    "maintenance",
+                    at(pair.server(0)),
+                    "--node-by-node",
+                    "--to-version",
+                    number,
+                    "--yes");
+            if (status != 0
+                    || !both.stream()
+                            .allMatch(server -> server.ask("INFO", "server").contains("_version:" + number)
+                                    && server.ask("GET", "cart").equals("lamp"))) {
+                failures.put("upgrade", commands.said());
+            }
         }
     }
 
