@@ -27,6 +27,15 @@ public sealed interface ConfigurationFinding extends Finding {
         }
     }
 
+    /** These nodes forbid CONFIG, so the checks of their settings have not run. */
+    @Judgement(area = Area.CONFIGURATION, state = HealthState.HEALTHY, remedy = Remedy.DECIDE)
+    @WireName("SettingsHidden")
+    record SettingsHidden(List<NodeId> nodes) implements ConfigurationFinding {
+        public SettingsHidden {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
     /** These nodes write nothing to disk: after a restart they are empty. */
     @Judgement(area = Area.CONFIGURATION, state = HealthState.HEALTHY, remedy = Remedy.REPAIR)
     @WireName("NothingSaved")

@@ -132,7 +132,7 @@ public final class HealthCheck {
 
     /**
      * Finds masters with replicas but no Sentinels. Skips masters without known settings, because the first detailed poll finds both settings and Sentinels.
-     * A master that hides its settings also hides its Sentinels, or belongs to a service that promotes replicas itself.
+     * A master without CONFIG also hides its Sentinels, or belongs to a service that promotes replicas itself. An ACL rule that denies it is no such sign.
      */
     private static List<Finding> unwatched(ClusterObservation servers) {
         if (MergedView.shape(servers.views()).has(Capability.BUS)) {
@@ -142,7 +142,8 @@ public final class HealthCheck {
         return merged.masters().stream()
                 .map(ClusterNode::id)
                 .filter(master -> servers.facts().containsKey(master)
-                        && !servers.settingsOf(master).isEmpty()
+                        && (!servers.settingsOf(master).isEmpty()
+                                || servers.factsOf(master).config() == ServerState.ConfigAccess.DENIED)
                         && !merged.replicasOf(master).isEmpty())
                 .<Finding>map(ReplicationFinding.NoAutomaticFailover::new)
                 .toList();

@@ -32,7 +32,15 @@ public final class ProviderCheck {
             findings.add(new ReplicationFinding.ProviderFailsOver(check.topology.masters().stream()
                     .mapToInt(master -> check.unaskedReplicas(master.id()))
                     .sum()));
-        } else if (check.topology.has(Capability.BUS)) {
+            return;
+        }
+        List<NodeId> withoutConfig = servers.facts().keySet().stream()
+                .filter(node -> servers.factsOf(node).config() != ServerState.ConfigAccess.NOT_FORBIDDEN)
+                .toList();
+        if (!withoutConfig.isEmpty()) {
+            findings.add(new ConfigurationFinding.SettingsHidden(withoutConfig));
+        }
+        if (check.topology.has(Capability.BUS)) {
             servers.facts().values().stream()
                     .map(server -> server.platform().withoutElection())
                     .filter(name -> !name.isEmpty())
@@ -58,8 +66,7 @@ public final class ProviderCheck {
 
     /**
      * Whether a master has online replicas, and either INFO names a managed service or all servers forbid CONFIG.
-     * Operators remove CONFIG too, so that case needs a second sign: replicas that we cannot ask, or one host for a whole cluster.
-     * Restricted users are more common still, so a denied CONFIG counts only with a replica that we cannot even reach.
+     * Operators forbid CONFIG too, so that case needs a second sign: replicas that we cannot reach, or one host for a whole cluster that has removed it.
      */
     private boolean isManaged() {
         Collection<ServerState> asked = servers.facts().values();
@@ -69,28 +76,16 @@ public final class ProviderCheck {
         } else if (asked.stream().anyMatch(server -> server.platform().isProvided())) {
             return true;
         }
-        if (allHave(ServerState.ConfigAccess.DENIED)) {
-            return !topology.has(Capability.BUS)
-                    && topology.masters().stream()
-                            .anyMatch(master ->
-                                    servers.factsOf(master.id()).platform().onlineReplicas()
-                                            > topology.replicasOf(master.id()).size());
+        if (topology.has(Capability.BUS)) {
+            return asked.stream().allMatch(server -> server.config() == ServerState.ConfigAccess.REMOVED)
+                    && topology.nodes().stream().map(servers::hostOf).distinct().count() == 1;
         }
-        return allHave(ServerState.ConfigAccess.REMOVED)
-                && (topology.has(Capability.BUS)
-                        ? topology.nodes().stream()
-                                        .map(servers::hostOf)
-                                        .distinct()
-                                        .count()
-                                == 1
-                        : topology.masters().stream().anyMatch(master -> unaskedReplicas(master.id()) > 0));
-    }
-
-    private boolean allHave(ServerState.ConfigAccess access) {
-        return servers.facts().values().stream()
-                .allMatch(server -> server.probes()
-                        .filter(probes -> probes.config() == access)
-                        .isPresent());
+        // ProviderReplicas has left the unreachable replicas out of the topology
+        return asked.stream().noneMatch(server -> server.config() == ServerState.ConfigAccess.NOT_FORBIDDEN)
+                && topology.masters().stream()
+                        .anyMatch(master ->
+                                servers.factsOf(master.id()).platform().onlineReplicas()
+                                        > topology.replicasOf(master.id()).size());
     }
 
     private static boolean isProvidersMatter(Finding finding) {

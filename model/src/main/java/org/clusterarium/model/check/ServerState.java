@@ -89,6 +89,11 @@ public record ServerState(
      */
     public record RepeatedImport(String task, SlotSet slots, long attempts, String reason) {}
 
+    /** Whether this user can run CONFIG, as far as a survey has found out. */
+    public ConfigAccess config() {
+        return probes.map(Probes::config).orElse(ConfigAccess.NOT_FORBIDDEN);
+    }
+
     /** The state of a server that has only answered INFO. */
     public static ServerState of(NodeInfo info, boolean isClusterDown) {
         return new ServerState(Optional.of(info), Optional.empty(), Optional.empty(), isClusterDown);

@@ -71,9 +71,14 @@ public record Trouble(NodeAddress node, TroubleKind kind, String detail, long si
         OUTSIDE_LAB,
         OTHER;
 
-        /** Whether no connection was made, because nothing listens at the address or the network does not lead there. */
-        public boolean isNetworkFailure() {
-            return this == REFUSED || this == TIMED_OUT || this == UNKNOWN_HOST || this == NO_ROUTE;
+        /** Whether no connection was made: nothing listens at the address, no way leads there, or it was not contacted. */
+        public boolean isUnreached() {
+            return this == REFUSED
+                    || this == TIMED_OUT
+                    || this == UNKNOWN_HOST
+                    || this == NO_ROUTE
+                    || this == SSH_FAILED
+                    || this == NOT_CONFIRMED;
         }
 
         /** Whether this is an authentication failure. */

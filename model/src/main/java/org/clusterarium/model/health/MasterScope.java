@@ -108,7 +108,8 @@ public final class MasterScope {
                         ? hasLostMasterAt(incident, fact.timeMicros())
                         : isConcernedBy(fact))
                 .toList();
-        if (facts.stream().allMatch(IncidentFact.NotWatched.class::isInstance)) {
+        if (facts.stream()
+                .allMatch(fact -> fact instanceof IncidentFact.NotWatched || fact instanceof IncidentFact.Gap)) {
             return Optional.empty();
         }
         boolean isOutageOfOthers =

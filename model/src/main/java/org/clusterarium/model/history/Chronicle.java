@@ -29,6 +29,9 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     /** A calm deployment is polled rarely, so the last state before an operation can be this old. */
     private static final long MAX_POLL_GAP_MICROS = 30_000_000;
 
+    /** The history may come from a collector on another computer, whose clock differs a little. */
+    private static final long CLOCK_ERROR_MICROS = 500_000;
+
     /** A reshard records a state every second. Only the newest are compared, because each takes a query. */
     private static final int MAX_STATES = 300;
 
@@ -49,7 +52,8 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         List<Change> changes = new ArrayList<>();
         // merge last: a sum over two operations would lie within neither of them
         seenChanges(history, deployment, fromMicros, toMicros).stream()
-                .filter(change -> operations.stream().noneMatch(operation -> explains(operation, change)))
+                .filter(change -> operations.stream().noneMatch(operation -> explains(operation, change))
+                        && !isSumOf(operations, change))
                 .filter(change -> incidents.stream()
                         .noneMatch(incident -> reportsTakeover(incident, change) || reportsReturn(incident, change)))
                 .forEach(change -> addOrMerge(changes, change));
@@ -112,10 +116,21 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     }
 
     private static boolean explains(Change.Operated operation, Change change) {
-        long lead = change.toMicros() >= operation.fromMicros() ? MAX_POLL_GAP_MICROS : POLL_LAG_MICROS;
         return operation.kind() != PlanKind.CONFIGURE
-                && operation.fromMicros() - lead <= change.fromMicros()
+                && operation.fromMicros() - MAX_POLL_GAP_MICROS <= change.fromMicros()
+                && operation.fromMicros() - CLOCK_ERROR_MICROS <= change.toMicros()
                 && change.toMicros() <= operation.toMicros() + POLL_LAG_MICROS;
+    }
+
+    /** Whether the operations within a gap have moved exactly the slots that moved in it. */
+    private static boolean isSumOf(List<Change.Operated> operations, Change change) {
+        return change instanceof Change.SlotsMoved moved
+                && moved.slots()
+                        == operations.stream()
+                                .filter(operation -> change.fromMicros() <= operation.fromMicros()
+                                        && operation.toMicros() <= change.toMicros())
+                                .mapToInt(Change.Operated::slots)
+                                .sum();
     }
 
     private static boolean reportsTakeover(Incident incident, Change change) {

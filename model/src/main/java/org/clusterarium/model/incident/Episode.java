@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.NodeAddress;
@@ -26,6 +27,13 @@ final class Episode {
     private HealthState worst = HealthState.HEALTHY;
     /** The start of the incident; empty until it is first reported. */
     private OptionalLong startMicros = OptionalLong.empty();
+
+    /** The gap after which the first symptoms were found; empty if they were seen to begin. */
+    private final Optional<IncidentFact> gap;
+
+    Episode(Optional<IncidentFact> gap) {
+        this.gap = gap;
+    }
 
     void add(Symptom symptom) {
         symptoms.add(symptom);
@@ -85,8 +93,9 @@ final class Episode {
                 startMicros.orElseThrow(),
                 isOver(nowMicros) ? OptionalLong.of(lastChangeMicros()) : OptionalLong.empty(),
                 certain.stream().map(Symptom::impliedState).reduce(worst, Episode::worse),
-                certain.stream()
-                        .flatMap(Symptom::facts)
+                Stream.concat(
+                                gap.filter(fact -> fact.timeMicros() == startMicros.orElseThrow()).stream(),
+                                certain.stream().flatMap(Symptom::facts))
                         .sorted(Comparator.comparingLong(IncidentFact::timeMicros))
                         .toList(),
                 addresses));

@@ -44,6 +44,11 @@ final class FindingSymptoms {
     /** Whether an operation has run since the start. What it leaves behind is new, even during the warm-up. */
     private boolean hasSeenOperation;
 
+    /** Whether the servers were seen to belong to a managed service. Its replicas may be no nodes here, so only a finding shows their loss. */
+    private boolean wasProvided;
+
+    private Map<Class<?>, Finding> lastFound = Map.of();
+
     /**
      * @param startMicros when monitoring begins: risks present at that time cause no symptom, but an outage does
      * @param report receives each symptom that begins
@@ -61,6 +66,8 @@ final class FindingSymptoms {
      */
     void note(Health health, boolean hasLoss, boolean isOperating, long nowMicros, long changeMicros) {
         Map<Class<?>, Finding> found = kinds(health);
+        lastFound = found;
+        wasProvided |= health.isProvided();
         lastLossMicros = hasLoss ? nowMicros : lastLossMicros;
         boolean isOperationRunning = isOperating
                 || health.findings().stream()
@@ -91,13 +98,23 @@ final class FindingSymptoms {
                 Symptom symptom = symptoms.computeIfAbsent(kind, unseen -> begin(finding, changeMicros));
                 symptom.resume();
                 boolean isOutage = finding.state() == HealthState.OUTAGE;
-                boolean isOwnKind = !NODE_FINDINGS.contains(kind);
+                boolean isOwnKind = !NODE_FINDINGS.contains(kind)
+                        || wasProvided && finding instanceof PlacementFinding.MasterWithoutReplica;
                 boolean mayBecomeCertain = isOutage ? hasNoRecentLoss || isOwnKind : hasNoRecentLoss && isOwnKind;
                 if (mayBecomeCertain) {
                     symptom.seen(nowMicros);
                 }
             }
         });
+    }
+
+    /** Forgets the symptoms after a gap in the polls. The risks from before it count as pre-existing, and all others as new. */
+    void restart(long nowMicros) {
+        symptoms.clear();
+        baseline.replaceAll((kind, seen) -> nowMicros);
+        lastFound.values().stream()
+                .filter(finding -> finding.state() != HealthState.OUTAGE)
+                .forEach(finding -> baseline.put(finding.getClass(), nowMicros));
     }
 
     private static boolean mayBeLeftByOperation(Finding finding) {

@@ -82,4 +82,13 @@ public sealed interface IncidentFact {
     /** The program stopped watching before the incident was over. */
     @WireName("NotWatched")
     record NotWatched(long timeMicros) implements IncidentFact {}
+
+    /**
+     * The program has not watched for a while, for example because the computer slept. The facts of this moment began at an unknown time within that gap.
+     *
+     * @param timeMicros the end of the gap
+     * @param fromMicros the last poll before it
+     */
+    @WireName("Gap")
+    record Gap(long timeMicros, long fromMicros) implements IncidentFact {}
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.clusterarium.model.check.Health;
@@ -19,6 +20,12 @@ public final class IncidentTracker {
     /** After a longer time without a poll the program has slept, and does not know what happened. */
     private static final long MAX_PAUSE_MICROS = 30_000_000;
 
+    /** A shorter pause is a gap too, if no incident is open and polls usually follow each other much sooner. */
+    private static final long MIN_GAP_MICROS = 8_000_000;
+
+    /** The first polls after a gap still have old answers of some servers. */
+    private static final long WAKE_UP_MICROS = 3_000_000;
+
     private static final int MAX_RECENT_INCIDENTS = 20;
 
     private final Set<Episode> open = new LinkedHashSet<>();
@@ -27,10 +34,16 @@ public final class IncidentTracker {
 
     private Optional<Watch> watch = Optional.empty();
     private boolean isOperating;
+    private final PollRhythm rhythm = new PollRhythm();
+    /** When the first snapshot after a gap was taken; empty once watching has gone on. */
+    private OptionalLong wokeMicros = OptionalLong.empty();
 
-    /** An uninterrupted period of monitoring. */
+    /** Compares each poll with the one before it. */
     private final class Watch {
-        private final NodeSymptoms nodes = new NodeSymptoms(this::add);
+        private NodeSymptoms nodes = new NodeSymptoms(this::add, Long.MIN_VALUE);
+        /** Present during the first poll after a gap. */
+        private Optional<IncidentFact> gap = Optional.empty();
+
         private Optional<FindingSymptoms> findings = Optional.empty();
         private Optional<Symptom> noAnswer = Optional.empty();
         private PollResult last;
@@ -40,11 +53,21 @@ public final class IncidentTracker {
             last = first;
         }
 
+        /** Prepares to compare a poll with the last one before a gap. What has changed is dated at this poll, and gets a {@link IncidentFact.Gap}. */
+        void resume(PollResult now) {
+            gap = Optional.of(new IncidentFact.Gap(now.timeMicros(), Math.min(last.timeMicros(), now.timeMicros())));
+
+            nodes = new NodeSymptoms(this::add, now.timeMicros());
+            noAnswer = Optional.empty();
+            findings.ifPresent(known -> known.restart(now.timeMicros()));
+        }
+
         void note(PollResult now, Health health) {
             nowMicros = now.timeMicros();
-            long changeMicros = (last.timeMicros() + nowMicros) / 2;
+            long earliestMicros = gap.isPresent() ? nowMicros : last.timeMicros();
+            long changeMicros = (earliestMicros + nowMicros) / 2;
             if (now.hasNoAnswer()) {
-                long since = now.estimatedStopMicros(last.timeMicros());
+                long since = now.estimatedStopMicros(earliestMicros);
                 if (noAnswer.isEmpty()) {
                     noAnswer = Optional.of(
                             Symptom.of(since, HealthState.UNKNOWN, until -> new IncidentFact.NoAnswer(since, until)));
@@ -61,11 +84,12 @@ public final class IncidentTracker {
                 findings.orElseThrow().note(health, hasLoss, isOperating, nowMicros, changeMicros);
             }
             last = now;
+            gap = Optional.empty();
         }
 
         private void add(Symptom symptom) {
             Episode episode =
-                    newest().filter(one -> one.acceptsSymptom(nowMicros)).orElseGet(Episode::new);
+                    newest().filter(one -> one.acceptsSymptom(nowMicros)).orElseGet(() -> new Episode(gap));
             episode.add(symptom);
             open.add(episode);
         }
@@ -83,16 +107,23 @@ public final class IncidentTracker {
      */
     public void note(DeploymentSnapshot snapshot, Health health) {
         PollResult now = PollResult.of(snapshot);
-        long lastMicros = watch.map(one -> one.last.timeMicros()).orElse(now.timeMicros());
-        if (Math.abs(now.timeMicros() - lastMicros) > MAX_PAUSE_MICROS) {
+        Watch current = watch.orElseGet(() -> new Watch(now));
+        watch = Optional.of(current);
+        long lastMicros = current.last.timeMicros();
+        boolean isShortGap = rhythm.isBrokenBy(snapshot.timeMicros(), MIN_GAP_MICROS) && open.isEmpty();
+        if (wokeMicros.isEmpty() && (isShortGap || Math.abs(now.timeMicros() - lastMicros) > MAX_PAUSE_MICROS)) {
             recent.replaceAll((start, one) -> one.endMicros().isEmpty() ? one.interrupted(lastMicros) : one);
             open.clear();
-            watch = Optional.empty();
+            wokeMicros = OptionalLong.of(snapshot.timeMicros());
         }
-        if (watch.isEmpty()) {
-            watch = Optional.of(new Watch(now));
+        if (wokeMicros.isPresent()) {
+            if (Math.abs(snapshot.timeMicros() - wokeMicros.getAsLong()) < WAKE_UP_MICROS) {
+                return;
+            }
+            wokeMicros = OptionalLong.empty();
+            current.resume(now);
         }
-        watch.ifPresent(one -> one.note(now, health));
+        current.note(now, health);
         newest().ifPresent(episode -> episode.note(snapshot, health.state()));
         open.forEach(episode -> episode.report(now.timeMicros()).ifPresent(one -> recent.put(one.startMicros(), one)));
         open.removeIf(episode -> episode.isOver(now.timeMicros()));

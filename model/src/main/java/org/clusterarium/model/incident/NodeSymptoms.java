@@ -18,6 +18,7 @@ import org.clusterarium.model.topology.SlotSet;
 /** Finds servers that fail, and what follows for clients: refused writes, takeovers and masters without a replica. */
 final class NodeSymptoms {
     private final Consumer<Symptom> report;
+    private final long gapEndMicros;
     /** The symptom of each lost server: one that does not answer, or that its peers report as down. */
     private final Map<NodeId, Symptom> lost = new HashMap<>();
     /** The lost master of each replica that could take over. */
@@ -35,8 +36,12 @@ final class NodeSymptoms {
     private final KeyCounts keyCounts = new KeyCounts();
     private Optional<Symptom> clusterDown = Optional.empty();
 
-    /** @param report is given each symptom that begins */
-    NodeSymptoms(Consumer<Symptom> report) {
+    /**
+     * @param report is given each symptom that begins
+     * @param gapEndMicros when watching went on after a gap; no symptom is dated earlier. {@link Long#MIN_VALUE} if there was no gap
+     */
+    NodeSymptoms(Consumer<Symptom> report, long gapEndMicros) {
+        this.gapEndMicros = gapEndMicros;
         this.report = report;
     }
 
@@ -74,7 +79,10 @@ final class NodeSymptoms {
                 boolean isSilent = now.isSilent(node);
                 long since = isSilent && !before.hasNoAnswer() ? now.stoppedMicros(node.id()) : changeMicros;
                 reportLostServer(
-                        hasHandedOver(was, node, now) ? node.withSlots(SlotSet.EMPTY) : was, before, isSilent, since);
+                        hasHandedOver(was, node, now) ? node.withSlots(SlotSet.EMPTY) : was,
+                        before,
+                        isSilent,
+                        Math.max(since, gapEndMicros));
             }
         }
     }
@@ -152,7 +160,11 @@ final class NodeSymptoms {
 
         unserved.forEach((node, symptom) -> {
             if (node.id().equals(master)) {
-                symptom.confirm().end(changeMicros);
+                // no poll has seen the length of an outage that ended within a gap
+                if (changeMicros != gapEndMicros) {
+                    symptom.confirm();
+                }
+                symptom.end(changeMicros);
             }
         });
         unserved.values().removeIf(symptom -> !symptom.lasts());

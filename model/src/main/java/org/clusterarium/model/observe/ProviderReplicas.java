@@ -66,9 +66,9 @@ public final class ProviderReplicas {
     private CompletableFuture<Boolean> isHidden(NodeAddress master, NodeAddress replica) {
         return configByMaster
                 .computeIfAbsent(master, this::askConfig)
-                .thenCompose(config -> config == ConfigAccess.DENIED
-                        ? isUnreachable.computeIfAbsent(replica, this::askIfUnreachable)
-                        : CompletableFuture.completedFuture(config == ConfigAccess.REMOVED));
+                .thenCompose(config -> config == ConfigAccess.NOT_FORBIDDEN
+                        ? CompletableFuture.completedFuture(false)
+                        : isUnreachable.computeIfAbsent(replica, this::askIfUnreachable));
     }
 
     private CompletableFuture<ConfigAccess> askConfig(NodeAddress master) {
@@ -77,11 +77,11 @@ public final class ProviderReplicas {
                 .toCompletableFuture();
     }
 
-    /** A replica that refuses a restricted user's login is reachable. It only lacks that user, as is common on servers that people run themselves. */
+    /** A replica that hangs or refuses the login can be reached. It is then in trouble, and no sign of a provider. */
     private CompletableFuture<Boolean> askIfUnreachable(NodeAddress replica) {
         return gateway.send(reachable.apply(replica).withoutBus(), NodeCommand.of("PING"))
                 .handle((reply, failure) -> reply instanceof NodeReply.Unreachable lost
-                        && lost.kind().isNetworkFailure())
+                        && lost.kind().isUnreached())
                 .toCompletableFuture();
     }
 

@@ -53,7 +53,7 @@ class HealthTest {
             """,
             HealthState.HEALTHY,
             """
-            EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved OutsiderCopies ReplicaBesideMaster
+            EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved SettingsHidden OutsiderCopies ReplicaBesideMaster
             ReplicasShareHost SlotsUneven ProviderFailsOver
             """);
 

@@ -371,6 +371,60 @@ class IncidentTrackerTest {
         assertThat(only().isResolved()).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"20", "3600"})
+    void aFailoverDuringASleepIsAnIncidentWithoutAnInventedStartOrLength(int seconds) {
+        poll(30);
+        long last = now;
+        now += seconds * SECOND;
+        dead = Set.of(M2);
+        topology = Sample.failedOver();
+        flag(M2);
+        poll(10);
+
+        assertThat(only().facts()).first().isEqualTo(new IncidentFact.Gap(only().startMicros(), last));
+        assertThat(only().startMicros()).isGreaterThan(last + seconds * SECOND);
+        assertThat(only().facts())
+                .hasAtLeastOneElementOfType(IncidentFact.MasterFailed.class)
+                .hasAtLeastOneElementOfType(IncidentFact.TookOver.class);
+        assertThat(only().outage()).isEmpty();
+    }
+
+    @Test
+    void aSleepInWhichNothingChangesIsNoIncidentButANewRiskAfterItIs() {
+        findings = List.of(RISK);
+        poll(30);
+        now += 3_600 * SECOND;
+        poll(10);
+        assertThat(tracker.incidents()).isEmpty();
+
+        now += 3_600 * SECOND;
+        findings = List.of(RISK, new ServiceFinding.AofRewriteFailed(M1));
+        poll(10);
+        assertThat(only().facts()).hasExactlyElementsOfTypes(IncidentFact.Gap.class, IncidentFact.NewFinding.class);
+    }
+
+    @Test
+    void slowPollsInTheBackgroundAreNoGaps() {
+        for (int i = 0; i < 10; i++) {
+            dead = i < 7 ? Set.of() : Set.of(R1);
+            now += 14 * SECOND;
+            poll(1);
+        }
+
+        assertThat(only().facts()).doesNotHaveAnyElementsOfTypes(IncidentFact.Gap.class);
+    }
+
+    @Test
+    void aManagedServerThatLosesItsHiddenReplicaHasAnIncident() {
+        findings = List.of(new ReplicationFinding.ProviderFailsOver(1));
+        poll(30);
+        findings = List.of(new PlacementFinding.MasterWithoutReplica(M1));
+        poll(10);
+
+        assertThat(only().facts()).singleElement().isInstanceOf(IncidentFact.NewFinding.class);
+    }
+
     @Test
     void aDeploymentThatIsDownFromTheFirstPollOnIsAnIncident() {
         dead = Set.copyOf(topology.byId().keySet());

@@ -77,7 +77,11 @@ public final class IncidentWords {
                         : fact.timeMicros() >= from)
                 // skip "cluster down" if refused writes are reported, because those last longer
                 .filter(fact -> !(refusals > 0 && fact instanceof IncidentFact.ClusterDown))
-                .limit(sentences + change.stream().count());
+                .limit(sentences
+                        + change.stream().count()
+                        + incident.facts().stream()
+                                .filter(IncidentFact.Gap.class::isInstance)
+                                .count());
         return Stream.concat(first, incident.facts().stream().filter(IncidentFact.KeysLost.class::isInstance))
                 .map(fact -> sentence(incident, fact))
                 .collect(Collectors.joining(texts.get("between")));
@@ -177,6 +181,7 @@ public final class IncidentWords {
             case IncidentFact.KeysLost f -> texts.get("keysLost", name.apply(f.master()), f.keys(), f.formerKeys());
             case IncidentFact.Returned f -> texts.get("returned", name.apply(f.node()));
             case IncidentFact.OwnChange f -> texts.get("own.began", operation(f.kind(), f.setting(), f.slots()));
+            case IncidentFact.Gap f -> texts.get("gap", dateAndTime(f.fromMicros()), dateAndTime(f.timeMicros()));
             case IncidentFact.NotWatched f -> texts.get("notWatched");
             case IncidentFact.WritesRefused f ->
                 span(f.slots() == 0 ? "writes" : "slots", incident, f, quantities.count(f.slots()));

@@ -109,6 +109,36 @@ class ManagedServicesTest {
         }
     }
 
+    @Test
+    void aRestrictedUserLearnsWhatWasNotCheckedAndThatNothingFailsOver() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1)) {
+            Stream.of(0, 1).forEach(server -> pair.server(server).send("ACL", "SETUSER", "default", "-config"));
+
+            assertThat(commands.execute(
+                            "cluster", "check", pair.addresses().getFirst().hostAndPort()))
+                    .as(commands.said())
+                    .isEqualTo(AT_RISK);
+
+            assertThat(commands.out()).contains("no Sentinel was found", "Not checked: the settings of");
+        }
+    }
+
+    @Test
+    void aReplicaThatHangsIsNoSignOfAProvider() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1, without("CONFIG"))) {
+            pair.server(1).pause();
+
+            assertThat(commands.execute(
+                            "cluster", "check", pair.addresses().getFirst().hostAndPort()))
+                    .as(commands.said())
+                    .isNotZero();
+
+            assertThat(commands.out()).doesNotContain("The provider manages failover");
+        }
+    }
+
     /** Redis 6.0 has neither ACL DRYRUN nor FAILOVER. */
     @Test
     void anOldPairWithoutTheCommandsRefusesABackupAndAFailoverBeforeTheyBegin() {

@@ -156,6 +156,18 @@ class ChronicleTest {
         assertThat(read().changes()).containsExactlyInAnyOrderElementsOf(operations);
     }
 
+    @Test
+    void anOwnReshardDuringAGapIsToldOnceAndAnotherOneJustBeforeItIsKept() throws IOException {
+        long begin = START + 5_000_000;
+        operations.add(new Change.Operated(begin, begin + 1_000_000, PlanKind.RESHARD, true, "", 100));
+        store.put("shop", withSlotsOfFirst(START, 100));
+        store.put("shop", withSlotsOfFirst(START + 1_000_000, 150));
+        store.put("shop", withSlotsOfFirst(START + 10 * MINUTE, 250));
+
+        assertThat(read().changes())
+                .containsExactly(operations.getFirst(), new Change.SlotsMoved(START, START + 1_000_000, 50));
+    }
+
     private static DeploymentSnapshot withSlotsOfFirst(long micros, int count) {
         SlotSet own = SlotSet.ofSlots(IntStream.range(0, count).boxed().toList());
         return state(micros, FIRST, SECOND)
