@@ -14,6 +14,7 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.ProviderCheck;
 import org.clusterarium.model.check.ReplicationFinding;
@@ -129,7 +130,19 @@ public final class HealthRules {
                 && holes.slots().isEmpty());
         findings.removeIf(
                 finding -> finding instanceof SentinelFinding.MasterDown down && hasJustSwitched(down, polled));
+        findings.removeIf(finding -> finding instanceof PlacementFinding.MasterWithoutReplica lone
+                && isFormerMaster(lone.master(), polled.now()));
         applyLabPartition(findings, polled.now(), polled.timeline());
+    }
+
+    /** Whether Sentinels watch the servers, and this one is dead or replaced. Its replicas have left it for its successor, so it needs no new one. */
+    private static boolean isFormerMaster(NodeId server, DeploymentSnapshot now) {
+        return !now.sentinels().isEmpty()
+                && (!now.answers(server)
+                        || now.topology()
+                                .node(server)
+                                .filter(now.sentinels()::haveReplaced)
+                                .isPresent());
     }
 
     /** Whether a Sentinel has just published a new master that answers. The reports can be seconds older than that event, because they wait for a Sentinel that hangs. */

@@ -83,6 +83,16 @@ public record Incident(
         return facts.stream().anyMatch(IncidentFact.KeysLost.class::isInstance);
     }
 
+    /** Whether its only outage began and ended in a gap of the polls, so that its length is unknown. */
+    public boolean hadUnseenOutage() {
+        return facts.stream().anyMatch(IncidentFact.Gap.class::isInstance)
+                && facts.stream().anyMatch(IncidentFact.TookOver.class::isInstance)
+                && facts.stream()
+                        .noneMatch(fact -> fact instanceof IncidentFact.NewFinding found
+                                && found.finding().state() == HealthState.OUTAGE)
+                && refusals().findAny().isEmpty();
+    }
+
     /** Whether writes were refused, and the end of that was not seen. */
     public boolean isRefusing() {
         return refusals().anyMatch(fact -> fact.untilMicros().isEmpty());

@@ -35,6 +35,8 @@ final class RefusalStory {
         return then.topology()
                 .node(event.master())
                 .filter(master -> then.answers(master.id()) && then.topology().isServing(master))
+                // a master that the Sentinels have replaced gets no writes, whether it would accept them or not
+                .filter(master -> !then.sentinels().haveReplaced(master))
                 // the whole cluster may be down by now
                 .filter(master ->
                         master.slots().minus(then.health().coveredSlots()).isEmpty())

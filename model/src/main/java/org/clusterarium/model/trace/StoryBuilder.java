@@ -406,7 +406,10 @@ final class StoryBuilder {
     }
 
     private void addPromotion(Promoted event) {
-        VoteCounted last = lastVoteByCandidate.get(event.node());
+        // the votes of a lost election do not belong to a later promotion
+        VoteCounted last = Optional.ofNullable(lastVoteByCandidate.get(event.node()))
+                .filter(vote -> vote.votes() >= vote.needed())
+                .orElse(null);
         if (!absent.knows(event.node())) {
             // the successor was there all the time, so no poll had shown it as this master's replica yet
             steps.removeIf(step ->

@@ -387,7 +387,7 @@ class IncidentTrackerTest {
         assertThat(only().facts())
                 .hasAtLeastOneElementOfType(IncidentFact.MasterFailed.class)
                 .hasAtLeastOneElementOfType(IncidentFact.TookOver.class);
-        assertThat(only().outage()).isEmpty();
+        assertThat(only().hadUnseenOutage()).isTrue();
     }
 
     @Test

@@ -38,7 +38,14 @@ public final class MomentWriter {
         }
         NodeNames names = NodeNames.of(shown);
         return Situation.at(timeline, nowMicros)
-                .map(situation -> write(situation, names))
+                .map(situation -> situation instanceof Situation.Abandoned it
+                                && it.masters().stream().allMatch(shown::answers)
+                        ? say(
+                                "isolated",
+                                list(it.masters(), names),
+                                it.masters().size(),
+                                slots(it.slots()))
+                        : write(situation, names))
                 .orElseGet(() -> groups.write(timeline, shown, nowMicros, names));
     }
 

@@ -78,14 +78,7 @@ final class CardView extends VBox {
         if (card.isRepairable()) {
             actions.plan().ifPresent(plan -> getChildren().add(planButton(texts, plan)));
         }
-        card.action()
-                .ifPresent(action -> getChildren()
-                        .add(Parts.button(
-                                texts.get(action.key(), action.subject()),
-                                () -> actions.open().accept(action),
-                                "compact",
-                                "accent",
-                                "doctor-action")));
+        card.action().ifPresent(action -> getChildren().add(actionButton(action, texts, actions)));
         card.risk()
                 .ifPresent(kind -> getChildren()
                         .add(new RiskForm(texts, reason -> actions.accept().accept(kind, reason))));
@@ -105,6 +98,19 @@ final class CardView extends VBox {
             links.getChildren().getFirst().requestFocus();
         });
         return place;
+    }
+
+    private static Button actionButton(FindingAction action, Messages texts, Actions actions) {
+        Button button = Parts.button(
+                texts.get(action.key(), action.subject()),
+                () -> actions.open().accept(action),
+                "compact",
+                "accent",
+                "doctor-action");
+        // a long text must not widen all cards
+        button.setWrapText(true);
+        button.setMinSize(0, USE_PREF_SIZE);
+        return button;
     }
 
     private static Button planButton(Messages texts, Runnable plan) {

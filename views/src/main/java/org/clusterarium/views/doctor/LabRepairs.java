@@ -81,8 +81,10 @@ final class LabRepairs {
                         host.host().name());
             default -> Optional.empty();
         });
-        return wholeHost.or(() -> Optional.ofNullable(now.nodes().get(node))
-                .flatMap(status -> switch (status.process()) {
+        // a node that has stopped on a full disk would stop again
+        return freeDisk(node)
+                .or(() -> wholeHost)
+                .or(() -> Optional.ofNullable(now.nodes().get(node)).flatMap(status -> switch (status.process()) {
                     case KILLED ->
                         heal(
                                 new Fault.BootNode(node),

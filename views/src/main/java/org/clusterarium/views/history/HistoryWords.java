@@ -182,6 +182,8 @@ public final class HistoryWords {
                     && incident.endMicros().orElseThrow() - incident.startMicros()
                             < refused.getAsLong() + Period.MINUTE;
             end = text(isOutageWholeIncident ? "incident.over" : "incident.inside", duration(refused.getAsLong()), end);
+        } else if (incident.hadUnseenOutage()) {
+            end = text("incident.unseen", end);
         }
         return text("incident.title", second(incident.headlineMicros()), health.name(incident.worst()), end);
     }

@@ -96,7 +96,7 @@ public final class InvestigationView extends StackPane {
             updateTable(true);
         });
         filter.setId("result-filter");
-        filter.setPrefColumnCount(6);
+        filter.setPrefColumnCount(9);
         filter.setPromptText(texts.get("filter"));
         ScreenReaderText.name(filter, texts.get("filter"));
         filter.textProperty().subscribe(text -> updateTable(true));

@@ -55,6 +55,10 @@ final class StateColumn extends VBox {
                         .deployment()
                         .subscribe(shown -> story.pseudoClassStateChanged(
                                 RECORDED, window.moment().isRecording())),
+                // the worst finding comes first, and a new state must bring it into view
+                health.verdict()
+                        .map(verdict -> verdict.map(one -> one.health().state()))
+                        .subscribe(state -> checks.setVvalue(0)),
                 events.report().subscribe(story::show));
     }
 

@@ -121,12 +121,18 @@ public final class FindingWords {
         return switch (alike.getFirst()) {
             // with full coverage, a master that is down stops the keys of all masters
             case SlotFinding.SlotsOfFailedOwner _
-            when all.stream().anyMatch(SlotFinding.ClusterDown.class::isInstance) -> ".all";
+            when all.stream().anyMatch(SlotFinding.ClusterDown.class::isInstance) ->
+                areOnlyCutOff(all) ? ".cut" : ".all";
             case ServiceFinding.DiskRefused disk when disk.refusesWrites() -> ".outage";
             // a failover that is hindered has no short text: its reason must be told
             case SentinelFinding.MasterDown down when alike.size() == 1 -> "." + down.hindrance();
             default -> "";
         };
+    }
+
+    private static boolean areOnlyCutOff(List<Finding> all) {
+        return all.stream().anyMatch(MembershipFinding.NetworkCut.class::isInstance)
+                && all.stream().noneMatch(MembershipFinding.NodeFailed.class::isInstance);
     }
 
     /**

@@ -130,6 +130,7 @@ public final class IncidentWords {
             case WORSE ->
                 notification.state() == HealthState.OUTAGE
                                 && notification.incident().refusalMicros().isEmpty()
+                                && !notification.incident().hadUnseenOutage()
                         ? "OUTAGE.now"
                         : notification.state().name();
         };

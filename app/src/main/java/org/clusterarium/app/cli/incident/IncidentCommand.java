@@ -110,6 +110,8 @@ public abstract class IncidentCommand extends BaseCommand {
         if (incident.refusalMicros().isPresent()) {
             end = "writes refused for "
                     + words.duration(incident.refusalMicros().getAsLong()) + "; the whole incident: " + end;
+        } else if (incident.hadUnseenOutage()) {
+            end = "over, of unknown length; the whole incident: " + end;
         }
         return "%s  %s  %s, %s  (id %s)"
                 .formatted(

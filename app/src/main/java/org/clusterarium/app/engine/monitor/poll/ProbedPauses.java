@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.monitor.poll;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -25,8 +26,14 @@ final class ProbedPauses {
     private Optional<SharedSurveys.Run> lastRun = Optional.empty();
     private long validUntilMicros;
 
-    /** The paused masters, and whether clients were waiting at each. */
-    private final Map<NodeId, Boolean> paused = new HashMap<>();
+    private final Map<NodeId, Pause> paused = new HashMap<>();
+
+    /**
+     * What a survey saw at a paused master.
+     *
+     * @param offset of its replication stream, which stands still during the pause; 0 if it has no stream
+     */
+    private record Pause(boolean hadWaitingClients, long offset) {}
 
     ProbedPauses(SharedSurveys surveys) {
         this.surveys = surveys;
@@ -44,13 +51,16 @@ final class ProbedPauses {
         return polled.withNodes(nodes);
     }
 
-    /** A pause is over when the clients that were waiting have gone on. That is known sooner than the next survey. */
+    /** A pause is over when the clients that were waiting have written. That is known sooner than the next survey. They may also just have given up. */
     private boolean hasEnded(NodeId master, DeploymentSnapshot polled) {
         NodeStatus status = polled.nodes().get(master);
         if (status == null || !status.reachable()) {
             return true;
         }
-        return paused.getOrDefault(master, false) && !status.obstacles().contains(WriteObstacle.CLIENTS_WAIT);
+        Pause pause = Objects.requireNonNull(paused.get(master));
+        return pause.hadWaitingClients()
+                && !status.obstacles().contains(WriteObstacle.CLIENTS_WAIT)
+                && (pause.offset() == 0 || status.replicationOffset() != pause.offset());
     }
 
     private void readNewSurvey(long nowMicros) {
@@ -65,7 +75,11 @@ final class ProbedPauses {
         run.get().result().join().observation().facts().forEach((node, state) -> {
             Set<WriteObstacle> inInfo = state.info().map(NodeInfo::obstacles).orElse(Set.of());
             if (state.obstacles().contains(WriteObstacle.PAUSED) && !inInfo.contains(WriteObstacle.PAUSED)) {
-                paused.put(node, inInfo.contains(WriteObstacle.CLIENTS_WAIT));
+                paused.put(
+                        node,
+                        new Pause(
+                                inInfo.contains(WriteObstacle.CLIENTS_WAIT),
+                                state.info().map(NodeInfo::replicationOffset).orElse(0L)));
             }
         });
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
 import org.clusterarium.model.deployment.AddressMap;
@@ -17,11 +18,13 @@ import org.clusterarium.model.observe.ProviderReplicas;
 import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 
 /** Completes the answers of each poll: leaves out servers that are no members, and learns where nodes are reached that announce another address. */
 final class RemoteAssembler {
     private final ReplicationAssembler replication = new ReplicationAssembler();
     private final ProviderReplicas providerReplicas;
+    private final ForgottenMembers forgotten = new ForgottenMembers();
     private final NodeTroubles troubles;
     private AddressMap saved;
     private final Consumer<AddressMap> onRoutesChanged;
@@ -63,21 +66,27 @@ final class RemoteAssembler {
         }
     }
 
-    List<NodeObservation> complete(List<NodeObservation> answers) {
+    List<NodeObservation> complete(List<NodeObservation> answers, SentinelReports sentinels) {
         if (answers.isEmpty()) {
             return answers;
         }
         var unused = providerReplicas.update(
                 answers, replica -> troubles.now().stream().anyMatch(trouble -> isAt(trouble, replica)));
         List<NodeObservation> own = MemberViews.withoutRemoved(MemberViews.withoutStrangers(answers, seeds, members));
-        List<NodeObservation> seen = replication.assembleWithout(own, providerReplicas.all());
+        forgotten.update(own, sentinels);
+        List<NodeObservation> seen = replication.assembleWithout(own, nonMembers());
         learnRoutesFrom(seen);
-        return seen;
+        return NodeObservation.inGroups(seen, sentinels);
+    }
+
+    private List<NodeAddress> nonMembers() {
+        return Stream.concat(providerReplicas.all().stream(), forgotten.all().stream())
+                .toList();
     }
 
     /** Why members do not answer. */
     List<Trouble> troubles() {
-        List<NodeAddress> others = providerReplicas.all();
+        List<NodeAddress> others = nonMembers();
         return troubles.now().stream()
                 .filter(trouble -> others.stream().noneMatch(replica -> isAt(trouble, replica)))
                 .toList();

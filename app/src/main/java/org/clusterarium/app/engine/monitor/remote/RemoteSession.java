@@ -47,7 +47,6 @@ import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.observe.GossipRecorder;
-import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -136,7 +135,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                         PollRhythm.REMOTE,
                         (id, announced) -> assembler.known().reachable(id, announced),
                         reachable -> settings.addressMap().announced(reachable),
-                        answers -> witness.note(NodeObservation.inGroups(assembler.complete(answers), watch.latest()))),
+                        answers -> witness.note(assembler.complete(answers, watch.latest()))),
                 WallClock::micros,
                 () -> Surroundings.REMOTE);
         cluster.watchedBy(watch::latest);

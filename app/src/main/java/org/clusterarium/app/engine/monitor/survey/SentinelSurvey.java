@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.monitor.survey;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.clusterarium.app.engine.connect.NodeSecret;
 import org.clusterarium.app.engine.connect.WorkGateway;
 import org.clusterarium.model.deployment.AddressMap;
@@ -99,6 +101,7 @@ public final class SentinelSurvey {
             }
             next.keySet().removeAll(reports.keySet());
         }
+        removeForgotten(reports, before);
         return new SentinelReports(withoutAliases(reports.values()));
     }
 
@@ -136,6 +139,27 @@ public final class SentinelSurvey {
                         .filter(server ->
                                 connected.getOrDefault(server, 0) > known.all().size())
                         .toList());
+    }
+
+    /** Removes the dead Sentinels that the living ones have listed before and list no longer, as after SENTINEL RESET. */
+    private static void removeForgotten(Map<String, SentinelReport> reports, SentinelReports before) {
+        Set<String> forgotten = listedByAnswering(before.all().stream()
+                .filter(one -> Optional.ofNullable(reports.get(one.address().hostAndPort()))
+                        .filter(SentinelReport::answers)
+                        .isPresent())
+                .toList());
+        forgotten.removeAll(listedByAnswering(reports.values()));
+        reports.values()
+                .removeIf(one ->
+                        !one.answers() && forgotten.contains(one.address().hostAndPort()));
+    }
+
+    private static Set<String> listedByAnswering(Collection<SentinelReport> reports) {
+        return reports.stream()
+                .filter(SentinelReport::answers)
+                .flatMap(one -> others(one).stream())
+                .map(other -> other.address().hostAndPort())
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private static List<InstanceReport> others(SentinelReport one) {

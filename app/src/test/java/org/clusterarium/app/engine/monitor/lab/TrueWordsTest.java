@@ -177,6 +177,23 @@ class TrueWordsTest {
         assertThat(motion.messages().keySet()).isNotEmpty().noneMatch(Particle::inferred);
     }
 
+    @Test
+    void aMasterThatIsCutOffWithItsReplicaIsNotCalledDown() {
+        VirtualLab lab = form(new LabOptions(5, 5, 1, 7000, 2_000));
+        play(lab, new Fault.Partition(List.of("host01", "host02")), 10);
+
+        assertThat(headline(lab)).contains("cut off").doesNotContain("down");
+    }
+
+    @Test
+    void aMasterThatSentinelsHaveReplacedNeverLacksAReplica() {
+        VirtualLab lab = form(LabOptions.SENTINELS);
+        play(lab, new Fault.FullDisk("host01"), 30);
+
+        assertThat(headline(lab)).doesNotContain("no replica");
+        assertThat(story(lab)).noneMatch(line -> line.contains("A accepts writes again"));
+    }
+
     private static VirtualLab form(LabOptions options) {
         return VirtualLab.form(new VirtualLab.Options("test", options, 5));
     }

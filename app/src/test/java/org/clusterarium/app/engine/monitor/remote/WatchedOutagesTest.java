@@ -3,11 +3,14 @@ package org.clusterarium.app.engine.monitor.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
@@ -24,6 +27,7 @@ import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.SharedSurveys;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
@@ -129,6 +133,62 @@ class WatchedOutagesTest {
             assertThat(findings)
                     .anyMatch(ServiceFinding.DiskRefused.class::isInstance)
                     .noneMatch(finding -> finding.state() == HealthState.OUTAGE);
+        }
+    }
+
+    @Test
+    void whatTheSentinelsHaveForgottenLeavesThePicture() {
+        try (TestDeployment group =
+                        TestDeployment.replicated(TestServer.REDIS_7, 2).withSentinels(TestServer.REDIS_7, 2);
+                RemoteSession session = open(group.sentinels().getFirst())) {
+            Await.until(
+                    "all are known",
+                    () -> session.latest().topology().nodes().size() == 3
+                            && session.latest().sentinels().answering().size() == 2);
+            group.server(2).kill();
+            group.sentinels().getLast().kill();
+            Await.until(
+                    "both are silent",
+                    () -> !session.latest().answers(AddressId.of(group.server(2).address()))
+                            && session.latest().sentinels().answering().size() == 1);
+            assertThat(session.latest().sentinels().all()).hasSize(2);
+
+            group.sentinels().getFirst().send("SENTINEL", "RESET", "*");
+
+            Await.until(
+                    "both are gone",
+                    () -> session.latest().topology().nodes().size() == 2
+                            && session.latest().sentinels().all().size() == 1);
+            assertThat(session.troubles()).isEmpty();
+            assertThat(findings(session)).noneMatch(finding -> finding.state() == HealthState.UNKNOWN);
+        }
+    }
+
+    @Test
+    void aPauseGoesOnWhenAWaitingClientGivesUp() throws IOException {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                RemoteSession session = open(pair.server(0))) {
+            RedisProcess master = pair.server(0);
+            NodeId id = AddressId.of(master.address());
+            BooleanSupplier hasWaitingClient =
+                    () -> session.latest().nodes().get(id).obstacles().contains(WriteObstacle.CLIENTS_WAIT);
+            master.send("SET", "cart", "lamp");
+            master.send("CLIENT", "PAUSE", "600000", "WRITE");
+            try (Socket client =
+                    new Socket(master.address().host(), master.address().port())) {
+                client.getOutputStream().write("SET cart desk\r\n".getBytes(StandardCharsets.US_ASCII));
+                Await.until("the client waits", hasWaitingClient);
+                Await.until(
+                        "a survey finds the pause",
+                        () -> findings(session).stream().anyMatch(ServiceFinding.ClientsPaused.class::isInstance));
+                Await.until(
+                        "a snapshot has it", () -> session.latest().refusals().containsValue(WriteObstacle.PAUSED));
+            }
+
+            Await.until("the client is gone", () -> !hasWaitingClient.getAsBoolean());
+
+            assertThat(session.latest().refusals()).containsValue(WriteObstacle.PAUSED);
+            master.send("CLIENT", "UNPAUSE");
         }
     }
 }
