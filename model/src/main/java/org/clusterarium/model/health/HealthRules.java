@@ -130,6 +130,11 @@ public final class HealthRules {
                 && holes.slots().isEmpty());
         findings.removeIf(
                 finding -> finding instanceof SentinelFinding.MasterDown down && hasJustSwitched(down, polled));
+        // a node that answers no one has a finding of its own, and no firewall is to blame
+        findings.removeIf(finding -> finding instanceof MembershipFinding.LinkDown link
+                && link.to().stream()
+                        .allMatch(node -> polled.now().nodes().containsKey(node)
+                                && !polled.now().answers(node)));
         findings.removeIf(finding -> finding instanceof PlacementFinding.MasterWithoutReplica lone
                 && isFormerMaster(lone.master(), polled.now()));
         applyLabPartition(findings, polled.now(), polled.timeline());

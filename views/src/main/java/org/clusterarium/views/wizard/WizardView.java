@@ -182,9 +182,12 @@ public final class WizardView extends StackPane {
     /** Disables or enables the form. A disabled field loses the focus, so this restores it afterwards; otherwise Enter would press Cancel. */
     private void disableContent(boolean isDisabled) {
         Node owner = getScene() == null ? null : getScene().getFocusOwner();
+        boolean wasDisabled = content.isDisable();
         content.setDisable(isDisabled);
         if (!isDisabled) {
-            focusToRestore.ifPresent(Node::requestFocus);
+            // a form that appeared while it was disabled has never had the focus
+            focusToRestore.ifPresentOrElse(
+                    Node::requestFocus, () -> form.filter(any -> wasDisabled).ifPresent(WizardView::focus));
             focusToRestore = Optional.empty();
         } else if (TabStops.isWithin(content, owner)) {
             focusToRestore = Optional.ofNullable(owner);
