@@ -109,17 +109,16 @@ public final class HealthRules {
                 .operations()
                 .forEach(open -> findings.add(new ServiceFinding.OperationUnfinished(open.fileName(), open.isInUse())));
         evidence.stored.missingReplicas().stream()
-                .filter(address -> !isPolled(address, evidence))
+                .filter(address -> !isListed(address, evidence))
                 .forEach(address -> findings.add(new ReplicationFinding.ReplicaMissing(address)));
         evidence.unwritableFiles.forEach(
                 (sentinel, error) -> findings.add(new SentinelFinding.FileUnwritable(sentinel, error)));
         return findings;
     }
 
-    /** Whether the polled topology has a node at this address. The polls then report its failure, so it must not also count as missing. */
-    private static boolean isPolled(String address, HealthEvidence evidence) {
-        return evidence.polled.stream()
-                .flatMap(polled -> polled.now().topology().nodes().stream())
+    /** Whether the topology has a node at this address. Its failure is then reported already, so it must not also count as missing. */
+    private static boolean isListed(String address, HealthEvidence evidence) {
+        return evidence.topology().nodes().stream()
                 .map(node -> evidence.routes.reachable(node.id(), node.address()))
                 .anyMatch(reachable -> reachable.hostAndPort().equals(address));
     }

@@ -76,7 +76,7 @@ final class FindingSymptoms {
         hasSeenOperation |= isOperationRunning;
         if (nowMicros - startMicros < WARM_UP_MICROS && lastLossMicros < startMicros) {
             found.values().stream()
-                    .filter(finding -> finding.state() != HealthState.OUTAGE)
+                    .filter(finding -> finding.state() != HealthState.OUTAGE && !isLossOfHiddenReplica(finding))
                     .filter(finding -> !hasSeenOperation || !mayBeLeftByOperation(finding))
                     .forEach(finding -> baseline.put(finding.getClass(), nowMicros));
         }
@@ -98,8 +98,7 @@ final class FindingSymptoms {
                 Symptom symptom = symptoms.computeIfAbsent(kind, unseen -> begin(finding, changeMicros));
                 symptom.resume();
                 boolean isOutage = finding.state() == HealthState.OUTAGE;
-                boolean isOwnKind = !NODE_FINDINGS.contains(kind)
-                        || wasProvided && finding instanceof PlacementFinding.MasterWithoutReplica;
+                boolean isOwnKind = !NODE_FINDINGS.contains(kind) || isLossOfHiddenReplica(finding);
                 boolean mayBecomeCertain = isOutage ? hasNoRecentLoss || isOwnKind : hasNoRecentLoss && isOwnKind;
                 if (mayBecomeCertain) {
                     symptom.seen(nowMicros);
@@ -115,6 +114,10 @@ final class FindingSymptoms {
         lastFound.values().stream()
                 .filter(finding -> finding.state() != HealthState.OUTAGE)
                 .forEach(finding -> baseline.put(finding.getClass(), nowMicros));
+    }
+
+    private boolean isLossOfHiddenReplica(Finding finding) {
+        return wasProvided && finding instanceof PlacementFinding.MasterWithoutReplica;
     }
 
     private static boolean mayBeLeftByOperation(Finding finding) {

@@ -418,7 +418,7 @@ class IncidentTrackerTest {
     @Test
     void aManagedServerThatLosesItsHiddenReplicaHasAnIncident() {
         findings = List.of(new ReplicationFinding.ProviderFailsOver(1));
-        poll(30);
+        poll(5);
         findings = List.of(new PlacementFinding.MasterWithoutReplica(M1));
         poll(10);
 
