@@ -40,10 +40,15 @@ final class AbsenceFinder {
     /** Whether only one Sentinel reported a replica as down, for less than a second. That happens when a failover closes the connections of Sentinels. */
     private static boolean isFalseAlarm(Absence absence) {
         return absence.report != null
+                && isLoneReportOfReplica(absence)
+                && absence.endMicros() - absence.report.micros() < Entries.SECOND;
+    }
+
+    private static boolean isLoneReportOfReplica(Absence absence) {
+        return absence.report != null
                 && absence.report.remark().event().type().equals("slave")
                 && !absence.hasProcessEnded()
-                && absence.witnesses.size() == 1
-                && absence.endMicros() - absence.report.micros() < Entries.SECOND;
+                && absence.witnesses.size() == 1;
     }
 
     private void readAboutWriter(Entry entry) {
@@ -79,6 +84,9 @@ final class AbsenceFinder {
     private void readEvent(Entry entry) {
         ParsedSentinelEvent event = entry.remark().event();
         boolean isMaster = event.type().equals("master");
+        if (event.event().equals("+switch-master")) {
+            dropReportsOfFailover(entry);
+        }
         event.subject().map(identities::at).ifPresent(server -> {
             switch (event.event()) {
                 case "+sdown", "+odown" -> onReport(server, entry, ECHO_MICROS, isMaster);
@@ -91,6 +99,22 @@ final class AbsenceFinder {
                 default -> {}
             }
         });
+    }
+
+    /**
+     * Drops the reports about replicas that one Sentinel alone has made during its failover. At the switch it forgets them without -sdown.
+     * If such a replica is really down, the Sentinel reports it again.
+     */
+    private void dropReportsOfFailover(Entry switched) {
+        List<Absence> dropped = latestAbsences.values().stream()
+                .filter(absence -> absence.end == null
+                        && absence.report != null
+                        && isLoneReportOfReplica(absence)
+                        && absence.witnesses.contains(switched.by())
+                        && switched.micros() - absence.report.micros() < ECHO_MICROS)
+                .toList();
+        found.removeAll(dropped);
+        latestAbsences.values().removeAll(dropped);
     }
 
     private void onExit(Entry entry) {
@@ -155,9 +179,19 @@ final class AbsenceFinder {
     /** Ends the absence, but only if this writer has reported it. A cluster clears FAIL of a master late, so the line may be about an earlier absence. */
     private void onWithdrawal(Identity server, Entry entry) {
         Absence absence = latestAbsences.get(server);
-        if (absence != null && absence.witnesses.contains(entry.by())) {
+        if (absence != null && absence.witnesses.contains(entry.by()) && !startsOnlyLater(absence, entry)) {
             onAnswer(server, entry);
         }
+    }
+
+    /** Whether the server's own log proves that it was still down at this line. A Sentinel can withdraw its report about a server that has just shut down. */
+    private boolean startsOnlyLater(Absence absence, Entry entry) {
+        return absence.exit != null
+                && absence.restart == null
+                && entries.of(absence.server, entry.micros(), Long.MAX_VALUE)
+                        .findFirst()
+                        .filter(next -> next.is(RemarkKind.STARTING))
+                        .isPresent();
     }
 
     private void onAnswer(Identity server, Entry entry) {

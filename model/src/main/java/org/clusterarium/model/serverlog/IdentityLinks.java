@@ -174,8 +174,14 @@ final class IdentityLinks {
             linkTo(owner, master);
         }
         // a request that is close to two syncs with different masters may belong to either
-        List<Request> asked =
-                triesOtherMaster(replica, sync, master) ? List.of() : requestsNear(sync, RemarkKind.ASKED);
+        List<Request> asked = triesOtherMaster(replica, sync, master)
+                ? List.of()
+                : requestsNear(
+                        sync,
+                        RemarkKind.ASKED,
+                        mayHaveJustLeftOtherMaster(replica, sync, master)
+                                ? Entries.ONE_CHANGE_MICROS
+                                : SAME_MOMENT_MICROS);
         only(asked.stream()
                         .filter(one -> identities.at(one.about()) == identities.of(replica))
                         .map(Request::by))
@@ -195,6 +201,14 @@ final class IdentityLinks {
                 .anyMatch(other -> !other.equals(master));
     }
 
+    /** Whether a request shortly before this sync may have gone to another master: the replica has connected to one, or its log does not reach back so far. */
+    private boolean mayHaveJustLeftOtherMaster(LoggedServer replica, Remark sync, NodeAddress master) {
+        long from = sync.micros() - SAME_MOMENT_MICROS;
+        return replica.fromMicros() > from && replica.remarks().getFirst().kind() != RemarkKind.STARTING
+                || connects.getOrDefault(replica, new TreeMap<>()).subMap(from, sync.micros()).values().stream()
+                        .anyMatch(other -> !other.equals(master));
+    }
+
     /** Links the only failed node id to the address of the replica's master. Without a request, a replica starts an election only if its master has failed. */
     private void linkFailedMaster(@Nullable NodeAddress master, Set<String> failed) {
         if (master != null && failed.size() == 1 && !failed.contains(MANUAL_FAILOVER)) {
@@ -205,7 +219,8 @@ final class IdentityLinks {
     private void linkPromoted(LoggedServer server, Remark order) {
         if (order.other().contains(" name=sentinel-")
                 && identities.of(server).addresses.isEmpty()) {
-            only(requestsNear(order, RemarkKind.EVENT).stream().map(Request::about))
+            only(requestsNear(order, RemarkKind.EVENT, SAME_MOMENT_MICROS).stream()
+                            .map(Request::about))
                     .ifPresent(address -> linkTo(server, address));
         }
     }
@@ -232,9 +247,9 @@ final class IdentityLinks {
         }
     }
 
-    private List<Request> requestsNear(Remark remark, RemarkKind kind) {
+    private List<Request> requestsNear(Remark remark, RemarkKind kind, long maxEarlierMicros) {
         return requests
-                .subMap(remark.micros() - SAME_MOMENT_MICROS, remark.micros() + SAME_MOMENT_MICROS)
+                .subMap(remark.micros() - maxEarlierMicros, remark.micros() + SAME_MOMENT_MICROS)
                 .values()
                 .stream()
                 .flatMap(List::stream)

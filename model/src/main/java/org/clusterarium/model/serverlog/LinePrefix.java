@@ -13,9 +13,9 @@ final class LinePrefix {
     private static final Pattern SEPARATORS = Pattern.compile("[\\s\\[\\]|\"]+");
     private static final Pattern IPV4 = Pattern.compile("\\d+\\.\\d+\\.\\d+\\.\\d+");
 
-    /** Words that differ between the lines of one server: times, dates, numbers, levels and streams. */
+    /** Words that differ between the lines of one server: times, dates, numbers, levels, streams, and the dots of a memory test that was cut short. */
     private static final Pattern NO_NAME = Pattern.compile(
-            "(?i).*\\d:\\d\\d:\\d\\d.*|[-+<>\\d/.,:]*|[FP]|[AP]M|UTC|GMT|stdout|stderr|(?:msg|message|log)[=:]|level=\\w+"
+            "(?i).*\\d:\\d\\d:\\d\\d.*|[-+<>\\d/.,:]*|[FP]|[.O]+|[AP]M|UTC|GMT|stdout|stderr|(?:msg|message|log)[=:]|level=\\w+"
                     + "|(?:trace|debug|info|notice|warn|warning|error):?"
                     + "|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|mon|tue|wed|thu|fri|sat|sun),?");
 

@@ -275,6 +275,66 @@ class LogIncidentsTest {
                 .isEqualTo(Instant.parse("2026-03-04T10:00:01Z").getEpochSecond());
     }
 
+    @Test
+    void aReportThatASentinelForgetsAtItsSwitchIsNoFailure() {
+        String sentinel = """
+                1 X # Executing user requested FAILOVER of 'shop'
+                2 X # +sdown slave 10.0.0.3:6379 10.0.0.3 6379 @ shop 10.0.0.1 6379
+                3 X # +switch-master shop 10.0.0.1 6379 10.0.0.2 6379
+                """;
+        String again = "8 X # +sdown slave 10.0.0.3:6379 10.0.0.3 6379 @ shop 10.0.0.2 6379";
+
+        assertThat(results(sentinel)).containsExactly(Claim.Kind.FAILOVER);
+        assertThat(results(sentinel + again)).contains(Claim.Kind.SERVER_LOST);
+    }
+
+    @Test
+    void aWithdrawnReportIsNoReturnBeforeTheServerHasStarted() {
+        String sentinel = """
+                6 X # +sdown master shop 10.0.0.1 7000
+                7 X # -sdown master shop 10.0.0.1 7000
+                11 X # +sdown master shop 10.0.0.1 7000
+                """;
+        String restart =
+                "20 M * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n20 M * DB loaded from disk: 0.1 seconds\n"
+                        + "20 M * Ready to accept connections";
+        String saved = "5 M * Saving the final RDB snapshot before exiting.\n";
+
+        assertThat(results(START + saved + SHUTDOWN + restart, sentinel)).containsExactly(Claim.Kind.MASTER_WAS_DOWN);
+    }
+
+    @Test
+    void theDotsOfAMemoryTestBeforeALineNameNoServer() {
+        LogFile file = new LogFile("a.log", ZoneOffset.UTC, Instant.EPOCH);
+        file.add("7:M 04 Mar 2026 10:00:01.000 # Redis 6.2.6 crashed by signal: 6, si_code: 0");
+        file.add(".O.O.O.8:M 04 Mar 2026 10:00:05.000 # oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo");
+        file.add("8:M 04 Mar 2026 10:00:05.100 * Ready to accept connections");
+
+        assertThat(LogReading.read("logs", List.of(file)).servers()).hasSize(1);
+    }
+
+    @Test
+    void aRequestToTheOldMasterDoesNotGiveItsLogTheAddressOfTheNewOne() {
+        String old =
+                "5 M * Replica 10.0.0.3:7003 asks for synchronization\n20 M # Redis 7.0.15 crashed by signal: 11, si_code: 1";
+        String replica = """
+                6 S * Connecting to MASTER 10.0.0.2:7002
+                6 S * REPLICAOF 10.0.0.2:7002 enabled (user request from 'id=10 addr=10.0.0.9:5 laddr=10.0.0.3:7003 cmd=exec')
+                6 S * Full resync from master: %s:0
+                """.formatted(B);
+
+        assertThat(read(List.of(old, replica)).incidents().stream().flatMap(incident -> incident.outcomes().stream()))
+                .isNotEmpty()
+                .noneMatch(outcome -> outcome.result().server().equals("10.0.0.2:7002"));
+    }
+
+    private static List<Claim.Kind> results(String... logs) {
+        return read(List.of(logs)).incidents().stream()
+                .flatMap(incident -> incident.outcomes().stream())
+                .map(outcome -> outcome.result().kind())
+                .toList();
+    }
+
     private static LogReport read(List<String> logs) {
         List<LogFile> files = new ArrayList<>();
         for (String log : logs) {
