@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -100,7 +101,14 @@ public final class PlacementCheck {
                     .filter(replica -> hostOf.apply(replica).equals(host))
                     .toList();
             if (replicas.isEmpty()) {
-                findings.add(new PlacementFinding.MasterWithoutReplica(master.id()));
+                // outside a cluster, only INFO shows the replicas
+                boolean areUnknown = !topology.has(Capability.BUS)
+                        && facts.getOrDefault(master.id(), ServerState.UNKNOWN)
+                                .obstacles()
+                                .contains(WriteObstacle.UNTOLD);
+                if (!areUnknown) {
+                    findings.add(new PlacementFinding.MasterWithoutReplica(master.id()));
+                }
             } else if (beside.size() == replicas.size()) {
                 findings.add(new PlacementFinding.ReplicasOnHostOfMaster(master.id(), host));
             } else {

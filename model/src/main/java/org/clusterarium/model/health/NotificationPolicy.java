@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 
 /**
- * Decides when to notify: once when an incident begins, and once when it ends. The only exception is an incident that becomes an outage after it was announced as
- * less severe. Nothing new is announced during maintenance. Pure; not thread-safe.
+ * Decides when to notify: once when an incident begins, and once when it ends. An incident is announced again when it becomes an outage,
+ * or has a further one. Nothing new is announced during maintenance. Pure; not thread-safe.
  */
 public final class NotificationPolicy {
     /** A risk that passes sooner is recorded, but not announced. */
@@ -22,6 +23,9 @@ public final class NotificationPolicy {
 
     private final Map<Key, HealthState> announced = new HashMap<>();
 
+    /** For each announced incident, the last time after its announcement at which clients were served. */
+    private final Map<Key, Long> servedMicros = new HashMap<>();
+
     /** Returns the notifications that are due now. The statuses of each deployment must come in chronological order. */
     public List<Notification> next(DeploymentStatus now) {
         List<Notification> due = new ArrayList<>();
@@ -32,13 +36,20 @@ public final class NotificationPolicy {
                 boolean isOver = incident.isResolved() || isCalm(now);
                 if (isOver && announced.containsKey(key)) {
                     announced.remove(key);
+                    servedMicros.remove(key);
                     due.add(new Notification(Notification.Kind.RECOVERED, now.name(), now.state(), incident));
                 }
                 continue;
             }
             HealthState state = stateToAnnounce(incident, now);
             boolean isNews = state == HealthState.OUTAGE ? announced.get(key) != state : !announced.containsKey(key);
-            if (isNews && isDue(incident, state, now)) {
+            Optional<HealthState> relapse = relapse(key, incident, now);
+            if (relapse.isPresent()) {
+                servedMicros.remove(key);
+                announced.put(key, state);
+                due.add(new Notification(Notification.Kind.WORSE, now.name(), relapse.get(), incident));
+            } else if (isNews && isDue(incident, state, now)) {
+                servedMicros.remove(key);
                 // forget incidents whose end was missed: this incident's recovery notification will cover them too
                 now.incidents().stream()
                         .filter(old -> old.endMicros().isPresent() && !old.isResolved())
@@ -48,6 +59,28 @@ public final class NotificationPolicy {
             }
         }
         return due;
+    }
+
+    /** Returns the state to announce if an announced incident has stopped the clients again. It can stay open for days, while a dead server is not replaced. */
+    private Optional<HealthState> relapse(Key key, Incident incident, DeploymentStatus now) {
+        long time = now.snapshot().timeMicros();
+        boolean isStopped = incident.isRefusing() || incident.silence().isPresent();
+        if (announced.containsKey(key)
+                && !isStopped
+                && now.state() != HealthState.OUTAGE
+                && now.state() != HealthState.UNKNOWN) {
+            servedMicros.put(key, time);
+        }
+        if (!isStopped
+                || !servedMicros.containsKey(key)
+                || now.verdict().suppression().hasWorkAt(time)
+                || incident.isHandover(time)) {
+            return Optional.empty();
+        } else if (incident.isRefusing() || now.state() == HealthState.OUTAGE) {
+            return Optional.of(HealthState.OUTAGE);
+        }
+        return Optional.of(HealthState.UNKNOWN)
+                .filter(any -> time - servedMicros.getOrDefault(key, time) >= UNKNOWN_DELAY_MICROS);
     }
 
     /** Returns the state to announce for an ongoing incident. The short gap in a planned failover does not count as an outage. */

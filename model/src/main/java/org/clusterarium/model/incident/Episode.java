@@ -47,6 +47,10 @@ final class Episode {
                 .orElse(0);
     }
 
+    boolean beganAfter(Optional<IncidentFact> other) {
+        return gap.equals(other);
+    }
+
     boolean acceptsSymptom(long nowMicros) {
         return nowMicros - lastChangeMicros() <= RELATED_MICROS && symptoms.size() < MAX_SYMPTOMS;
     }

@@ -32,7 +32,10 @@ final class FindingSymptoms {
             ServiceFinding.NoMaster.class,
             SentinelFinding.MasterDown.class);
 
-    private final long startMicros;
+    /** When the warm-up began. An outage at the start hides the lasting risks, so it puts this off. */
+    private long startMicros;
+
+    private boolean hasSeenService;
     private final Consumer<Symptom> report;
     /** Kinds of pre-existing risks, and when each was last seen. */
     private final Map<Class<?>, Long> baseline = new HashMap<>();
@@ -74,6 +77,8 @@ final class FindingSymptoms {
                         .anyMatch(finding ->
                                 finding instanceof ServiceFinding.OperationUnfinished open && open.isUnderWay());
         hasSeenOperation |= isOperationRunning;
+        hasSeenService |= health.state() != HealthState.OUTAGE && health.state() != HealthState.UNKNOWN;
+        startMicros = !hasSeenService && health.state() == HealthState.OUTAGE ? nowMicros : startMicros;
         if (nowMicros - startMicros < WARM_UP_MICROS && lastLossMicros < startMicros) {
             found.values().stream()
                     .filter(finding -> finding.state() != HealthState.OUTAGE && !isLossOfHiddenReplica(finding))

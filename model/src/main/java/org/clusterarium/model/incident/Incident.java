@@ -93,6 +93,14 @@ public record Incident(
                 && refusals().findAny().isEmpty();
     }
 
+    /** The period in which no server answers, if its end was not seen. */
+    public Optional<IncidentFact> silence() {
+        return facts.stream()
+                .filter(fact -> fact instanceof IncidentFact.NoAnswer none
+                        && none.untilMicros().isEmpty())
+                .findFirst();
+    }
+
     /** Whether writes were refused, and the end of that was not seen. */
     public boolean isRefusing() {
         return refusals().anyMatch(fact -> fact.untilMicros().isEmpty());

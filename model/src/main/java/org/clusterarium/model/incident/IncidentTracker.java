@@ -20,7 +20,7 @@ public final class IncidentTracker {
     /** After a longer time without a poll the program has slept, and does not know what happened. */
     private static final long MAX_PAUSE_MICROS = 30_000_000;
 
-    /** A shorter pause is a gap too, if no incident is open and polls usually follow each other much sooner. */
+    /** A shorter pause is a gap too, if polls usually follow each other much sooner. Open incidents go on after it. */
     private static final long MIN_GAP_MICROS = 8_000_000;
 
     /** The first polls after a gap still have old answers of some servers. */
@@ -40,7 +40,7 @@ public final class IncidentTracker {
 
     /** Compares each poll with the one before it. */
     private final class Watch {
-        private NodeSymptoms nodes = new NodeSymptoms(this::add, Long.MIN_VALUE);
+        private NodeSymptoms nodes = new NodeSymptoms(this::add);
         /** Present during the first poll after a gap. */
         private Optional<IncidentFact> gap = Optional.empty();
 
@@ -57,9 +57,12 @@ public final class IncidentTracker {
         void resume(PollResult now) {
             gap = Optional.of(new IncidentFact.Gap(now.timeMicros(), Math.min(last.timeMicros(), now.timeMicros())));
 
-            nodes = new NodeSymptoms(this::add, now.timeMicros());
-            noAnswer = Optional.empty();
-            findings.ifPresent(known -> known.restart(now.timeMicros()));
+            if (open.isEmpty()) {
+                nodes = new NodeSymptoms(this::add);
+                noAnswer = Optional.empty();
+                findings.ifPresent(known -> known.restart(now.timeMicros()));
+            }
+            nodes.resumeAt(now.timeMicros());
         }
 
         void note(PollResult now, Health health) {
@@ -88,8 +91,9 @@ public final class IncidentTracker {
         }
 
         private void add(Symptom symptom) {
-            Episode episode =
-                    newest().filter(one -> one.acceptsSymptom(nowMicros)).orElseGet(() -> new Episode(gap));
+            Episode episode = newest().filter(
+                            one -> gap.isPresent() ? one.beganAfter(gap) : one.acceptsSymptom(nowMicros))
+                    .orElseGet(() -> new Episode(gap));
             episode.add(symptom);
             open.add(episode);
         }
@@ -110,11 +114,14 @@ public final class IncidentTracker {
         Watch current = watch.orElseGet(() -> new Watch(now));
         watch = Optional.of(current);
         long lastMicros = current.last.timeMicros();
-        boolean isShortGap = rhythm.isBrokenBy(snapshot.timeMicros(), MIN_GAP_MICROS) && open.isEmpty();
-        if (wokeMicros.isEmpty() && (isShortGap || Math.abs(now.timeMicros() - lastMicros) > MAX_PAUSE_MICROS)) {
+        boolean isShortGap = rhythm.isBrokenBy(snapshot.timeMicros(), MIN_GAP_MICROS);
+        boolean isLongGap = Math.abs(now.timeMicros() - lastMicros) > MAX_PAUSE_MICROS;
+        if (wokeMicros.isEmpty() && (isShortGap || isLongGap)) {
+            wokeMicros = OptionalLong.of(snapshot.timeMicros());
+        }
+        if (isLongGap) {
             recent.replaceAll((start, one) -> one.endMicros().isEmpty() ? one.interrupted(lastMicros) : one);
             open.clear();
-            wokeMicros = OptionalLong.of(snapshot.timeMicros());
         }
         if (wokeMicros.isPresent()) {
             if (Math.abs(snapshot.timeMicros() - wokeMicros.getAsLong()) < WAKE_UP_MICROS) {

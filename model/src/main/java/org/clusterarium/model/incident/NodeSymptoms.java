@@ -18,7 +18,8 @@ import org.clusterarium.model.topology.SlotSet;
 /** Finds servers that fail, and what follows for clients: refused writes, takeovers and masters without a replica. */
 final class NodeSymptoms {
     private final Consumer<Symptom> report;
-    private final long gapEndMicros;
+    /** When watching went on after the last gap. No new symptom is dated earlier. */
+    private long gapEndMicros = Long.MIN_VALUE;
     /** The symptom of each lost server: one that does not answer, or that its peers report as down. */
     private final Map<NodeId, Symptom> lost = new HashMap<>();
     /** The lost master of each replica that could take over. */
@@ -36,13 +37,13 @@ final class NodeSymptoms {
     private final KeyCounts keyCounts = new KeyCounts();
     private Optional<Symptom> clusterDown = Optional.empty();
 
-    /**
-     * @param report is given each symptom that begins
-     * @param gapEndMicros when watching went on after a gap; no symptom is dated earlier. {@link Long#MIN_VALUE} if there was no gap
-     */
-    NodeSymptoms(Consumer<Symptom> report, long gapEndMicros) {
-        this.gapEndMicros = gapEndMicros;
+    /** @param report is given each symptom that begins */
+    NodeSymptoms(Consumer<Symptom> report) {
         this.report = report;
+    }
+
+    void resumeAt(long micros) {
+        gapEndMicros = micros;
     }
 
     /** Whether a server is lost whose failure was seen. */

@@ -185,7 +185,7 @@ public enum PlanObstacle {
     NOT_WHOLE(
             "The cluster has errors that must be fixed before slots can move. Plan a fix first. Errors on the page Findings: {0}"),
     NO_RIGHTS(
-            "Nothing was changed, because this user lacks permissions for the plan. This command grants them:\n{0}\nRun it on {1}. If the servers have an ACL file, run ACL SAVE afterwards"),
+            "Nothing was changed, because this user lacks permissions for the plan. This command grants them:\n{0}\nRun it on {1}. If the servers have an ACL file, run ACL SAVE afterwards. At a managed service, use the tools of the provider instead"),
     NO_COMMAND(
             "Nothing was changed, because {0} does not have the command {1}. Its version has it, so its operator or its provider has taken it away.\nRemove the rename-command line and restart that server, or use the tools of the provider"),
     NO_COMMON_PORT(

@@ -60,6 +60,26 @@ class NotificationPolicyTest {
     }
 
     @Test
+    void aFurtherOutageOfAnOpenIncidentIsAnnouncedToo() {
+        IncidentFact first = new IncidentFact.WritesRefused(0, 100, OptionalLong.of(5 * SECOND));
+        Function<List<IncidentFact>, Incident> with =
+                facts -> new Incident(0, OptionalLong.empty(), HealthState.OUTAGE, facts, Map.of());
+        Incident refusing =
+                with.apply(List.of(first, new IncidentFact.WritesRefused(40 * SECOND, 100, OptionalLong.empty())));
+        Incident silent = with.apply(List.of(first, new IncidentFact.NoAnswer(70 * SECOND, OptionalLong.empty())));
+        assertThat(at(6, HealthState.AT_RISK, with.apply(List.of(first)))).containsExactly("WORSE OUTAGE");
+        assertThat(at(39, HealthState.AT_RISK, with.apply(List.of(first)))).isEmpty();
+
+        assertThat(at(42, HealthState.OUTAGE, refusing)).containsExactly("WORSE OUTAGE");
+        assertThat(at(50, HealthState.OUTAGE, refusing)).isEmpty();
+
+        assertThat(at(69, HealthState.AT_RISK, with.apply(List.of(first)))).isEmpty();
+        assertThat(at(75, HealthState.UNKNOWN, silent)).isEmpty();
+        assertThat(at(110, HealthState.UNKNOWN, silent)).containsExactly("WORSE UNKNOWN");
+        assertThat(at(120, HealthState.UNKNOWN, silent)).isEmpty();
+    }
+
+    @Test
     void theGapInAPlannedFailoverIsAnnouncedOnlyIfItLasts() {
         Function<OptionalLong, Incident> gap = until -> new Incident(
                 0,

@@ -405,6 +405,34 @@ class IncidentTrackerTest {
     }
 
     @Test
+    void anOpenIncidentGoesOnAfterAShortSleepAndWhatFailedMeanwhileIsNotDatedBack() {
+        poll(30);
+        dead = Set.of(R1);
+        poll(10);
+        now += 20 * SECOND;
+        long woke = now;
+        dead = Set.copyOf(topology.byId().keySet());
+        poll(10);
+
+        assertThat(tracker.incidents())
+                .hasSize(2)
+                .allMatch(incident -> incident.endMicros().isEmpty());
+        assertThat(tracker.incidents().getLast().facts())
+                .hasExactlyElementsOfTypes(IncidentFact.Gap.class, IncidentFact.NoAnswer.class);
+        assertThat(tracker.incidents().getLast().startMicros()).isGreaterThan(woke);
+    }
+
+    @Test
+    void aLastingRiskThatAnOutageHidAtTheStartDoesNotKeepItsIncidentOpen() {
+        findings = List.of(new ServiceFinding.NoMaster(List.of(R1)));
+        poll(60);
+        findings = List.of(RISK);
+        poll(30);
+
+        assertThat(only().isResolved()).isTrue();
+    }
+
+    @Test
     void slowPollsInTheBackgroundAreNoGaps() {
         for (int i = 0; i < 10; i++) {
             dead = i < 7 ? Set.of() : Set.of(R1);

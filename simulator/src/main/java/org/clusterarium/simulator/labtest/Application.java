@@ -1,5 +1,6 @@
 package org.clusterarium.simulator.labtest;
 
+import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -16,4 +17,9 @@ public interface Application {
 
     /** Ends it, if it runs. Safe from any thread. */
     void stop();
+
+    /** How long the lab watches the normal traffic after a start. Commands that come less than three times in it are not missed later. */
+    default Duration firstBaseline() {
+        return Duration.ofSeconds(1);
+    }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -77,5 +78,11 @@ public final class ExternalProgram implements Application {
                     .join();
             family.forEach(ProcessHandle::destroyForcibly);
         }
+    }
+
+    /** A program can have workers that send a command only every two seconds. */
+    @Override
+    public Duration firstBaseline() {
+        return Duration.ofSeconds(7);
     }
 }

@@ -11,6 +11,7 @@ import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.simulator.survival.Analysis;
+import org.clusterarium.simulator.survival.Habit;
 import org.clusterarium.simulator.survival.IdleApplication;
 import org.clusterarium.simulator.survival.Outcome;
 import org.clusterarium.simulator.survival.Outcome.Verdict;
@@ -41,6 +42,8 @@ public final class LabTest implements AutoCloseable {
     private final Thread hook = new Thread(this::release, "lab-test-shutdown");
     private volatile @Nullable Application running;
     private volatile boolean isClosed;
+    /** The habits that the running application has kept up so far. */
+    private List<Habit> habits = List.of();
 
     private LabTest(LabTestOptions options) throws IOException {
         this.options = options;
@@ -103,10 +106,13 @@ public final class LabTest implements AutoCloseable {
         try {
             long since = logbook.now();
             for (TestedFault fault : options.played()) {
+                long baselineMillis = MIN_BASELINE_MILLIS;
                 if (running == null) {
                     since = launch(application);
+                    habits = List.of();
+                    baselineMillis = application.firstBaseline().toMillis();
                 }
-                Outcome outcome = play(fault, since);
+                Outcome outcome = play(fault, since, baselineMillis);
                 outcomes.add(outcome);
                 if (outcome.verdict() == Verdict.STUCK || outcome.verdict() == Verdict.ENDED) {
                     stopApplication();
@@ -147,8 +153,8 @@ public final class LabTest implements AutoCloseable {
         }
     }
 
-    private Outcome play(TestedFault fault, long since) throws IOException {
-        Usage usage = awaitUsage(since);
+    private Outcome play(TestedFault fault, long since, long baselineMillis) throws IOException {
+        Usage usage = awaitUsage(since, baselineMillis).with(habits);
         Server master = bed.named(usage.busiestMaster());
         List<Integer> slots = Usage.only(Answer.class, logbook.since(since))
                 .map(one -> one.call().slot())
@@ -169,6 +175,7 @@ public final class LabTest implements AutoCloseable {
                 Duration.ofMillis(usage.habitsMillis()),
                 () -> usage.hasResumedHabits(logbook.since(done)) || hasEnded(logbook.since(start)));
         long end = logbook.now();
+        habits = usage.resumedHabits(logbook.since(done));
         List<Sighting> seen = logbook.since(start).stream()
                 .filter(one -> one.atMillis() <= end)
                 .toList();
@@ -189,7 +196,7 @@ public final class LabTest implements AutoCloseable {
     }
 
     /** Waits until the application works regularly. */
-    private Usage awaitUsage(long since) {
+    private Usage awaitUsage(long since, long minBaselineMillis) {
         Map<String, SlotSet> masters = player.awaitHealth();
         long deadline = logbook.now() + options.startTimeout().toMillis();
         while (true) {
@@ -202,10 +209,10 @@ public final class LabTest implements AutoCloseable {
                             .findFirst()
                             .orElse(now);
             Usage usage = Usage.of(seen, baselineMillis, masters);
-            if (hasEnded(seen) || now > deadline) {
+            if (hasEnded(seen) || now > deadline && usage.flows().isEmpty()) {
                 throw new LabTestException(
                         IdleApplication.of(seen, now - since, endpoints().nodeList()));
-            } else if (baselineMillis >= MIN_BASELINE_MILLIS && !usage.flows().isEmpty()) {
+            } else if (baselineMillis >= minBaselineMillis && !usage.flows().isEmpty()) {
                 return usage;
             }
             Logbook.pause(MIN_BASELINE_MILLIS / 10);

@@ -22,6 +22,11 @@ public record Habit(String signature, long longestPauseMillis) {
     /** A habit has stopped if it stays away for this many of its longest pauses. */
     private static final int MISSED_PAUSES = 4;
 
+    /** So few commands make a habit if they come at even intervals, as those of a timer or of a blocking read do. */
+    private static final int MIN_EVEN_COMMANDS = 3;
+
+    private static final double EVEN_FACTOR = 1.3;
+
     private static final long MIN_ABSENCE_MILLIS = 500;
     private static final Pattern ID = Pattern.compile("[0-9a-fA-F-]*[0-9][0-9a-fA-F-]*");
 
@@ -41,7 +46,11 @@ public record Habit(String signature, long longestPauseMillis) {
                 longest = Math.max(longest, moments.get(i) - moments.get(i - 1));
             }
             long periodMillis = calm.getLast().atMillis() - calm.getFirst().atMillis();
-            if (moments.size() >= MIN_COMMANDS && MISSED_PAUSES * longest < periodMillis) {
+            boolean isFrequent = moments.size() >= MIN_COMMANDS && MISSED_PAUSES * longest < periodMillis;
+            boolean isEven = moments.size() >= MIN_EVEN_COMMANDS
+                    && longest >= MIN_ABSENCE_MILLIS
+                    && longest * (moments.size() - 1) <= EVEN_FACTOR * (moments.getLast() - moments.getFirst());
+            if (isFrequent || isEven) {
                 habits.add(new Habit(signature, longest));
             }
         });

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.simulator.survival.Sighting.Answer;
@@ -119,6 +120,21 @@ public record Usage(List<Flow> flows, List<Habit> habits) {
         return stillFails ? OptionalLong.empty() : OptionalLong.of(since);
     }
 
+    /** Returns a copy that also has these habits. A period between two faults is too short to show the rare ones again. */
+    public Usage with(List<Habit> earlier) {
+        Map<String, Habit> all = new TreeMap<>();
+        Stream.concat(habits.stream(), earlier.stream()).forEach(habit -> all.putIfAbsent(habit.signature(), habit));
+        return new Usage(flows, List.copyOf(all.values()));
+    }
+
+    /** The habits that have succeeded among these sightings. */
+    public List<Habit> resumedHabits(List<Sighting> seen) {
+        List<String> stopped = Habit.stopped(habits, seen, Long.MIN_VALUE, 0, Long.MAX_VALUE);
+        return habits.stream()
+                .filter(habit -> !stopped.contains(habit.signature()))
+                .toList();
+    }
+
     /** How long the lab must watch before it can tell that a habit has stopped, in milliseconds. */
     public long habitsMillis() {
         return habits.stream().mapToLong(Habit::absenceMillis).max().orElse(0);
@@ -126,7 +142,7 @@ public record Usage(List<Flow> flows, List<Habit> habits) {
 
     /** Whether each habit has succeeded among these sightings. */
     public boolean hasResumedHabits(List<Sighting> seen) {
-        return Habit.stopped(habits, seen, Long.MIN_VALUE, 0, Long.MAX_VALUE).isEmpty();
+        return resumedHabits(seen).size() == habits.size();
     }
 
     /** The sightings of one kind. */

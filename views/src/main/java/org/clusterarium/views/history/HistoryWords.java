@@ -130,11 +130,7 @@ public final class HistoryWords {
 
     /** The period without any answer, if it still lasts. It matters more than an outage that is over. */
     private static Optional<IncidentFact> silence(Incident incident) {
-        return incident.facts().stream()
-                .filter(fact -> fact instanceof IncidentFact.NoAnswer none
-                        && none.untilMicros().isEmpty())
-                .filter(any -> incident.endMicros().isEmpty() && !incident.isRefusing())
-                .findFirst();
+        return incident.silence().filter(any -> incident.endMicros().isEmpty() && !incident.isRefusing());
     }
 
     private String headline(Incident incident, String when) {

@@ -55,14 +55,15 @@ public final class IncidentWords {
                 .toList();
     }
 
-    /** The first sentences, such as "Master X failed. 5,461 slots refused writes for 7.9 s. Y took over." A loss of keys is always among them. */
+    /** The first sentences, such as "Master X failed. 5,461 slots refused writes for 7.9 s. Y took over." They always tell of lost keys, of a silence of all servers, and of further outages. */
     public String summary(Incident incident) {
         long refusals = incident.facts().stream()
                 .filter(IncidentFact.WritesRefused.class::isInstance)
                 .count();
         // each further master that has failed needs a sentence for itself and one for its slots
         long sentences = Math.max(MAX_SUMMARY_SENTENCES, 2 * Math.min(refusals, MAX_LISTED));
-        long from = incident.outage()
+        long from = incident.silence()
+                .or(incident::outage)
                 .map(outage -> outage.timeMicros() - EXACT_MICROS)
                 .orElse(Long.MIN_VALUE);
         Optional<IncidentFact> change = incident.facts().reversed().stream()
@@ -82,8 +83,14 @@ public final class IncidentWords {
                         + incident.facts().stream()
                                 .filter(IncidentFact.Gap.class::isInstance)
                                 .count());
-        return Stream.concat(first, incident.facts().stream().filter(IncidentFact.KeysLost.class::isInstance))
-                .map(fact -> sentence(incident, fact))
+        Stream<IncidentFact> always = incident.facts().stream()
+                .filter(fact -> fact instanceof IncidentFact.KeysLost || fact instanceof IncidentFact.NoAnswer);
+        boolean hasEarlierOutage =
+                incident.silence().isPresent() && incident.refusalMicros().isPresent();
+        int outages = incident.outageCount() + (hasEarlierOutage ? 1 : 0);
+        return Stream.concat(
+                        Stream.concat(first, always).distinct().map(fact -> sentence(incident, fact)),
+                        Stream.of(texts.get("outages", outages)).filter(any -> outages > 1))
                 .collect(Collectors.joining(texts.get("between")));
     }
 
@@ -128,13 +135,16 @@ public final class IncidentWords {
                         ? "RECOVERED.keysLost"
                         : notification.state() == HealthState.HEALTHY ? "RECOVERED" : "RECOVERED.partly";
             case WORSE ->
-                notification.state() == HealthState.OUTAGE
-                                && notification.incident().refusalMicros().isEmpty()
-                                && !notification.incident().hadUnseenOutage()
+                notification.state() == HealthState.OUTAGE && !isOutageOver(notification.incident())
                         ? "OUTAGE.now"
                         : notification.state().name();
         };
         return texts.get("title." + key, notification.deployment(), state(notification.state()));
+    }
+
+    private static boolean isOutageOver(Incident incident) {
+        return (incident.refusalMicros().isPresent() || incident.hadUnseenOutage())
+                && incident.silence().isEmpty();
     }
 
     /**

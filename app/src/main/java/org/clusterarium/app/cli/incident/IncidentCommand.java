@@ -108,7 +108,9 @@ public abstract class IncidentCommand extends BaseCommand {
                 ? "resolved after " + words.duration(incident.endMicros().orElseThrow() - incident.startMicros())
                 : incident.endMicros().isEmpty() ? "not resolved" : "not watched to its end";
         if (incident.refusalMicros().isPresent()) {
-            end = "writes refused for "
+            end = (incident.outageCount() > 1
+                            ? "writes refused " + incident.outageCount() + " times, at most for "
+                            : "writes refused for ")
                     + words.duration(incident.refusalMicros().getAsLong()) + "; the whole incident: " + end;
         } else if (incident.hadUnseenOutage()) {
             end = "over, of unknown length; the whole incident: " + end;
