@@ -50,6 +50,15 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
         return findings.stream().anyMatch(ReplicationFinding.ProviderFailsOver.class::isInstance);
     }
 
+    /** Whether only the provider of a managed service can repair this finding: a node is down, or a replica is missing. */
+    public boolean isLeftToProvider(Finding finding) {
+        return isProvided()
+                && (finding instanceof MembershipFinding.NodeFailed
+                        || finding instanceof MembershipFinding.NodeSuspected
+                        || finding instanceof SlotFinding.SlotsOfFailedOwner
+                        || finding instanceof PlacementFinding.MasterWithoutReplica);
+    }
+
     public static Health of(Collection<Finding> findings, Circumstances circumstances) {
         List<Finding> sorted =
                 findings.stream().sorted(Comparator.comparing(Finding::state)).toList();

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -142,12 +143,16 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
 
     /** Whether the incident has seen these servers return. The long time before that was then calm, and no gap in the recording. */
     private static boolean reportsReturn(Incident incident, Change change) {
-        return change instanceof Change.NodesReturned returned
-                && incident.startMicros() <= change.fromMicros() + POLL_LAG_MICROS
-                && incident.facts().stream().noneMatch(IncidentFact.NotWatched.class::isInstance)
-                && incident.facts().stream()
-                                .filter(fact -> fact instanceof IncidentFact.Returned
-                                        && Math.abs(fact.timeMicros() - change.toMicros()) < POLL_LAG_MICROS)
+        if (!(change instanceof Change.NodesReturned returned)
+                || incident.startMicros() > change.fromMicros() + POLL_LAG_MICROS
+                || incident.facts().stream().anyMatch(IncidentFact.NotWatched.class::isInstance)) {
+            return false;
+        }
+        LongPredicate isNear = micros -> Math.abs(micros - change.toMicros()) < POLL_LAG_MICROS;
+        // servers that were down from the first poll on have no fact of their own
+        return incident.endMicros().stream().anyMatch(isNear)
+                || incident.facts().stream()
+                                .filter(fact -> fact instanceof IncidentFact.Returned && isNear.test(fact.timeMicros()))
                                 .count()
                         >= returned.nodes().size();
     }

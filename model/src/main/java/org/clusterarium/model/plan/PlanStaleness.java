@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
@@ -71,5 +73,18 @@ public record PlanStaleness(List<Difference> differences) {
         }
         gone.forEach(node -> differences.add(difference(true, PlanObstacle.NODE_LEFT, node)));
         joined.forEach(node -> differences.add(difference(false, PlanObstacle.NODE_JOINED, node)));
+    }
+
+    /**
+     * Leaves out the silent servers that a plan does not know. Outside a cluster, a monitor remembers a dead replica that a fresh survey no longer finds.
+     * Such a server has not joined since the plan was made.
+     */
+    public static ClusterTopology withoutSilentStrangers(Plan plan, ClusterTopology now, Predicate<NodeId> answers) {
+        return now.has(Capability.BUS)
+                ? now
+                : now.with(now.nodes().stream()
+                        .filter(node -> answers.test(node.id())
+                                || plan.madeFor().nodes().contains(node.id()))
+                        .toList());
     }
 }

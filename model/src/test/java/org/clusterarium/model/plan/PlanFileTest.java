@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.clusterarium.model.EachKind;
+import org.clusterarium.model.Sample;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.plan.Balance.MoveReason;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
@@ -185,5 +186,18 @@ class PlanFileTest {
 
     private static Plan read(String text) throws IOException {
         return Plan.file().read(new StringReader(text));
+    }
+
+    @Test
+    void aDeadReplicaThatOnlyTheMonitorRemembersHasNotJoined() {
+        ClusterNode master = Sample.master(Sample.M1, SlotSet.EMPTY);
+        ClusterTopology surveyed = new ClusterTopology(Shape.REPLICATION, List.of(master));
+        ClusterTopology polled = surveyed.with(List.of(master, Sample.replica(Sample.R1, Sample.M1)));
+        Plan plan = new Plan(PlanKind.CONFIGURE, DeploymentIdentity.of(surveyed), List.of(), List.of());
+
+        assertThat(PlanStaleness.withoutSilentStrangers(plan, polled, Sample.M1::equals))
+                .isEqualTo(surveyed);
+        assertThat(PlanStaleness.withoutSilentStrangers(plan, polled, any -> true))
+                .isEqualTo(polled);
     }
 }

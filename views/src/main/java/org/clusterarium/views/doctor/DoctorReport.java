@@ -80,7 +80,7 @@ public record DoctorReport(
      * @param nodes that it is about
      * @param slot the first one that it is about
      * @param isRepairable whether a plan can repair it
-     * @param action the wizard or page that repairs it
+     * @param action what its button does
      * @param risk name of its kind if the user can accept it; an outage cannot be accepted
      */
     public record Card(
@@ -98,6 +98,11 @@ public record DoctorReport(
         public Card {
             evidence = List.copyOf(evidence);
             nodes = List.copyOf(nodes);
+        }
+
+        /** Returns a copy with this advice, and without a button. */
+        Card withAdviceOnly(String advice) {
+            return new Card(severity, word, what, why, advice, evidence, nodes, slot, false, Optional.empty(), risk);
         }
     }
 }

@@ -69,8 +69,13 @@ final class ReportWriter {
         boolean hasRepairPlan =
                 diagnosis.repair().filter(made -> !made.fix().plan().isEmpty()).isPresent();
         List<Card> cards = new ArrayList<>();
-        words.describeGrouped(withoutRepetition(verdict.health().findings()))
-                .forEach((alike, what) -> cards.add(card(alike, what, words, names, diagnosis, merged, hasRepairPlan)));
+        words.describeGrouped(withoutRepetition(verdict.health().findings())).forEach((alike, what) -> {
+            Card card = card(alike, what, words, names, diagnosis, merged, hasRepairPlan);
+            cards.add(
+                    verdict.health().isLeftToProvider(alike.getFirst())
+                            ? card.withAdviceOnly(words.providersHelp())
+                            : card);
+        });
         List<Accepted> accepted = new ArrayList<>();
         words.describeGrouped(verdict.health().accepted()).forEach((alike, what) -> {
             String kind = WireNames.of(alike.get(0));

@@ -29,6 +29,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.Risk;
@@ -454,7 +455,10 @@ public final class StagedPlanViewModel {
             // Compare with each node's view of itself, as the planner does.
             // Other nodes may still name the old owner of a slot.
             ClusterTopology merged = ClusterObservation.mergedTopology(snapshot);
-            staged.get().map(plan -> plan.seenWith(merged)).ifPresent(plan -> staged.set(Optional.of(plan)));
+            staged.get()
+                    .map(plan ->
+                            plan.seenWith(PlanStaleness.withoutSilentStrangers(plan.plan(), merged, snapshot::answers)))
+                    .ifPresent(plan -> staged.set(Optional.of(plan)));
         }
     }
 

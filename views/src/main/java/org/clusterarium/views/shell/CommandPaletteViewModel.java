@@ -51,8 +51,10 @@ public final class CommandPaletteViewModel {
         matches.set(Stream.concat(
                         source.get().stream()
                                 .filter(action -> matches(action, words))
-                                .sorted(Comparator.comparing(
-                                        action -> action.obstacle().isPresent())),
+                                // lessons come after the actions that they teach
+                                .sorted(Comparator.comparing((WindowAction action) ->
+                                                action.obstacle().isPresent())
+                                        .thenComparing(action -> action.id().startsWith("lesson."))),
                         words.isEmpty()
                                 ? Stream.empty()
                                 : actionForText.apply(filter.get().strip()).stream())

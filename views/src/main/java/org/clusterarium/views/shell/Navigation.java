@@ -59,6 +59,13 @@ final class Navigation {
         }
     }
 
+    /** Selects the column's first page in place of the forecast, which would hide the story of a new lab or simulation. */
+    void leaveForecast() {
+        if (isShown("whatif")) {
+            choose(pages(Place.LIVE).getFirst());
+        }
+    }
+
     /** Runs the action now, and whenever the navigation state changes. */
     Subscription follow(Runnable action) {
         return Changes.follow(action, offered, chosen, tab, column, chaos, slotMap, tables, console);

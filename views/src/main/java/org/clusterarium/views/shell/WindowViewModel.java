@@ -389,6 +389,7 @@ public final class WindowViewModel {
 
     /** Starts a lab; does nothing where the application offers none. */
     void start(NewLab wanted) {
+        navigation().leaveForecast();
         labs.get().ifPresent(known -> known.start(wanted));
     }
 

@@ -245,6 +245,12 @@ public final class WizardView extends StackPane {
     private static void focus(FormPane made) {
         if (made.getScene() != null) {
             made.focusFirst();
+            // the survey's result may hide the first field a moment later, which passes the focus on to Cancel
+            Platform.runLater(() -> {
+                if (!made.isFocusWithin()) {
+                    made.focusFirst();
+                }
+            });
         } else {
             made.sceneProperty().subscribe((before, scene) -> {
                 if (scene != null) {

@@ -214,6 +214,11 @@ public final class FindingWords {
         };
     }
 
+    /** The advice for a finding that only the provider of a managed service can repair. */
+    public String providersHelp() {
+        return texts.get("help.provider");
+    }
+
     /** How bad it is, in a word. */
     public String severity(Finding.Severity severity) {
         return texts.get("severity." + severity.name());

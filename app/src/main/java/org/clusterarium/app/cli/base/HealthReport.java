@@ -134,10 +134,13 @@ public final class HealthReport {
             // no advice if cluster fix repairs it, or if waiting will not help until that repair is done
             boolean isCoveredByFix =
                     finding.remedy() == Finding.Remedy.FIX || canBeFixed() && finding.remedy() == Finding.Remedy.WAIT;
-            String help = words.help(finding, Progress.isImproving(finding, earlier))
-                    + FixHints.of(finding, health.findings())
-                            .map(hint -> " (" + hint + ".)")
-                            .orElse("");
+            String help = health.isLeftToProvider(finding)
+                    ? words.providersHelp()
+                    : words.help(finding, Progress.isImproving(finding, earlier))
+                            + FixHints.of(finding, health.findings())
+                                    .filter(any -> !health.isLeftToProvider(finding))
+                                    .map(hint -> " (" + hint + ".)")
+                                    .orElse("");
             if (!isCoveredByFix && printedAdvice.add(help)) {
                 console.println("  " + help);
             }

@@ -222,6 +222,12 @@ class ManagedServicesTest {
             assertThat(commands.execute("cluster", "check", first))
                     .as(commands.said())
                     .isZero();
+
+            cluster.server(5).kill();
+            Await.until(commands::said, () -> commands.execute("cluster", "check", first) == AT_RISK);
+            assertThat(commands.out())
+                    .contains("The provider replaces failed nodes")
+                    .doesNotContain("Start it again", "Add a replica", "cluster fix");
         }
     }
 

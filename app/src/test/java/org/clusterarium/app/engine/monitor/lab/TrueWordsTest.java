@@ -194,6 +194,16 @@ class TrueWordsTest {
         assertThat(story(lab)).noneMatch(line -> line.contains("A accepts writes again"));
     }
 
+    @Test
+    void theTimelineEndsWellAfterAFullDiskIsRepaired() {
+        VirtualLab lab = form(CLUSTER);
+        play(lab, new Fault.FullDisk("host02"), 12);
+        play(lab, new Fault.HealDisk("host02"), 5);
+        play(lab, new Fault.HealAll(), 15);
+
+        assertThat(phase(lab)).as(story(lab).toString()).isEqualTo(Phase.Kind.BACK);
+    }
+
     private static VirtualLab form(LabOptions options) {
         return VirtualLab.form(new VirtualLab.Options("test", options, 5));
     }
