@@ -26,14 +26,22 @@ final class MigratePipeline implements AutoCloseable {
 
     private final GatewayOptions options;
     private final DirectConnector connector;
+    private final RoundTrip roundTrip;
     private final ExecutorService thread;
     /** Estimated time that the server needs for one group. */
     private long groupNanos = TimeUnit.MILLISECONDS.toNanos(1);
 
     private volatile long blockingMillis;
 
+    /** Measures the round trip to the node, in nanoseconds. */
+    @FunctionalInterface
+    interface RoundTrip {
+        long nanos(DirectSocket socket) throws IOException;
+    }
+
     /** @param node the address at which the node is reachable */
-    MigratePipeline(GatewayOptions options, NodeAddress node) {
+    MigratePipeline(GatewayOptions options, NodeAddress node, RoundTrip roundTrip) {
+        this.roundTrip = roundTrip;
         this.options = options;
         this.connector = new DirectConnector(options, node);
         this.thread = Executors.newSingleThreadExecutor(task ->
@@ -67,7 +75,7 @@ final class MigratePipeline implements AutoCloseable {
         int sent = 0;
         try {
             DirectSocket socket = connector.connection();
-            long roundTripNanos = socket.roundTripNanos();
+            long roundTripNanos = roundTrip.nanos(socket);
             socket.timeout(options.limits().commandTimeout().toMillis() + blockingMillis);
             int window = (int) Math.min(MAX_GROUPS_IN_FLIGHT, 1 + Math.round((double) roundTripNanos / groupNanos));
             long began = System.nanoTime();

@@ -77,7 +77,8 @@ final class SocketTransport implements Transport {
     /** Sends groups of commands one after the other; see {@link ClusterGateway#sendPaced}. */
     CompletionStage<List<NodeReply>> sendInTurn(NodeAddress node, List<List<NodeCommand>> groups) {
         return pipelines
-                .computeIfAbsent(node.hostAndPort(), address -> new MigratePipeline(options, node))
+                .computeIfAbsent(
+                        node.hostAndPort(), address -> new MigratePipeline(options, node, DirectSocket::roundTripNanos))
                 .send(groups);
     }
 

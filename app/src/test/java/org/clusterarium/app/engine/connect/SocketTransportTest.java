@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** At a server that answers when the test says so. */
 class SocketTransportTest {
-    private static final int PINGS = 5;
+
     private static final NodeReply OK = NodeReply.Text.of("OK");
 
     private static final class Visit implements AutoCloseable {
@@ -77,36 +77,56 @@ class SocketTransportTest {
     }
 
     private static CompletableFuture<List<NodeReply>> inTurn(SocketTransport transport, NodeAddress node, int groups) {
-        return transport
-                .sendInTurn(
-                        node,
-                        IntStream.range(0, groups)
-                                .mapToObj(group -> List.of(NodeCommand.of("ECHO", Integer.toString(group))))
-                                .toList())
-                .toCompletableFuture();
+        return transport.sendInTurn(node, echoes(groups)).toCompletableFuture();
+    }
+
+    private static List<List<NodeCommand>> echoes(int groups) {
+        return IntStream.range(0, groups)
+                .mapToObj(group -> List.of(NodeCommand.of("ECHO", Integer.toString(group))))
+                .toList();
+    }
+
+    /** The round trip is given, because a busy machine makes a measured one long. */
+    private static MigratePipeline pipeline(ServerSocket server, long roundTripNanos) {
+        return new MigratePipeline(
+                GatewayOptions.plain(ConnectionMode.OPERATE, SecretSupplier.NONE, GatewayLimits.DEFAULT),
+                NodeAddress.of("127.0.0.1", server.getLocalPort()),
+                socket -> roundTripNanos);
     }
 
     @Test
     void blockingCommandsAreSentOneByOneAndStopAtAnError() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
-                SocketTransport transport = transport()) {
-            NodeAddress node = NodeAddress.of("127.0.0.1", server.getLocalPort());
-            CompletableFuture<List<NodeReply>> answers = inTurn(transport, node, 4);
+                MigratePipeline pipeline = pipeline(server, 0)) {
+            CompletableFuture<List<NodeReply>> answers =
+                    pipeline.send(echoes(4)).toCompletableFuture();
             try (Visit visit = new Visit(server)) {
-                for (int i = 0; i < PINGS; i++) {
-                    assertThat(visit.heard()).isEqualTo("PING");
-                    visit.say("+PONG");
-                }
                 assertThat(visit.heard()).isEqualTo("ECHO 0");
                 assertThat(visit.hasMore()).isFalse();
                 visit.say("+OK");
                 assertThat(visit.heard()).isEqualTo("ECHO 1");
                 visit.say("-ERR no");
                 assertThat(answers.join()).containsExactly(OK, new NodeReply.Error("ERR no"));
-                CompletableFuture<List<NodeReply>> next = inTurn(transport, node, 1);
+                CompletableFuture<List<NodeReply>> next =
+                        pipeline.send(echoes(1)).toCompletableFuture();
                 assertThat(visit.heard()).isEqualTo("ECHO 0");
                 visit.say("+OK");
                 assertThat(next.join()).containsExactly(OK);
+            }
+        }
+    }
+
+    @Test
+    void groupsOverlapIfTheServerIsFarAway() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+                MigratePipeline pipeline = pipeline(server, 20_000_000)) {
+            CompletableFuture<List<NodeReply>> answers =
+                    pipeline.send(echoes(2)).toCompletableFuture();
+            try (Visit visit = new Visit(server)) {
+                assertThat(List.of(visit.heard(), visit.heard())).containsExactly("ECHO 0", "ECHO 1");
+                visit.say("+OK");
+                visit.say("+OK");
+                assertThat(answers.join()).containsExactly(OK, OK);
             }
         }
     }
