@@ -120,14 +120,18 @@ public final class IncidentTracker {
             wokeMicros = OptionalLong.of(snapshot.timeMicros());
         }
         if (isLongGap) {
-            recent.replaceAll((start, one) -> one.endMicros().isEmpty() ? one.interrupted(lastMicros) : one);
-            open.clear();
+            interrupt(lastMicros);
         }
         if (wokeMicros.isPresent()) {
             if (Math.abs(snapshot.timeMicros() - wokeMicros.getAsLong()) < WAKE_UP_MICROS) {
                 return;
             }
             wokeMicros = OptionalLong.empty();
+            // no poll has seen when such an outage ended
+            if (health.state() != HealthState.OUTAGE
+                    && recent.values().stream().anyMatch(one -> one.endMicros().isEmpty() && one.isRefusing())) {
+                interrupt(lastMicros);
+            }
             current.resume(now);
         }
         current.note(now, health);
@@ -139,6 +143,12 @@ public final class IncidentTracker {
                         recent.size() > MAX_RECENT_INCIDENTS && one.endMicros().isPresent())
                 .findFirst()
                 .ifPresent(oldest -> recent.remove(oldest.startMicros()));
+    }
+
+    /** Ends the open incidents at the last poll before a gap, with an unknown end. */
+    private void interrupt(long lastMicros) {
+        recent.replaceAll((start, one) -> one.endMicros().isEmpty() ? one.interrupted(lastMicros) : one);
+        open.clear();
     }
 
     /** All incidents that last, and the latest of those that have ended; the oldest first. */

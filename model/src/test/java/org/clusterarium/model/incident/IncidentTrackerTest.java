@@ -433,6 +433,19 @@ class IncidentTrackerTest {
     }
 
     @Test
+    void anOutageThatEndsDuringAShortSleepGetsNoLength() {
+        poll(30);
+        findings = List.of(new ServiceFinding.NoMaster(List.of(R1)));
+        poll(5);
+        now += 20 * SECOND;
+        findings = List.of();
+        poll(20);
+
+        assertThat(only().refusalMicros()).isEmpty();
+        assertThat(only().facts()).last().isInstanceOf(IncidentFact.NotWatched.class);
+    }
+
+    @Test
     void slowPollsInTheBackgroundAreNoGaps() {
         for (int i = 0; i < 10; i++) {
             dead = i < 7 ? Set.of() : Set.of(R1);
