@@ -2,9 +2,11 @@ package org.clusterarium.model.health;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
@@ -23,8 +25,8 @@ public final class NotificationPolicy {
 
     private final Map<Key, HealthState> announced = new HashMap<>();
 
-    /** For each announced incident, the last time after its announcement at which clients were served. */
-    private final Map<Key, Long> servedMicros = new HashMap<>();
+    /** The incidents in which clients were served at some time after the last announcement. */
+    private final Set<Key> served = new HashSet<>();
 
     /** Returns the notifications that are due now. The statuses of each deployment must come in chronological order. */
     public List<Notification> next(DeploymentStatus now) {
@@ -36,7 +38,7 @@ public final class NotificationPolicy {
                 boolean isOver = incident.isResolved() || isCalm(now);
                 if (isOver && announced.containsKey(key)) {
                     announced.remove(key);
-                    servedMicros.remove(key);
+                    served.remove(key);
                     due.add(new Notification(Notification.Kind.RECOVERED, now.name(), now.state(), incident));
                 }
                 continue;
@@ -45,11 +47,11 @@ public final class NotificationPolicy {
             boolean isNews = state == HealthState.OUTAGE ? announced.get(key) != state : !announced.containsKey(key);
             Optional<HealthState> relapse = relapse(key, incident, now);
             if (relapse.isPresent()) {
-                servedMicros.remove(key);
+                served.remove(key);
                 announced.put(key, state);
                 due.add(new Notification(Notification.Kind.WORSE, now.name(), relapse.get(), incident));
             } else if (isNews && isDue(incident, state, now)) {
-                servedMicros.remove(key);
+                served.remove(key);
                 // forget incidents whose end was missed: this incident's recovery notification will cover them too
                 now.incidents().stream()
                         .filter(old -> old.endMicros().isPresent() && !old.isResolved())
@@ -64,23 +66,21 @@ public final class NotificationPolicy {
     /** Returns the state to announce if an announced incident has stopped the clients again. It can stay open for days, while a dead server is not replaced. */
     private Optional<HealthState> relapse(Key key, Incident incident, DeploymentStatus now) {
         long time = now.snapshot().timeMicros();
-        boolean isStopped = incident.isRefusing() || incident.silence().isPresent();
-        if (announced.containsKey(key)
-                && !isStopped
-                && now.state() != HealthState.OUTAGE
-                && now.state() != HealthState.UNKNOWN) {
-            servedMicros.put(key, time);
+        boolean isStopped = incident.hasOngoingOutage() || incident.silence().isPresent();
+        if (announced.containsKey(key) && !isStopped && now.state() != HealthState.OUTAGE) {
+            served.add(key);
         }
         if (!isStopped
-                || !servedMicros.containsKey(key)
+                || !served.contains(key)
                 || now.verdict().suppression().hasWorkAt(time)
                 || incident.isHandover(time)) {
             return Optional.empty();
-        } else if (incident.isRefusing() || now.state() == HealthState.OUTAGE) {
+        } else if (incident.hasOngoingOutage() || now.state() == HealthState.OUTAGE) {
             return Optional.of(HealthState.OUTAGE);
         }
-        return Optional.of(HealthState.UNKNOWN)
-                .filter(any -> time - servedMicros.getOrDefault(key, time) >= UNKNOWN_DELAY_MICROS);
+        return incident.silence()
+                .filter(silence -> time - silence.timeMicros() >= UNKNOWN_DELAY_MICROS)
+                .map(any -> HealthState.UNKNOWN);
     }
 
     /** Returns the state to announce for an ongoing incident. The short gap in a planned failover does not count as an outage. */
@@ -114,8 +114,16 @@ public final class NotificationPolicy {
         return switch (state) {
             case OUTAGE -> true;
             case UNKNOWN -> age >= UNKNOWN_DELAY_MICROS;
-            case AT_RISK -> age >= RISK_DELAY_MICROS;
+            case AT_RISK -> age >= RISK_DELAY_MICROS && !isOnlySettling(incident);
             case MAINTENANCE, HEALTHY -> false;
         };
+    }
+
+    /** Whether all that the incident shows is over. It stays open for some more seconds. */
+    private static boolean isOnlySettling(Incident incident) {
+        return !incident.facts().isEmpty()
+                && incident.facts().stream()
+                        .allMatch(fact -> fact instanceof IncidentFact.Lasting lasting
+                                && lasting.untilMicros().isPresent());
     }
 }

@@ -55,8 +55,8 @@ final class Episode {
         return nowMicros - lastChangeMicros() <= RELATED_MICROS && symptoms.size() < MAX_SYMPTOMS;
     }
 
-    /** Notes the state of the deployment, and the addresses of servers that may be gone when the report is read. */
-    void note(DeploymentSnapshot now, HealthState state) {
+    /** Notes the state of the deployment. */
+    void note(HealthState state) {
         // count an unknown state or an unconfirmed outage only as a risk; certain symptoms can make the incident worse
         boolean isUnconfirmedOutage =
                 state == HealthState.OUTAGE && symptoms.stream().noneMatch(Symptom::isCertain);
@@ -64,6 +64,10 @@ final class Episode {
         if (state == HealthState.OUTAGE && startMicros.isPresent()) {
             confirmCauseOfOutage();
         }
+    }
+
+    /** Notes the addresses of servers that may be gone when the report is read. */
+    void rememberAddresses(DeploymentSnapshot now) {
         now.sentinels().addresses().forEach(addresses::putIfAbsent);
         now.topology().nodes().stream()
                 .filter(node -> !node.address().host().isEmpty())
@@ -96,7 +100,9 @@ final class Episode {
         return Optional.of(new Incident(
                 startMicros.orElseThrow(),
                 isOver(nowMicros) ? OptionalLong.of(lastChangeMicros()) : OptionalLong.empty(),
-                certain.stream().map(Symptom::impliedState).reduce(worst, Episode::worse),
+                certain.stream()
+                        .map(Symptom::impliedState)
+                        .reduce(worst == HealthState.HEALTHY ? HealthState.AT_RISK : worst, Episode::worse),
                 Stream.concat(
                                 gap.filter(fact -> fact.timeMicros() == startMicros.orElseThrow()).stream(),
                                 certain.stream().flatMap(Symptom::facts))

@@ -3,6 +3,7 @@ package org.clusterarium.model.incident;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.clusterarium.model.check.Finding;
@@ -36,6 +37,8 @@ final class FindingSymptoms {
     private long startMicros;
 
     private boolean hasSeenService;
+
+    private boolean isInIncident;
     private final Consumer<Symptom> report;
     /** Kinds of pre-existing risks, and when each was last seen. */
     private final Map<Class<?>, Long> baseline = new HashMap<>();
@@ -105,11 +108,30 @@ final class FindingSymptoms {
                 boolean isOutage = finding.state() == HealthState.OUTAGE;
                 boolean isOwnKind = !NODE_FINDINGS.contains(kind) || isLossOfHiddenReplica(finding);
                 boolean mayBecomeCertain = isOutage ? hasNoRecentLoss || isOwnKind : hasNoRecentLoss && isOwnKind;
-                if (mayBecomeCertain) {
+                boolean mayStillBeHandover = isInIncident
+                        && Incident.mayBeHandover(finding)
+                        && nowMicros - symptom.sinceMicros() < Incident.MAX_HANDOVER_MICROS;
+                if (mayBecomeCertain && !mayStillBeHandover) {
                     symptom.seen(nowMicros);
                 }
             }
         });
+    }
+
+    /** Tells whether an incident is open for another reason. A planned failover would make that an outage, so its findings must first outlast it. */
+    void setInIncident(boolean isOpen) {
+        isInIncident = isOpen;
+    }
+
+    /** Whether all outages among these findings may be a planned failover within an open incident. */
+    boolean showsOnlyHandover(Health health) {
+        return isInIncident
+                && health.findings().stream()
+                        .filter(finding -> finding.state() == HealthState.OUTAGE)
+                        .allMatch(finding -> Incident.mayBeHandover(finding)
+                                && Optional.ofNullable(symptoms.get(finding.getClass()))
+                                        .filter(Symptom::isCertain)
+                                        .isEmpty());
     }
 
     /** Forgets the symptoms after a gap in the polls. The risks from before it count as pre-existing, and all others as new. */

@@ -34,7 +34,7 @@ public record Incident(
         List<IncidentFact> facts,
         Map<NodeId, NodeAddress> addresses) {
     /** A planned failover is over within this time, also on a busy machine. */
-    private static final long MAX_HANDOVER_MICROS = 10_000_000;
+    static final long MAX_HANDOVER_MICROS = 10_000_000;
 
     /** The findings through which a planned failover outside a cluster passes. */
     private static final Set<Class<?>> HANDOVER_FINDINGS = Set.of(
@@ -91,6 +91,33 @@ public record Incident(
                         .noneMatch(fact -> fact instanceof IncidentFact.NewFinding found
                                 && found.finding().state() == HealthState.OUTAGE)
                 && refusals().findAny().isEmpty();
+    }
+
+    /** Whether writes are refused, or another outage such as a split brain has no known end. */
+    public boolean hasOngoingOutage() {
+        return isRefusing()
+                || facts.stream()
+                        .anyMatch(fact -> fact instanceof IncidentFact.NewFinding found
+                                && found.untilMicros().isEmpty()
+                                && found.finding().state() == HealthState.OUTAGE);
+    }
+
+    /** The longest time in which no server answered, in microseconds. Empty unless it is over and was longer than {@link #refusalMicros}, so that it is the main fact. */
+    public OptionalLong longerSilenceMicros() {
+        return facts.stream()
+                .filter(IncidentFact.NoAnswer.class::isInstance)
+                .map(IncidentFact.Lasting.class::cast)
+                .mapToLong(none -> none.untilMicros().orElse(none.timeMicros()) - none.timeMicros())
+                .filter(micros -> micros > refusalMicros().orElse(Long.MAX_VALUE))
+                .max();
+    }
+
+    /** Whether a planned failover can show this outage for some seconds. */
+    static boolean mayBeHandover(Finding finding) {
+        return finding.state() == HealthState.OUTAGE
+                && (HANDOVER_FINDINGS.contains(finding.getClass())
+                        || finding instanceof SlotFinding.SlotsClaimedTwice
+                        || finding instanceof ReplicationFinding.SplitMasters);
     }
 
     /** The period in which no server answers, if its end was not seen. */

@@ -134,8 +134,16 @@ public final class IncidentTracker {
             }
             current.resume(now);
         }
+        boolean isInIncident = recent.values().stream()
+                .anyMatch(one -> one.endMicros().isEmpty() && !one.isHandover(now.timeMicros()));
+        current.findings.ifPresent(known -> known.setInIncident(isInIncident));
         current.note(now, health);
-        newest().ifPresent(episode -> episode.note(snapshot, health.state()));
+        boolean isHandover = health.state() == HealthState.OUTAGE
+                && current.findings
+                        .filter(known -> known.showsOnlyHandover(health))
+                        .isPresent();
+        newest().ifPresent(episode -> episode.note(isHandover ? HealthState.AT_RISK : health.state()));
+        open.forEach(episode -> episode.rememberAddresses(snapshot));
         open.forEach(episode -> episode.report(now.timeMicros()).ifPresent(one -> recent.put(one.startMicros(), one)));
         open.removeIf(episode -> episode.isOver(now.timeMicros()));
         recent.values().stream()

@@ -4,8 +4,8 @@ import java.util.OptionalLong;
 
 /** Tells a gap from the usual time between polls. That is a second, or much more for a deployment that no window shows. */
 final class PollRhythm {
-    /** A pause counts as usual for this long. */
-    private static final long MEMORY_MICROS = 40_000_000;
+    /** A pause counts as usual for this long after its end. In the background, the next one begins within that time. */
+    private static final long MEMORY_MICROS = 6_000_000;
 
     private OptionalLong lastMicros = OptionalLong.empty();
     private long longestPauseMicros;

@@ -73,10 +73,21 @@ class NotificationPolicyTest {
         assertThat(at(42, HealthState.OUTAGE, refusing)).containsExactly("WORSE OUTAGE");
         assertThat(at(50, HealthState.OUTAGE, refusing)).isEmpty();
 
-        assertThat(at(69, HealthState.AT_RISK, with.apply(List.of(first)))).isEmpty();
+        assertThat(at(69, HealthState.UNKNOWN, with.apply(List.of(first)))).isEmpty();
         assertThat(at(75, HealthState.UNKNOWN, silent)).isEmpty();
         assertThat(at(110, HealthState.UNKNOWN, silent)).containsExactly("WORSE UNKNOWN");
         assertThat(at(120, HealthState.UNKNOWN, silent)).isEmpty();
+    }
+
+    @Test
+    void aRiskThatIsOverIsNotAnnouncedWhileItsIncidentSettles() {
+        IncidentFact over = new IncidentFact.WithoutReplica(0, Sample.M1, OptionalLong.of(6 * SECOND));
+
+        assertThat(at(
+                        10,
+                        HealthState.AT_RISK,
+                        new Incident(0, OptionalLong.empty(), HealthState.AT_RISK, List.of(over), Map.of())))
+                .isEmpty();
     }
 
     @Test

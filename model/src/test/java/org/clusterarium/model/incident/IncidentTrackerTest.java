@@ -445,6 +445,21 @@ class IncidentTrackerTest {
         assertThat(only().facts()).last().isInstanceOf(IncidentFact.NotWatched.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, AT_RISK", "12, OUTAGE"})
+    void twoMastersMakeAnOpenRiskAnOutageOnlyIfTheyOutlastAPlannedFailover(int seconds, HealthState worst) {
+        poll(30);
+        dead = Set.of(R1);
+        findings = List.of(RISK);
+        poll(10);
+        findings = List.of(RISK, new SlotFinding.SlotsClaimedTwice(List.of(M2, R2), Sample.SLOTS2));
+        poll(seconds);
+        findings = List.of(RISK);
+        poll(10);
+
+        assertThat(only().worst()).isEqualTo(worst);
+    }
+
     @Test
     void slowPollsInTheBackgroundAreNoGaps() {
         for (int i = 0; i < 10; i++) {

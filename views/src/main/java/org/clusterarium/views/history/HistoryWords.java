@@ -171,7 +171,10 @@ public final class HistoryWords {
         String end = text(
                 "incident." + outcome(incident), duration(incident.endMicros().orElse(0) - incident.startMicros()));
         OptionalLong refused = incident.refusalMicros();
-        if (refused.isPresent() && incident.outageCount() > 1) {
+        if (incident.longerSilenceMicros().isPresent()) {
+            end = text(
+                    "incident.silent", duration(incident.longerSilenceMicros().getAsLong()), end);
+        } else if (refused.isPresent() && incident.outageCount() > 1) {
             end = text("incident.several", incident.outageCount(), duration(refused.getAsLong()), end);
         } else if (refused.isPresent()) {
             boolean isOutageWholeIncident = incident.isResolved()

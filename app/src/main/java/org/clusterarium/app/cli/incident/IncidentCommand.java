@@ -107,7 +107,10 @@ public abstract class IncidentCommand extends BaseCommand {
         String end = incident.isResolved()
                 ? "resolved after " + words.duration(incident.endMicros().orElseThrow() - incident.startMicros())
                 : incident.endMicros().isEmpty() ? "not resolved" : "not watched to its end";
-        if (incident.refusalMicros().isPresent()) {
+        if (incident.longerSilenceMicros().isPresent()) {
+            end = "no server answered for "
+                    + words.duration(incident.longerSilenceMicros().getAsLong()) + "; the whole incident: " + end;
+        } else if (incident.refusalMicros().isPresent()) {
             end = (incident.outageCount() > 1
                             ? "writes refused " + incident.outageCount() + " times, at most for "
                             : "writes refused for ")
