@@ -85,16 +85,15 @@ public final class NotificationPolicy {
 
     /** Returns the state to announce for an ongoing incident. The short gap in a planned failover does not count as an outage. */
     private static HealthState stateToAnnounce(Incident incident, DeploymentStatus now) {
+        // only the incident knows whether an outage of this moment has outlasted a planned failover
+        HealthState belowOutage = now.state() == HealthState.OUTAGE ? HealthState.AT_RISK : now.state();
         if (!incident.isHandover(now.snapshot().timeMicros())) {
-            return incident.worst() == HealthState.OUTAGE ? HealthState.OUTAGE : now.state();
+            return incident.worst() == HealthState.OUTAGE ? HealthState.OUTAGE : belowOutage;
         }
         boolean hasOngoingFact = incident.facts().stream()
                 .anyMatch(fact -> fact instanceof IncidentFact.Lasting lasting
                         && lasting.untilMicros().isEmpty());
-        if (!hasOngoingFact) {
-            return HealthState.HEALTHY;
-        }
-        return now.state() == HealthState.OUTAGE ? HealthState.AT_RISK : now.state();
+        return hasOngoingFact ? belowOutage : HealthState.HEALTHY;
     }
 
     private static boolean isCalm(DeploymentStatus now) {

@@ -80,6 +80,13 @@ class NotificationPolicyTest {
     }
 
     @Test
+    void anOutageOfAMomentThatTheIncidentDoesNotCountIsNotAnnounced() {
+        assertThat(at(10, HealthState.AT_RISK, open(HealthState.AT_RISK))).containsExactly("WORSE AT_RISK");
+
+        assertThat(at(30, HealthState.OUTAGE, open(HealthState.AT_RISK))).isEmpty();
+    }
+
+    @Test
     void aRiskThatIsOverIsNotAnnouncedWhileItsIncidentSettles() {
         IncidentFact over = new IncidentFact.WithoutReplica(0, Sample.M1, OptionalLong.of(6 * SECOND));
 
