@@ -95,11 +95,16 @@ public record Incident(
 
     /** Whether writes are refused, or another outage such as a split brain has no known end. */
     public boolean hasOngoingOutage() {
-        return isRefusing()
-                || facts.stream()
-                        .anyMatch(fact -> fact instanceof IncidentFact.NewFinding found
-                                && found.untilMicros().isEmpty()
-                                && found.finding().state() == HealthState.OUTAGE);
+        return isRefusing() || ongoingOutageFinding().isPresent();
+    }
+
+    /** The first finding of an outage whose end was not seen. */
+    public Optional<IncidentFact> ongoingOutageFinding() {
+        return facts.stream()
+                .filter(fact -> fact instanceof IncidentFact.NewFinding found
+                        && found.untilMicros().isEmpty()
+                        && found.finding().state() == HealthState.OUTAGE)
+                .findFirst();
     }
 
     /** The longest time in which no server answered, in microseconds. Empty unless it is over and was longer than {@link #refusalMicros}, so that it is the main fact. */

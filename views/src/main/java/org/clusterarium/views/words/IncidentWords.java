@@ -63,6 +63,9 @@ public final class IncidentWords {
         // each further master that has failed needs a sentence for itself and one for its slots
         long sentences = Math.max(MAX_SUMMARY_SENTENCES, 2 * Math.min(refusals, MAX_LISTED));
         long from = incident.silence()
+                // a split brain after a failover is what matters now
+                .or(() -> incident.ongoingOutageFinding()
+                        .filter(any -> incident.refusalMicros().isPresent()))
                 .or(incident::outage)
                 .map(outage -> outage.timeMicros() - EXACT_MICROS)
                 .orElse(Long.MIN_VALUE);
@@ -144,7 +147,8 @@ public final class IncidentWords {
 
     private static boolean isOutageOver(Incident incident) {
         return (incident.refusalMicros().isPresent() || incident.hadUnseenOutage())
-                && incident.silence().isEmpty();
+                && incident.silence().isEmpty()
+                && !incident.hasOngoingOutage();
     }
 
     /**

@@ -160,7 +160,7 @@ class UpgradeTest {
         String seed = servers.get(0).address().hostAndPort();
         commands.execute("cluster", "maintenance", "--node-by-node", "--dry-run", "--to-version", "8.0", seed);
         assertThat(commands.out())
-                .contains("You can go back to Redis 7.0", "until this step", "cannot read the data of Redis 8.0");
+                .contains("You can go back to Redis 7.0", "until this step", "cannot read the data of 8.0");
 
         Deque<UnaryOperator<String>> work = new ArrayDeque<>(List.of(
                 question -> restart(question, NEW), question -> restart(question, NEW), question -> Operator.LEAVES));
