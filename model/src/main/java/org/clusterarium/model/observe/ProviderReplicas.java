@@ -8,11 +8,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.clusterarium.model.check.ServerState.ConfigAccess;
 import org.clusterarium.model.deployment.ClusterGateway;
-import org.clusterarium.model.deployment.NodeCommand;
-import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
@@ -24,25 +21,22 @@ import org.clusterarium.model.topology.NodeId;
  */
 public final class ProviderReplicas {
     private final ClusterGateway gateway;
-    private final UnaryOperator<NodeAddress> reachable;
+
     private final Set<NodeId> everAnswered = ConcurrentHashMap.newKeySet();
     private final Set<NodeAddress> hiddenReplicas = ConcurrentHashMap.newKeySet();
     private final Map<NodeAddress, CompletableFuture<ConfigAccess>> configByMaster = new ConcurrentHashMap<>();
-    private final Map<NodeAddress, CompletableFuture<Boolean>> isUnreachable = new ConcurrentHashMap<>();
 
-    /** @param reachable turns an announced address into one that the gateway takes */
-    public ProviderReplicas(ClusterGateway gateway, UnaryOperator<NodeAddress> reachable) {
-        this.reachable = reachable;
+    public ProviderReplicas(ClusterGateway gateway) {
         this.gateway = gateway;
     }
 
     /**
      * Takes a round of answers into account. It asks a master once, and only if one of its replicas is silent.
      *
-     * @param hasFailed whether an attempt to reach a replica, given by its announced address, has failed
+     * @param isUnreached whether no connection to a replica, given by its announced address, could be made. One that hangs or refuses the login is reached
      * @return completes when {@link #all} has the result of this round
      */
-    public CompletableFuture<Void> update(Collection<NodeObservation> answers, Predicate<NodeAddress> hasFailed) {
+    public CompletableFuture<Void> update(Collection<NodeObservation> answers, Predicate<NodeAddress> isUnreached) {
         answers.forEach(answer -> answer.id().ifPresent(everAnswered::add));
         hiddenReplicas.removeIf(replica -> everAnswered.contains(AddressId.of(replica)));
         List<CompletableFuture<Void>> questions = new ArrayList<>();
@@ -50,38 +44,21 @@ public final class ProviderReplicas {
             List<NodeAddress> silent = master.info().replicas().stream()
                     .filter(replica -> !master.shape().has(Capability.BUS)
                             && !everAnswered.contains(AddressId.of(replica))
-                            && hasFailed.test(replica))
+                            && isUnreached.test(replica))
                     .toList();
-            for (NodeAddress replica : silent) {
-                questions.add(isHidden(master.address(), replica).thenAccept(isHidden -> {
-                    if (isHidden) {
-                        hiddenReplicas.add(replica);
-                    }
-                }));
+            if (!silent.isEmpty()) {
+                questions.add(configByMaster
+                        .computeIfAbsent(master.address(), this::askConfig)
+                        .thenAccept(config ->
+                                hiddenReplicas.addAll(config == ConfigAccess.NOT_FORBIDDEN ? List.of() : silent)));
             }
         }
         return CompletableFuture.allOf(questions.toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletableFuture<Boolean> isHidden(NodeAddress master, NodeAddress replica) {
-        return configByMaster
-                .computeIfAbsent(master, this::askConfig)
-                .thenCompose(config -> config == ConfigAccess.NOT_FORBIDDEN
-                        ? CompletableFuture.completedFuture(false)
-                        : isUnreachable.computeIfAbsent(replica, this::askIfUnreachable));
-    }
-
     private CompletableFuture<ConfigAccess> askConfig(NodeAddress master) {
         return gateway.send(master, ConfigAccess.question())
                 .handle((reply, failure) -> reply == null ? ConfigAccess.NOT_FORBIDDEN : ConfigAccess.of(reply))
-                .toCompletableFuture();
-    }
-
-    /** A replica that hangs or refuses the login can be reached. It is then in trouble, and no sign of a provider. */
-    private CompletableFuture<Boolean> askIfUnreachable(NodeAddress replica) {
-        return gateway.send(reachable.apply(replica).withoutBus(), NodeCommand.of("PING"))
-                .handle((reply, failure) -> reply instanceof NodeReply.Unreachable lost
-                        && lost.kind().isUnreached())
                 .toCompletableFuture();
     }
 

@@ -37,7 +37,7 @@ final class RemoteAssembler {
      * @param gateway gets each changed address map
      */
     RemoteAssembler(Collection<NodeAddress> seeds, AddressMap saved, ServerGateway gateway, NodeTroubles troubles) {
-        this.providerReplicas = new ProviderReplicas(gateway.forPolling(), announced -> known().reachable(announced));
+        this.providerReplicas = new ProviderReplicas(gateway.forPolling());
         this.troubles = troubles;
         this.seeds = seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toSet());
         this.saved = saved;
@@ -71,7 +71,9 @@ final class RemoteAssembler {
             return answers;
         }
         var unused = providerReplicas.update(
-                answers, replica -> troubles.now().stream().anyMatch(trouble -> isAt(trouble, replica)));
+                answers,
+                replica -> troubles.now().stream()
+                        .anyMatch(trouble -> trouble.kind().isUnreached() && isAt(trouble, replica)));
         List<NodeObservation> own = MemberViews.withoutRemoved(MemberViews.withoutStrangers(answers, seeds, members));
         forgotten.update(own, sentinels);
         List<NodeObservation> seen = replication.assembleWithout(own, nonMembers());

@@ -44,7 +44,7 @@ public final class Survey {
     public Survey(ClusterGateway gateway, AddressMap routes) {
         this.reader = new NodeReader(gateway, WallClock::micros, new ReaderContext(routes::announced));
         this.routes = routes;
-        this.hidden = new ProviderReplicas(gateway, routes::reachable);
+        this.hidden = new ProviderReplicas(gateway);
     }
 
     /** The answers of all nodes that gave one, the seeds' first. */
@@ -60,10 +60,14 @@ public final class Survey {
         }
         hidden.update(
                         answers.values(),
-                        replica ->
-                                !answers.containsKey(routes.reachable(replica).withoutBus()))
+                        replica -> isUnreached(routes.reachable(replica).withoutBus(), asked))
                 .join();
         return new ReplicationAssembler().assembleWithout(List.copyOf(answers.values()), hidden.all());
+    }
+
+    /** A server that was not asked has no usable address. */
+    private boolean isUnreached(NodeAddress server, Set<NodeAddress> asked) {
+        return !asked.contains(server) || reader.wasUnreached(server);
     }
 
     private Collection<NodeAddress> unasked(Set<NodeAddress> asked) {
