@@ -56,7 +56,9 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                 .filter(change -> operations.stream().noneMatch(operation -> explains(operation, change))
                         && !isSumOf(operations, change))
                 .filter(change -> incidents.stream()
-                        .noneMatch(incident -> reportsTakeover(incident, change) || reportsReturn(incident, change)))
+                        .noneMatch(incident -> reportsTakeover(incident, change)
+                                || reportsReturn(incident, change)
+                                || isRestartNoise(incident, change)))
                 .forEach(change -> addOrMerge(changes, change));
         operations.stream()
                 .filter(operation -> operation.toMicros() >= fromMicros)
@@ -155,6 +157,16 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                                 .filter(fact -> fact instanceof IncidentFact.Returned && isNear.test(fact.timeMicros()))
                                 .count()
                         >= returned.nodes().size();
+    }
+
+    /** Whether roles changed just as all servers came back. They start with their old configuration, and then learn of an earlier failover again. */
+    private static boolean isRestartNoise(Incident incident, Change change) {
+        return (change instanceof Change.MasterReplaced || change instanceof Change.SlotsMoved)
+                && incident.facts().stream().anyMatch(IncidentFact.TookOver.class::isInstance)
+                && incident.facts().stream()
+                        .anyMatch(fact -> fact instanceof IncidentFact.NoAnswer none
+                                && none.untilMicros().stream()
+                                        .anyMatch(back -> Math.abs(change.toMicros() - back) < POLL_LAG_MICROS));
     }
 
     /** Whether an incident is only a state through which an operation has passed. An outage is an incident, except for the gap in a planned failover. */

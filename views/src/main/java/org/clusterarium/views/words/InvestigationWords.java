@@ -142,6 +142,9 @@ public final class InvestigationWords {
     }
 
     public Summary clients(ClientList list) {
+        if (list.clients().isEmpty()) {
+            return new Summary(texts.get("clients.none"), "");
+        }
         String detail = texts.get(
                 "clients.detail",
                 quantities.count(list.clients().size()),

@@ -168,6 +168,22 @@ class ChronicleTest {
                 .containsExactly(operations.getFirst(), new Change.SlotsMoved(START, START + 1_000_000, 50));
     }
 
+    @Test
+    void aFailoverThatRestartedServersLearnOfAgainIsNotListedAgain() throws IOException {
+        long back = START + 2 * MINUTE;
+        store.put("shop", state(back, FIRST, SECOND));
+        store.put("shop", state(back + 1_000_000, SECOND, FIRST));
+        store.put(
+                "shop",
+                incident(
+                        back + 2_000_000,
+                        HealthState.OUTAGE,
+                        new IncidentFact.TookOver(START, AddressId.of(SECOND), AddressId.of(FIRST)),
+                        new IncidentFact.NoAnswer(START + MINUTE, OptionalLong.of(back))));
+
+        assertThat(read().changes()).isEmpty();
+    }
+
     private static DeploymentSnapshot withSlotsOfFirst(long micros, int count) {
         SlotSet own = SlotSet.ofSlots(IntStream.range(0, count).boxed().toList());
         return state(micros, FIRST, SECOND)
