@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +36,7 @@ public final class NodeReader {
     private final LongSupplier nowMicros;
     private final Context context;
     private final WantedReplicas wanted;
-    private final Set<NodeAddress> unreached = ConcurrentHashMap.newKeySet();
+    private final Map<NodeAddress, Boolean> unreached = new ConcurrentHashMap<>();
     private final KnownNodeLines lines = new KnownNodeLines();
     /** The commands that this program had sent to each node at its last poll. */
     private final Map<NodeAddress, OwnCommands> ownCommandsAtLastPoll = new ConcurrentHashMap<>();
@@ -96,7 +95,7 @@ public final class NodeReader {
 
     /** Whether the last {@link #read} of this address could make no connection. */
     public boolean wasUnreached(NodeAddress address) {
-        return unreached.contains(address);
+        return unreached.getOrDefault(address, false);
     }
 
     private CompletionStage<Optional<NodeObservation>> figures(
@@ -121,11 +120,9 @@ public final class NodeReader {
 
     private CompletionStage<Optional<NodeObservation>> observation(
             NodeAddress address, NodeReply nodes, NodeReply cluster, NodeReply info, Optional<NodeObservation> before) {
-        if (nodes instanceof NodeReply.Unreachable lost && lost.kind().isUnreached()) {
-            unreached.add(address);
-        } else {
-            unreached.remove(address);
-        }
+        unreached.put(
+                address,
+                nodes instanceof NodeReply.Unreachable lost && lost.kind().isUnreached());
         boolean unreachable = Stream.of(nodes, cluster, info).anyMatch(reply -> !reply.answered());
         boolean hasUnusableInfo = !(info instanceof NodeReply.Text) && !isDenied(info);
         if (unreachable || hasUnusableInfo) {
