@@ -259,7 +259,13 @@ public final class CommandPolicy {
                 || command.subcommand().equals("HELP")
                 || isMigrationStatus(command)
                 || subscribesToSentinelChannels(command)
-                || isRightsScript(command);
+                || isRightsScript(command)
+                || isMalformedSync(command);
+    }
+
+    /** Whether this is SYNC with an argument. The error then tells whether the server has the command, and no copy begins. */
+    private static boolean isMalformedSync(NodeCommand command) {
+        return command.name().equals("SYNC") && command.size() == 2;
     }
 
     /** Whether this is EVAL of the program's own {@link AclRights#SCRIPT}, without keys. */

@@ -21,6 +21,9 @@ public final class NotificationPolicy {
     /** An unknown state is announced after this time. With the usual timeouts, a cluster or its Sentinels have decided by then whether a master has failed. */
     private static final long UNKNOWN_DELAY_MICROS = 35_000_000;
 
+    /** After a sleep, the all-clear waits this long. The first verdicts lack the settings of servers that have returned, and can miss a risk. */
+    private static final long CALM_DELAY_MICROS = Monitor.MIN_PAUSE_MICROS + 1_000_000;
+
     private record Key(String deployment, long startMicros) {}
 
     private final Map<Key, HealthState> announced = new HashMap<>();
@@ -28,14 +31,18 @@ public final class NotificationPolicy {
     /** The incidents in which clients were served at some time after the last announcement. */
     private final Set<Key> served = new HashSet<>();
 
+    /** Since when each deployment has had no outage and no open incident. */
+    private final Map<String, Long> calmSinceMicros = new HashMap<>();
+
     /** Returns the notifications that are due now. The statuses of each deployment must come in chronological order. */
     public List<Notification> next(DeploymentStatus now) {
         List<Notification> due = new ArrayList<>();
+        boolean hasSettled = hasSettled(now);
         for (Incident incident : now.incidents()) {
             Key key = new Key(now.name(), incident.startMicros());
             if (incident.endMicros().isPresent()) {
                 // use the present state if the end was not seen, for example because the computer slept
-                boolean isOver = incident.isResolved() || isCalm(now);
+                boolean isOver = incident.isResolved() || hasSettled;
                 if (isOver && announced.containsKey(key)) {
                     announced.remove(key);
                     served.remove(key);
@@ -94,6 +101,15 @@ public final class NotificationPolicy {
                 .anyMatch(fact -> fact instanceof IncidentFact.Lasting lasting
                         && lasting.untilMicros().isEmpty());
         return hasOngoingFact ? belowOutage : HealthState.HEALTHY;
+    }
+
+    private boolean hasSettled(DeploymentStatus now) {
+        if (!isCalm(now)) {
+            calmSinceMicros.remove(now.name());
+            return false;
+        }
+        long time = now.snapshot().timeMicros();
+        return time - calmSinceMicros.computeIfAbsent(now.name(), first -> time) >= CALM_DELAY_MICROS;
     }
 
     private static boolean isCalm(DeploymentStatus now) {

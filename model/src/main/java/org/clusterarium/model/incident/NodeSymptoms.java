@@ -135,7 +135,7 @@ final class NodeSymptoms {
         successors.values().removeIf(master -> !lost.containsKey(master));
         for (ClusterNode node : now.topology().masters()) {
             NodeId master = successors.get(node.id());
-            if (master != null && now.topology().isServing(node)) {
+            if (master != null && now.topology().isServing(node) && !now.isStillAnnounced(master)) {
                 successors.values().removeIf(master::equals);
                 keyCounts.passOn(master, node.id());
                 if (hasFailed(master, now)) {

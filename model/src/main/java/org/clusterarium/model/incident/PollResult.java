@@ -54,6 +54,14 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
                         > sentinels.answering().size();
     }
 
+    /** Whether Sentinels still name this master to clients. They do so for up to a second after its successor has taken the role. */
+    boolean isStillAnnounced(NodeId master) {
+        return topology()
+                .node(master)
+                .filter(node -> snapshot.sentinels().stillSendClientsTo(node.address()))
+                .isPresent();
+    }
+
     /** Whether the node has stopped answering this program. */
     boolean isSilent(ClusterNode node) {
         NodeStatus status = snapshot.nodes().get(node.id());

@@ -37,13 +37,16 @@ public final class NodeReferences {
         return names.replaceAll(name -> Matcher.quoteReplacement(value(name, nodes, now, started)));
     }
 
-    /** Resolves the placeholders for display, before the line is typed. Returns it unchanged if it names a node that is not started yet. */
+    /** Resolves the placeholders for display, before the line is typed. A node that is not started yet is shown as dots. */
     public static String preview(String line, Deployment lab, Optional<NodeAddress> started) {
-        try {
-            return resolve(line, ExperimentDriver.nodes(lab), ExperimentDriver.latest(lab), started);
-        } catch (IllegalArgumentException notYet) {
-            return line;
-        }
+        return REFERENCE.matcher(line).replaceAll(name -> {
+            try {
+                return Matcher.quoteReplacement(
+                        value(name, ExperimentDriver.nodes(lab), ExperimentDriver.latest(lab), started));
+            } catch (IllegalArgumentException notYet) {
+                return "…";
+            }
+        });
     }
 
     /** Returns the text with dots in place of each reference. */

@@ -119,6 +119,17 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                 .anyMatch(one -> one.master().failoverState().equals("reconf_slaves"));
     }
 
+    /** Whether Sentinels that answer watch this server, and none of them sends clients to its successor yet. */
+    public boolean stillSendClientsTo(NodeAddress server) {
+        return nameOf(server)
+                .filter(name -> !isSwitching(name)
+                        && opinions(name).stream()
+                                .allMatch(one -> AddressId.of(
+                                                one.master().instance().address())
+                                        .equals(AddressId.of(server))))
+                .isPresent();
+    }
+
     /** The name of the master that a server is, or belongs to; empty if no Sentinel watches it. */
     public Optional<String> nameOf(NodeAddress server) {
         return masterNames().stream()

@@ -91,7 +91,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         List<TraceEvent> events = timeline.events(startMicros, after(nowMicros));
         builder.prepare(events);
         events.forEach(builder::accept);
-        return builder.story();
+        return new FailoverStory(startMicros, ForgottenNodes.addTo(builder.steps(), timeline, startMicros, nowMicros));
     }
 
     /** Whether the cluster or the Sentinels have promoted a replica in this story. */

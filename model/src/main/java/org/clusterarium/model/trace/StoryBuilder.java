@@ -127,8 +127,8 @@ final class StoryBuilder {
         addAllReturned(event.timeMicros());
     }
 
-    FailoverStory story() {
-        return new FailoverStory(start, steps);
+    List<StoryStep> steps() {
+        return steps;
     }
 
     private boolean isOver(long micros) {

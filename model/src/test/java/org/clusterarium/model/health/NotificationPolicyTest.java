@@ -140,7 +140,8 @@ class NotificationPolicyTest {
         at(10, HealthState.OUTAGE, open(HealthState.OUTAGE));
 
         assertThat(at(98, HealthState.UNKNOWN, missed)).isEmpty();
-        assertThat(at(99, HealthState.HEALTHY, missed)).containsExactly("RECOVERED HEALTHY");
-        assertThat(at(100, HealthState.HEALTHY, missed)).isEmpty();
+        assertThat(at(99, HealthState.HEALTHY, missed)).as("before the survey").isEmpty();
+        assertThat(at(104, HealthState.AT_RISK, missed)).containsExactly("RECOVERED AT_RISK");
+        assertThat(at(105, HealthState.AT_RISK, missed)).isEmpty();
     }
 }

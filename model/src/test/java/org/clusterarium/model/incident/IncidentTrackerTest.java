@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.Sample;
@@ -27,9 +28,15 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.Sentinels;
+import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
@@ -49,6 +56,7 @@ class IncidentTrackerTest {
     private Set<NodeId> unlinked = Set.of();
     private Set<NodeId> hanging = Set.of();
     private List<Finding> findings = List.of();
+    private SentinelReports sentinels = SentinelReports.EMPTY;
     private boolean isClusterOk = true;
     private long now = 100 * SECOND;
 
@@ -61,7 +69,7 @@ class IncidentTrackerTest {
             topology.nodes().forEach(node -> nodes.put(node.id(), status(node.id())));
             ClusterHealth health = new ClusterHealth(isClusterOk, topology.coveredSlots(), 1);
             tracker.note(
-                    new DeploymentSnapshot(now, topology, List.of(), nodes, health, ProbeReport.NONE),
+                    new DeploymentSnapshot(now, topology, List.of(), nodes, health, ProbeReport.NONE).with(sentinels),
                     Health.of(findings, Health.Circumstances.DEFAULT));
         }
         return change;
@@ -520,5 +528,38 @@ class IncidentTrackerTest {
         findings = List.of(new ServiceFinding.OperationUnfinished("reshard.journal", false));
         poll(30);
         assertThat(only().facts()).singleElement().isInstanceOf(IncidentFact.NewFinding.class);
+    }
+
+    @Test
+    void anOutageLastsUntilASentinelSendsClientsToTheSuccessor() {
+        ClusterNode master = server(1, Optional.empty());
+        ClusterNode replica = server(2, Optional.of(master.id()));
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, replica));
+        sentinels = new Sentinels(3).reports();
+        poll(3);
+        dead = Set.of(master.id());
+        poll(3);
+        topology = topology.with(List.of(master, server(2, Optional.empty())));
+        sentinels = new Sentinels(3)
+                .master("master,s_down,o_down")
+                .failingOver("wait_promotion")
+                .reports();
+        poll(1);
+        assertThat(only().isRefusing()).isTrue();
+
+        sentinels = new Sentinels(3)
+                .master("master,s_down,o_down")
+                .failingOver("reconf_slaves")
+                .reports();
+        poll(1);
+
+        assertThat(only().refusalMicros()).hasValue(4 * SECOND);
+    }
+
+    private static ClusterNode server(int host, Optional<NodeId> master) {
+        NodeAddress address = Sentinels.server(host);
+        Set<NodeFlag> flags = Set.of(master.isPresent() ? NodeFlag.REPLICA : NodeFlag.MASTER);
+        return new ClusterNode(
+                AddressId.of(address), address, "", flags, master, 0, 0, 0, true, SlotSet.EMPTY, List.of());
     }
 }

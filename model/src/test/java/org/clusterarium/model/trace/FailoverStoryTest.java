@@ -38,6 +38,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -279,5 +280,24 @@ class FailoverStoryTest {
                 .filter(step -> step.kind() == kind)
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void aSilentNodeThatIsRemovedEndsItsStoryAtTheFirstPollWithoutIt() {
+        RecordedTimeline polls = new RecordedTimeline();
+        ClusterTopology all = Sample.healthy();
+        ClusterTopology rest = all.with(
+                all.nodes().stream().filter(node -> !node.id().equals(R1)).toList());
+        polls.append(Sample.snapshot(500_000, all));
+        polls.append(new TraceEvent.Answering(KILL, R1, false));
+        polls.append(Sample.snapshot(7_000_000, rest));
+        polls.append(Sample.snapshot(9_000_000, rest));
+
+        assertThat(FailoverStory.since(polls, KILL, 6_000_000).steps())
+                .extracting(StoryStep::kind)
+                .containsExactly(StoryKind.SILENT);
+        assertThat(FailoverStory.since(polls, KILL, Long.MAX_VALUE).steps().getLast())
+                .extracting(StoryStep::kind, StoryStep::timeMicros, StoryStep::subject)
+                .containsExactly(StoryKind.FORGOTTEN, 7_000_000L, Optional.of(R1));
     }
 }

@@ -218,7 +218,7 @@ public final class StoryFormatter {
             return one.news().equals(other.news()) && other.timeMicros() - one.timeMicros() < ONE_EVENT_MICROS;
         }
         boolean listsSubjects = switch (one.kind()) {
-            case SILENT, ANSWERS, NO_REPLICA, PFAIL, PFAIL_CLEARED, FAIL_AGREED, FAIL_CLEARED -> true;
+            case SILENT, ANSWERS, FORGOTTEN, NO_REPLICA, PFAIL, PFAIL_CLEARED, FAIL_AGREED, FAIL_CLEARED -> true;
             case REFUSES -> one.obstacle().equals(other.obstacle());
             default -> false;
         };
@@ -267,7 +267,7 @@ public final class StoryFormatter {
         return switch (step.kind()) {
             case FAULT, REPAIR ->
                 step.fault().map(fault -> faults.done(fault, names::of)).orElse("");
-            case SILENT, ANSWERS, STOPPED, NO_REPLICA, ACCEPTS -> messages.get(key, subjects);
+            case SILENT, ANSWERS, FORGOTTEN, STOPPED, NO_REPLICA, ACCEPTS -> messages.get(key, subjects);
             case REFUSES -> messages.get(key + "." + step.obstacle().orElseThrow(), subjects);
             case NO_MAJORITY -> messages.get(key, step.count(), needed);
             case PFAIL, PFAIL_CLEARED, FAIL_CLEARED, REPLICA_FOLLOWS, RETURNED_AS_REPLICA ->
@@ -315,6 +315,7 @@ public final class StoryFormatter {
             case ANSWERS, ACCEPTS, PROMOTED, SLOTS_COVERED, CLUSTER_UP, ALL_RETURNED, FAIL_CLEARED, PFAIL_CLEARED ->
                 Mood.GOOD;
             case REPAIR,
+                    FORGOTTEN,
                     VOTE,
                     NOT_CHOSEN,
                     REPLICA_FOLLOWS,

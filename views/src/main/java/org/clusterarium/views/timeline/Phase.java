@@ -44,6 +44,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         PROMOTED(Token.INFO),
         REPAIRED(Token.LINE_STRONG),
         ANSWERS(Token.LINE_STRONG),
+        FORGOTTEN(Token.LINE_STRONG),
         EMPTIED(Token.DANGER),
         BACK(Token.OK),
         STUCK(Token.DANGER),
@@ -211,7 +212,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         return phases.stream().map(Phase::kind).noneMatch(earlier -> switch (kind) {
             case FAULT, SILENT -> earlier.isFailoverPhase();
             case ANSWERS -> earlier.compareTo(Kind.REPAIRED) >= 0 && earlier != Kind.STUCK;
-            case REPAIRED, EMPTIED, BACK, STUCK -> earlier == kind;
+            case REPAIRED, FORGOTTEN, EMPTIED, BACK, STUCK -> earlier == kind;
             default -> earlier.isFailoverPhase() && earlier.compareTo(kind) >= 0;
         });
     }
@@ -230,6 +231,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             case PROMOTED -> Optional.of(Kind.PROMOTED);
             case REPAIR -> Optional.of(Kind.REPAIRED);
             case ANSWERS, PFAIL_CLEARED -> Optional.of(Kind.ANSWERS);
+            case FORGOTTEN -> Optional.of(Kind.FORGOTTEN).filter(any -> step.count() == 0);
             case RETURNED_EMPTY -> Optional.of(Kind.EMPTIED);
             case NO_REPLICA, NO_MAJORITY, TOO_FEW_SENTINELS -> Optional.of(Kind.STUCK);
             case ALL_RETURNED -> Optional.of(Kind.BACK);

@@ -216,4 +216,14 @@ class PhaseTest {
         assertThat(Phase.fitting(phases, phase -> 10, 39))
                 .containsExactly(new Phase(Kind.BEFORE, 0, 2), phases.get(2), phases.get(3));
     }
+
+    @Test
+    void theSilenceEndsWhenTheLastSilentNodeIsRemoved() {
+        List<StoryStep> steps =
+                List.of(step(StoryKind.SILENT, 1, 0), step(StoryKind.FORGOTTEN, 4, 1), step(StoryKind.FORGOTTEN, 6, 0));
+
+        assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 20), steps))
+                .containsExactly(
+                        new Phase(Kind.HEALTHY, 0, 1), new Phase(Kind.SILENT, 1, 6), new Phase(Kind.FORGOTTEN, 6, 20));
+    }
 }

@@ -273,4 +273,28 @@ class ManagedServicesTest {
             assertThat(master.ask("SET", "order", "1")).isEqualTo("OK");
         }
     }
+
+    @Test
+    void aServerThatCannotListItsCommandsStillRefusesBeforeItBegins() {
+        Commands commands = new Commands(folder);
+        try (TestDeployment server =
+                TestDeployment.replicated(TestServer.REDIS_7, 0, without("SYNC COMMAND ACL CONFIG"))) {
+            String address = server.addresses().getFirst().hostAndPort();
+
+            assertThat(commands.execute(
+                            "cluster",
+                            "backup",
+                            address,
+                            folder.resolve("backup").toString(),
+                            "--yes"))
+                    .isEqualTo(1);
+            assertThat(commands.said())
+                    .contains("does not have the command sync")
+                    .doesNotContain("STOPPED");
+
+            assertThat(commands.execute("cluster", "set-config", address, "maxmemory=1gb", "--yes"))
+                    .isEqualTo(1);
+            assertThat(commands.said()).contains("does not have the command config");
+        }
+    }
 }

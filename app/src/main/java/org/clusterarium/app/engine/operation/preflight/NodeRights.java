@@ -190,8 +190,15 @@ final class NodeRights {
         for (int i = 0; i < untried.size(); i++) {
             if (replies.get(i).items().stream().anyMatch(NodeReply.Nil.class::isInstance)) {
                 unknown.add(untried.get(i));
+            } else if (untried.get(i).equals("sync") && replies.get(i).isUnknownCommand() && lacksSync()) {
+                unknown.add("sync");
             }
         }
+    }
+
+    /** Asks a server without COMMAND. With an argument too many, SYNC fails before it starts a copy. */
+    private boolean lacksSync() {
+        return send(0, List.of(NodeCommand.of("SYNC", "value"))).getFirst().isUnknownCommand();
     }
 
     /** Does not report commands as unknown that the server is too old to have, because the steps work without them. */

@@ -49,16 +49,22 @@ public final class ConfigurationChange {
                 .map(ClusterNode::id)
                 .filter(isIncluded.and(id -> !picture.facts().containsKey(id)))
                 .collect(Collectors.toCollection(ArrayList::new));
+        List<String> withoutConfig = new ArrayList<>();
         for (NodeObservation node : nodes) {
             // a server of another version can lack the option
             NodeReply reply = watcher.ask(node.address(), NodeCommand.of("CONFIG", "GET", option));
             Optional.ofNullable(ConfigurationComparison.parse(reply).get(option))
                     .ifPresent(now -> before.put(node.id().orElseThrow(), now));
+            if (reply.isUnknownCommand()) {
+                withoutConfig.add(node.address().hostAndPort());
+            }
             if (!reply.isOk()) {
                 unreached.add(node.id().orElseThrow());
             }
         }
-        if (before.isEmpty() && unreached.isEmpty()) {
+        if (before.isEmpty() && !withoutConfig.isEmpty()) {
+            throw new RefusedException(PlanObstacle.NO_COMMAND, withoutConfig.getFirst(), "config");
+        } else if (before.isEmpty() && unreached.isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_SUCH_OPTION, option);
         }
         Plan plan = ConfigurationPlanner.plan(picture, option, value, before).withUnreached(unreached);
