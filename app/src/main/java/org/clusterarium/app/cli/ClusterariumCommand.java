@@ -236,6 +236,10 @@ public final class ClusterariumCommand extends BaseCommand implements BaseComman
     }
 
     private NodeAddress server(String text) {
+        if (SeedText.hasPassword(text)) {
+            throw usageError(
+                    "Do not pass passwords as arguments, because process lists show them. The window asks for the password.");
+        }
         // any text could be a host name, so only HOST:PORT counts as a server
         if (text.matches(".*[^/:]:[0-9]+")) {
             return checked(() -> SeedText.parse(text).seeds()).getFirst();

@@ -162,7 +162,8 @@ class RandomIncidentsTest {
                 deeds.has(port, Deeds.Kind.EMPTIED) && deeds.has(port, Deeds.Kind.LEADS);
             case EMPTY_COPY -> deeds.has(deeds.portOf(claim.other()), Deeds.Kind.EMPTIED);
             case FAILOVER -> deeds.has(port, Deeds.Kind.LEADS) && hasFollowed(port, claim.other(), deeds);
-            case SENTINEL_ORDERED -> deeds.has(port, Deeds.Kind.LEADS) && deeds.has(port, Deeds.Kind.FOLLOWS);
+            case SENTINEL_ORDERED, PROMOTED_BY_CLIENT ->
+                deeds.has(port, Deeds.Kind.LEADS) && deeds.has(port, Deeds.Kind.FOLLOWS);
             case STEPPED_DOWN, REPLACED_OR_EMPTIED ->
                 deeds.has(port, Deeds.Kind.LEADS) && deeds.has(deeds.portOf(claim.other()), Deeds.Kind.LEADS);
             case MASTER_LOST -> deeds.has(port, AWAY) && deeds.has(port, Deeds.Kind.LEADS);

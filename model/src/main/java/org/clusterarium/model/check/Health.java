@@ -3,6 +3,7 @@ package org.clusterarium.model.check;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
@@ -50,10 +51,23 @@ public record Health(HealthState state, List<Finding> findings, List<Finding> ac
         return findings.stream().anyMatch(ReplicationFinding.ProviderFailsOver.class::isInstance);
     }
 
-    /** Whether only the provider of a managed service can repair this finding: a node is down, or a replica is missing. */
+    /** The name of the product if the servers only answer as Redis does, such as Kvrocks. */
+    public Optional<String> otherProduct() {
+        return findings.stream()
+                .flatMap(finding -> finding instanceof ReplicationFinding.OtherProduct other
+                        ? Stream.of(other.product())
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    /** Whether only a provider or an outside controller can repair this finding: a node is down, or a replica is missing. */
     public boolean isLeftToProvider(Finding finding) {
-        return isProvided()
-                && (finding instanceof MembershipFinding.NodeFailed
+        boolean isControlled = Stream.concat(findings.stream(), accepted.stream())
+                .anyMatch(ReplicationFinding.NoElection.class::isInstance);
+        return (isProvided() || isControlled)
+                && (finding instanceof MembershipFinding.MasterSilent
+                        || finding instanceof MembershipFinding.NotAsked
+                        || finding instanceof MembershipFinding.NodeFailed
                         || finding instanceof MembershipFinding.NodeSuspected
                         || finding instanceof SlotFinding.SlotsOfFailedOwner
                         || finding instanceof PlacementFinding.MasterWithoutReplica);

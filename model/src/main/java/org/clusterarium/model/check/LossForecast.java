@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.ClusterTopology.Voters;
@@ -61,8 +62,9 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<ShardOutcome> sh
         List<ShardOutcome> fates = new ArrayList<>();
         for (ClusterNode owner : owners) {
             if (lost.contains(owner.id())) {
-                List<NodeId> candidates =
-                        votes.hasMajority() ? candidates(topology, facts, lost, owner.id()) : List.of();
+                List<NodeId> candidates = votes.hasMajority() && topology.has(Capability.ELECTION)
+                        ? candidates(topology, facts, lost, owner.id())
+                        : List.of();
                 fates.add(new ShardOutcome(owner.id(), owner.slots(), candidates, lag(facts, owner.id(), candidates)));
             }
         }

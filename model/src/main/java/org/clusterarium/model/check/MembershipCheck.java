@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.ClusterTopology.Voters;
@@ -292,11 +293,12 @@ public final class MembershipCheck {
                 silent.put(master.id(), replicas);
             }
         }
-        boolean canElect = Voters.of(
-                        merged,
-                        master -> answering.contains(master.id())
-                                || master.isUsable() && !silent.containsKey(master.id()))
-                .hasMajority();
+        boolean canElect = merged.has(Capability.ELECTION)
+                && Voters.of(
+                                merged,
+                                master -> answering.contains(master.id())
+                                        || master.isUsable() && !silent.containsKey(master.id()))
+                        .hasMajority();
         List<Finding> findings = new ArrayList<>();
         silent.forEach((master, replicas) -> findings.add(new MembershipFinding.MasterSilent(
                 master,

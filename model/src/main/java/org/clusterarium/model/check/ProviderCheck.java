@@ -2,6 +2,8 @@ package org.clusterarium.model.check;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.parse.Platform;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -40,13 +42,21 @@ public final class ProviderCheck {
         if (!withoutConfig.isEmpty()) {
             findings.add(new ConfigurationFinding.SettingsHidden(withoutConfig));
         }
-        if (check.topology.has(Capability.BUS)) {
-            servers.facts().values().stream()
-                    .map(server -> server.platform().withoutElection())
-                    .filter(name -> !name.isEmpty())
-                    .findFirst()
-                    .ifPresent(product -> findings.add(new ReplicationFinding.NoElection(product)));
-        }
+        otherProduct(servers.facts().values()).ifPresent(product -> {
+            if (check.topology.has(Capability.BUS)) {
+                findings.add(new ReplicationFinding.NoElection(product));
+            }
+            findings.add(new ReplicationFinding.OtherProduct(product));
+        });
+    }
+
+    /** The name of the product if a server only answers as Redis does, such as Kvrocks. */
+    public static Optional<String> otherProduct(Collection<ServerState> servers) {
+        return servers.stream()
+                .map(ServerState::platform)
+                .filter(Platform::isOtherProduct)
+                .map(Platform::withoutElection)
+                .findFirst();
     }
 
     /** Whether the servers answer as those of a managed service do. */

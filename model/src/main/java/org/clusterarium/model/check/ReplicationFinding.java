@@ -171,4 +171,9 @@ public sealed interface ReplicationFinding extends Finding {
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("NoElection")
     record NoElection(String product) implements ReplicationFinding {}
+
+    /** The servers are of a product that only answers as Redis does. This program watches them, but does not change their roles or slots. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.HEALTHY, remedy = Remedy.DECIDE)
+    @WireName("OtherProduct")
+    record OtherProduct(String product) implements ReplicationFinding {}
 }

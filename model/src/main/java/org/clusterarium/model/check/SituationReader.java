@@ -10,6 +10,7 @@ import org.clusterarium.model.check.LossForecast.ShardOutcome;
 import org.clusterarium.model.check.Situation.Split.Writes;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.ClusterTopology.Voters;
@@ -60,7 +61,9 @@ final class SituationReader {
         }
         LossForecast forecast = LossForecast.of(shown, dead);
         if (!forecast.shards().isEmpty()) {
-            return forecast.hasMajority() ? whenMastersLost(forecast) : new Situation.NoMajority(forecast.votes());
+            return forecast.hasMajority() || !topology.has(Capability.ELECTION)
+                    ? whenMastersLost(forecast)
+                    : new Situation.NoMajority(forecast.votes());
         }
         SlotSet holes = SlotSet.ALL.minus(topology.assignedSlots());
         if (holes.size() == HashSlot.COUNT && topology.nodes().size() > 1 && shown.knowEachOther()) {

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * Rights are named as in ACL rules, such as {@code cluster|setslot}. Tests use the key {@code ~}, which hardly any pattern but "all keys" matches.
  */
 public final class AclRights {
+    /** Tells whether a server has SYNC, even without COMMAND. With an argument too many, it fails before it starts a copy. */
+    public static final NodeCommand MALFORMED_SYNC = NodeCommand.of("SYNC", "value");
+
     /** Rights that are useful only together with access to keys and databases. */
     private static final Set<String> ON_DATA = Set.of(
             "cluster|migrateslots",

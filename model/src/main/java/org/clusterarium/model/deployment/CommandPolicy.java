@@ -263,7 +263,7 @@ public final class CommandPolicy {
                 || isMalformedSync(command);
     }
 
-    /** Whether this is SYNC with an argument. The error then tells whether the server has the command, and no copy begins. */
+    /** Whether this is {@link AclRights#MALFORMED_SYNC}. */
     private static boolean isMalformedSync(NodeCommand command) {
         return command.name().equals("SYNC") && command.size() == 2;
     }

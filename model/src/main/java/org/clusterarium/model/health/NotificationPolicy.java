@@ -9,10 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
-import org.clusterarium.model.incident.IncidentFact;
 
 /**
- * Decides when to notify: once when an incident begins, and once when it ends. An incident is announced again when it becomes an outage,
+ * Decides when to notify: once when an incident begins, and once when it ends. If a risk outlasts its outage, the end of the outage is announced too. An incident is announced again when it becomes an outage,
  * or has a further one. Nothing new is announced during maintenance. Pure; not thread-safe.
  */
 public final class NotificationPolicy {
@@ -24,12 +23,20 @@ public final class NotificationPolicy {
     /** After a sleep, the all-clear waits this long. The first verdicts lack the settings of servers that have returned, and can miss a risk. */
     private static final long CALM_DELAY_MICROS = Monitor.MIN_PAUSE_MICROS + 1_000_000;
 
+    /** The end of an outage is announced after this time, unless the whole incident has ended by then. */
+    private static final long SERVED_DELAY_MICROS = 15_000_000;
+
     private record Key(String deployment, long startMicros) {}
 
     private final Map<Key, HealthState> announced = new HashMap<>();
 
     /** The incidents in which clients were served at some time after the last announcement. */
     private final Set<Key> served = new HashSet<>();
+
+    /** Since when clients are served again, for each incident whose outage was announced, but not yet its end. */
+    private final Map<Key, Long> servedSinceMicros = new HashMap<>();
+    /** The open incidents whose last announcement was the end of an outage. */
+    private final Set<Key> cleared = new HashSet<>();
 
     /** Since when each deployment has had no outage and no open incident. */
     private final Map<String, Long> calmSinceMicros = new HashMap<>();
@@ -40,34 +47,56 @@ public final class NotificationPolicy {
         boolean hasSettled = hasSettled(now);
         for (Incident incident : now.incidents()) {
             Key key = new Key(now.name(), incident.startMicros());
-            if (incident.endMicros().isPresent()) {
-                // use the present state if the end was not seen, for example because the computer slept
-                boolean isOver = incident.isResolved() || hasSettled;
-                if (isOver && announced.containsKey(key)) {
-                    announced.remove(key);
-                    served.remove(key);
-                    due.add(new Notification(Notification.Kind.RECOVERED, now.name(), now.state(), incident));
-                }
-                continue;
-            }
-            HealthState state = stateToAnnounce(incident, now);
-            boolean isNews = state == HealthState.OUTAGE ? announced.get(key) != state : !announced.containsKey(key);
-            Optional<HealthState> relapse = relapse(key, incident, now);
-            if (relapse.isPresent()) {
-                served.remove(key);
-                announced.put(key, state);
-                due.add(new Notification(Notification.Kind.WORSE, now.name(), relapse.get(), incident));
-            } else if (isNews && isDue(incident, state, now)) {
-                served.remove(key);
-                // forget incidents whose end was missed: this incident's recovery notification will cover them too
-                now.incidents().stream()
-                        .filter(old -> old.endMicros().isPresent() && !old.isResolved())
-                        .forEach(old -> announced.remove(new Key(now.name(), old.startMicros())));
-                announced.put(key, state);
-                due.add(new Notification(Notification.Kind.WORSE, now.name(), state, incident));
+            if (incident.endMicros().isEmpty()) {
+                ofOpenIncident(key, incident, now).ifPresent(due::add);
+            } else if ((incident.isResolved() || hasSettled) && announced.containsKey(key)) {
+                // the present state decides if the end was not seen, for example because the computer slept
+                forget(key);
+                due.add(new Notification(Notification.Kind.RECOVERED, now.name(), now.state(), incident));
             }
         }
         return due;
+    }
+
+    private Optional<Notification> ofOpenIncident(Key key, Incident incident, DeploymentStatus now) {
+        HealthState state = stateToAnnounce(incident, now);
+        boolean isNews = state == HealthState.OUTAGE ? announced.get(key) != state : !announced.containsKey(key);
+        Optional<HealthState> worse = relapse(key, incident, now)
+                .or(() -> Optional.of(state).filter(any -> isNews && isDue(incident, state, now)));
+        if (worse.isPresent()) {
+            // forget incidents whose end was missed: this incident's recovery notification will cover them too
+            now.incidents().stream()
+                    .filter(old -> old.endMicros().isPresent() && !old.isResolved())
+                    .forEach(old -> forget(new Key(now.name(), old.startMicros())));
+            forget(key);
+            announced.put(key, state);
+            return Optional.of(new Notification(Notification.Kind.WORSE, now.name(), worse.get(), incident));
+        }
+        return hasOutageEnded(key, incident, now) && cleared.add(key)
+                ? Optional.of(new Notification(Notification.Kind.RECOVERED, now.name(), now.state(), incident))
+                : Optional.empty();
+    }
+
+    /** Whether an announced outage has been over for a while, although a risk keeps its incident open. */
+    private boolean hasOutageEnded(Key key, Incident incident, DeploymentStatus now) {
+        boolean isServed = now.state() == HealthState.AT_RISK
+                && !incident.hasOngoingOutage()
+                && incident.silence().isEmpty();
+        if (!isServed
+                || !incident.hasOngoingFact()
+                || announced.getOrDefault(key, HealthState.AT_RISK) == HealthState.AT_RISK) {
+            servedSinceMicros.remove(key);
+            return false;
+        }
+        long time = now.snapshot().timeMicros();
+        return time - servedSinceMicros.computeIfAbsent(key, first -> time) >= SERVED_DELAY_MICROS;
+    }
+
+    private void forget(Key key) {
+        announced.remove(key);
+        served.remove(key);
+        servedSinceMicros.remove(key);
+        cleared.remove(key);
     }
 
     /** Returns the state to announce if an announced incident has stopped the clients again. It can stay open for days, while a dead server is not replaced. */
@@ -97,10 +126,7 @@ public final class NotificationPolicy {
         if (!incident.isHandover(now.snapshot().timeMicros())) {
             return incident.worst() == HealthState.OUTAGE ? HealthState.OUTAGE : belowOutage;
         }
-        boolean hasOngoingFact = incident.facts().stream()
-                .anyMatch(fact -> fact instanceof IncidentFact.Lasting lasting
-                        && lasting.untilMicros().isEmpty());
-        return hasOngoingFact ? belowOutage : HealthState.HEALTHY;
+        return incident.hasOngoingFact() ? belowOutage : HealthState.HEALTHY;
     }
 
     private boolean hasSettled(DeploymentStatus now) {
@@ -136,9 +162,6 @@ public final class NotificationPolicy {
 
     /** Whether all that the incident shows is over. It stays open for some more seconds. */
     private static boolean isOnlySettling(Incident incident) {
-        return !incident.facts().isEmpty()
-                && incident.facts().stream()
-                        .allMatch(fact -> fact instanceof IncidentFact.Lasting lasting
-                                && lasting.untilMicros().isPresent());
+        return !incident.facts().isEmpty() && !incident.hasOngoingFact();
     }
 }

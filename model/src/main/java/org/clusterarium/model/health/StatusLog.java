@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -12,7 +11,6 @@ import org.clusterarium.model.incident.Incident;
 
 /** Builds the status of a deployment. Tracks when its state last changed, and its last 24 hours. Pure; not thread-safe. */
 public final class StatusLog {
-    private static final Set<HealthState> UNTROUBLED = Set.of(HealthState.HEALTHY, HealthState.UNKNOWN);
 
     /** A state is backdated to its incident by at most this time: twice the default node timeout. */
     private static final long MAX_VERDICT_DELAY_MICROS = 30_000_000;
@@ -23,10 +21,13 @@ public final class StatusLog {
     private long sinceMicros;
     private long stateChangeMicros;
 
-    /** Whether the state is the first troubled one. It is then dated by its incident, but after {@link #earliestMicros}. */
+    /** Whether a failure may have caused the state. It is then dated by its incident, but after {@link #earliestMicros}. */
     private boolean beginsTrouble;
 
-    private long earliestMicros;
+    /** The last state before the present one that was not unknown, and when it began. */
+    private Optional<HealthState> lastKnown = Optional.empty();
+
+    private long earliestMicros = Long.MIN_VALUE;
     private List<Incident> recorded = List.of();
 
     /** Adds the slices and incidents recorded in the history. */
@@ -71,21 +72,36 @@ public final class StatusLog {
         HealthState next = verdict.health().state();
         day.note(now.timeMicros(), next, figures.commandsPerSecond());
         if (!state.equals(Optional.of(next))) {
-            beginsTrouble = next != HealthState.HEALTHY
-                    && state.filter(UNTROUBLED::contains).isPresent();
-            earliestMicros = state.equals(Optional.of(HealthState.HEALTHY)) ? sinceMicros : Long.MIN_VALUE;
-            stateChangeMicros = now.timeMicros();
-            sinceMicros = stateChangeMicros;
-            state = Optional.of(next);
+            enter(next, now.timeMicros());
         }
         // backdate the state to the start of its incident, because the verdict comes seconds after the failure.
         // Do it on every call, because the incident can be reported later still
         sinceMicros = incidents.stream()
                 .filter(incident -> beginsTrouble && incident.endMicros().isEmpty())
-                .mapToLong(Incident::startMicros)
+                .mapToLong(incident -> next == HealthState.OUTAGE && incident.isRefusing()
+                        ? incident.headlineMicros()
+                        : incident.startMicros())
                 .filter(start -> start > earliestMicros && stateChangeMicros - start <= MAX_VERDICT_DELAY_MICROS)
                 .reduce(sinceMicros, Math::min);
         return new DeploymentStatus(name, verdict, sinceMicros, now, figures, day.slices(), incidents, recorded, parts);
+    }
+
+    private void enter(HealthState next, long nowMicros) {
+        if (state.filter(before -> before != HealthState.UNKNOWN).isPresent()) {
+            lastKnown = state;
+            earliestMicros = sinceMicros;
+        }
+        // a risk has not ended just because the state was unknown for some seconds
+        boolean resumesRisk = next == HealthState.AT_RISK
+                && lastKnown.equals(Optional.of(next))
+                && nowMicros - stateChangeMicros <= MAX_VERDICT_DELAY_MICROS;
+        beginsTrouble = next != HealthState.HEALTHY
+                && !resumesRisk
+                && state.isPresent()
+                && !lastKnown.equals(Optional.of(HealthState.OUTAGE));
+        stateChangeMicros = nowMicros;
+        sinceMicros = resumesRisk ? earliestMicros : nowMicros;
+        state = Optional.of(next);
     }
 
     private StatusLog master(String name) {

@@ -4,6 +4,7 @@ import java.util.List;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.text.WireName;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.SlotSet;
 
 /** A change of a deployment that is no incident. Times are microseconds of Unix time. */
 public sealed interface Change {
@@ -59,7 +60,7 @@ public sealed interface Change {
     @WireName("ShardEmptied")
     record ShardEmptied(long fromMicros, long toMicros, NodeAddress master, long keys) implements Change {}
 
-    /** This number of slots went to other shards. */
+    /** These slots went to other shards, once or several times. */
     @WireName("SlotsMoved")
-    record SlotsMoved(long fromMicros, long toMicros, int slots) implements Change {}
+    record SlotsMoved(long fromMicros, long toMicros, SlotSet slots) implements Change {}
 }

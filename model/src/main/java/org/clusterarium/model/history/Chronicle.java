@@ -58,6 +58,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                 .filter(change -> incidents.stream()
                         .noneMatch(incident -> reportsTakeover(incident, change)
                                 || reportsReturn(incident, change)
+                                || reportsLoss(incident, change)
                                 || isRestartNoise(incident, change)))
                 .forEach(change -> addOrMerge(changes, change));
         operations.stream()
@@ -112,7 +113,8 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                 && more.toMicros() - first.toMicros() < Period.MINUTE) {
             changes.set(
                     changes.size() - 1,
-                    new Change.SlotsMoved(first.fromMicros(), more.toMicros(), first.slots() + more.slots()));
+                    new Change.SlotsMoved(
+                            first.fromMicros(), more.toMicros(), first.slots().plus(more.slots())));
         } else {
             changes.add(change);
         }
@@ -128,7 +130,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     /** Whether the operations within a gap have moved exactly the slots that moved in it. */
     private static boolean isSumOf(List<Change.Operated> operations, Change change) {
         return change instanceof Change.SlotsMoved moved
-                && moved.slots()
+                && moved.slots().size()
                         == operations.stream()
                                 .filter(operation -> change.fromMicros() <= operation.fromMicros()
                                         && operation.toMicros() <= change.toMicros())
@@ -141,6 +143,16 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                 && incident.facts().stream()
                         .anyMatch(fact -> fact instanceof IncidentFact.TookOver
                                 && Math.abs(fact.timeMicros() - change.toMicros()) < POLL_LAG_MICROS);
+    }
+
+    private static boolean reportsLoss(Incident incident, Change change) {
+        return change instanceof Change.ShardEmptied emptied
+                && incident.facts().stream()
+                        .anyMatch(fact -> fact instanceof IncidentFact.KeysLost lost
+                                && emptied.master()
+                                        .withoutBus()
+                                        .equals(incident.addresses().get(lost.master()))
+                                && Math.abs(fact.timeMicros() - change.toMicros()) < 2 * POLL_LAG_MICROS);
     }
 
     /** Whether the incident has seen these servers return. The long time before that was then calm, and no gap in the recording. */

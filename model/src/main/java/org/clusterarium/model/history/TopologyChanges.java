@@ -28,7 +28,7 @@ final class TopologyChanges {
             return changes;
         }
         TopologyChanges both = new TopologyChanges(before, now);
-        int moved = 0;
+        SlotSet moved = SlotSet.EMPTY;
         for (ClusterNode node : now.nodes()) {
             Optional<ClusterNode> former = both.formerMasterOf(node);
             former.ifPresent(master ->
@@ -37,13 +37,13 @@ final class TopologyChanges {
                 changes.add(new Change.NodeAdded(fromMicros, toMicros, node.address()));
             }
             SlotSet had = before.slotsOf(former.map(ClusterNode::id).orElse(node.id()));
-            moved += node.slots().minus(had).and(before.assignedSlots()).size();
+            moved = moved.plus(node.slots().minus(had).and(before.assignedSlots()));
         }
         // report removals only in a cluster: elsewhere, a server that is merely down is missing too
         before.nodes().stream()
                 .filter(node -> now.has(Capability.BUS) && now.node(node.id()).isEmpty())
                 .forEach(node -> changes.add(new Change.NodeRemoved(fromMicros, toMicros, node.address())));
-        if (moved > 0) {
+        if (!moved.isEmpty()) {
             changes.add(new Change.SlotsMoved(fromMicros, toMicros, moved));
         }
         return changes;

@@ -47,6 +47,11 @@ final class Episode {
                 .orElse(0);
     }
 
+    /** The latest time at which a symptom began. */
+    long lastBeginMicros() {
+        return symptoms.stream().mapToLong(Symptom::sinceMicros).max().orElse(0);
+    }
+
     boolean beganAfter(Optional<IncidentFact> other) {
         return gap.equals(other);
     }
@@ -61,7 +66,7 @@ final class Episode {
         boolean isUnconfirmedOutage =
                 state == HealthState.OUTAGE && symptoms.stream().noneMatch(Symptom::isCertain);
         worst = worse(worst, state == HealthState.UNKNOWN || isUnconfirmedOutage ? HealthState.AT_RISK : state);
-        if (state == HealthState.OUTAGE && startMicros.isPresent()) {
+        if (state == HealthState.OUTAGE && !isUnconfirmedOutage) {
             confirmCauseOfOutage();
         }
     }
@@ -77,10 +82,14 @@ final class Episode {
     /** Confirms the ongoing outage symptoms unless one is certain already. A reported incident becomes an outage at once, and must then show the cause. */
     private void confirmCauseOfOutage() {
         List<Symptom> causes = symptoms.stream()
-                .filter(symptom -> symptom.impliedState() == HealthState.OUTAGE)
+                .filter(symptom -> symptom.impliedState() == HealthState.OUTAGE && symptom.lasts())
                 .toList();
         if (causes.stream().noneMatch(Symptom::isCertain)) {
-            causes.stream().filter(Symptom::lasts).forEach(Symptom::confirm);
+            // the failure of a master begins at the same moment as its refused writes
+            symptoms.stream()
+                    .filter(symptom -> symptom.impliedState() != HealthState.HEALTHY && symptom.lasts())
+                    .filter(symptom -> causes.stream().anyMatch(cause -> cause.sinceMicros() == symptom.sinceMicros()))
+                    .forEach(Symptom::confirm);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.clusterarium.model.incident;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +45,8 @@ final class FindingSymptoms {
     private final Map<Class<?>, Long> baseline = new HashMap<>();
 
     private final Map<Class<?>, Symptom> symptoms = new HashMap<>();
+    /** The kinds whose present symptom began as an outage. */
+    private final Set<Class<?>> begunAsOutage = new HashSet<>();
     /** When a server was last seen to be lost; far in the past if never. */
     private long lastLossMicros = Long.MIN_VALUE / 2;
 
@@ -97,7 +100,7 @@ final class FindingSymptoms {
                 symptom.end(changeMicros);
             }
         });
-        endOutagesThatBecameRisks(found, changeMicros);
+        endWhereSeverityChanged(found, changeMicros);
         boolean hasNoRecentLoss = nowMicros - lastLossMicros >= Episode.SETTLE_MICROS;
         found.forEach((kind, finding) -> {
             boolean isRiskOfOperation =
@@ -151,13 +154,11 @@ final class FindingSymptoms {
         return finding instanceof ServiceFinding.OperationUnfinished || finding instanceof SlotFinding;
     }
 
-    /** A finding can stay although its outage is over: a master still cannot save, but clients use its successor. The risk then gets a symptom of its own. */
-    private void endOutagesThatBecameRisks(Map<Class<?>, Finding> found, long changeMicros) {
+    /** A finding can turn from an outage into a risk, and back: a master cannot save, but clients use its successor. Each period gets a symptom of its own. */
+    private void endWhereSeverityChanged(Map<Class<?>, Finding> found, long changeMicros) {
         found.forEach((kind, finding) -> {
             Symptom symptom = symptoms.get(kind);
-            if (symptom != null
-                    && symptom.impliedState() == HealthState.OUTAGE
-                    && finding.state() != HealthState.OUTAGE) {
+            if (symptom != null && begunAsOutage.contains(kind) != (finding.state() == HealthState.OUTAGE)) {
                 if (symptom.lasts()) {
                     symptom.end(changeMicros);
                 }
@@ -167,6 +168,10 @@ final class FindingSymptoms {
     }
 
     private Symptom begin(Finding finding, long sinceMicros) {
+        begunAsOutage.remove(finding.getClass());
+        if (finding.state() == HealthState.OUTAGE) {
+            begunAsOutage.add(finding.getClass());
+        }
         HealthState implied = switch (finding.state()) {
             case OUTAGE -> NODE_FINDINGS.contains(finding.getClass()) ? HealthState.HEALTHY : HealthState.OUTAGE;
             case UNKNOWN -> HealthState.UNKNOWN;

@@ -2,6 +2,7 @@ package org.clusterarium.model.incident;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,12 +110,21 @@ public record Incident(
 
     /** The longest time in which no server answered, in microseconds. Empty unless it is over and was longer than {@link #refusalMicros}, so that it is the main fact. */
     public OptionalLong longerSilenceMicros() {
+        return longerSilence().stream().mapToLong(Incident::closedMicros).findFirst();
+    }
+
+    private Optional<IncidentFact> longerSilence() {
         return facts.stream()
-                .filter(IncidentFact.NoAnswer.class::isInstance)
-                .map(IncidentFact.Lasting.class::cast)
-                .mapToLong(none -> none.untilMicros().orElse(none.timeMicros()) - none.timeMicros())
-                .filter(micros -> micros > refusalMicros().orElse(Long.MAX_VALUE))
-                .max();
+                .filter(fact -> fact instanceof IncidentFact.NoAnswer
+                        && closedMicros(fact) > refusalMicros().orElse(Long.MAX_VALUE))
+                .max(Comparator.comparingLong(Incident::closedMicros));
+    }
+
+    /** The length of a fact that is over; else 0. */
+    private static long closedMicros(IncidentFact fact) {
+        return fact instanceof IncidentFact.Lasting lasting
+                ? lasting.untilMicros().orElse(fact.timeMicros()) - fact.timeMicros()
+                : 0;
     }
 
     /** Whether a planned failover can show this outage for some seconds. */
@@ -142,31 +152,60 @@ public record Incident(
     public OptionalLong refusalMicros() {
         return isRefusing()
                 ? OptionalLong.empty()
-                : refusals()
-                        .mapToLong(fact -> fact.untilMicros().getAsLong() - fact.timeMicros())
-                        .max();
+                : outages().stream().mapToLong(Outage::micros).max();
     }
 
-    /** The period in which writes were refused: one that has no known end, or else the longest. It can lie far inside a longer risk. */
-    public Optional<IncidentFact.Lasting> outage() {
-        return refusals()
-                .max(Comparator.comparingLong(fact -> fact.untilMicros().orElse(Long.MAX_VALUE) - fact.timeMicros()));
+    /** The first fact of the period in which writes were refused: of one that has no known end, or else of the longest. It can lie far inside a longer risk. */
+    public Optional<IncidentFact> outage() {
+        return outages().stream().max(Comparator.comparingLong(Outage::micros)).map(Outage::first);
     }
 
-    /** In how many separate periods writes were refused. Periods that overlap count as one. */
+    /** In how many separate periods writes were refused. */
     public int outageCount() {
-        int count = 0;
-        long coveredUntil = Long.MIN_VALUE;
-        for (IncidentFact.Lasting refusal : refusals().toList()) {
-            count += refusal.timeMicros() > coveredUntil ? 1 : 0;
-            coveredUntil = Math.max(coveredUntil, refusal.untilMicros().orElse(Long.MAX_VALUE));
-        }
-        return count;
+        return outages().size();
     }
 
-    /** The moment by which people know the incident: the start of its {@link #outage}, or else its own. */
+    /** The moment by which people know the incident: the start of a {@linkplain #longerSilenceMicros longer silence}, of its {@link #outage}, or else its own. */
     public long headlineMicros() {
-        return outage().map(IncidentFact::timeMicros).orElse(startMicros);
+        return longerSilence().or(this::outage).map(IncidentFact::timeMicros).orElse(startMicros);
+    }
+
+    /** Whether a server is still away, or anything else that it reports still lasts. */
+    public boolean hasOngoingFact() {
+        Set<NodeId> away = new HashSet<>();
+        for (IncidentFact fact : facts) {
+            switch (fact) {
+                case IncidentFact.MasterFailed failed -> away.add(failed.master());
+                case IncidentFact.ReplicaFailed failed -> away.add(failed.replica());
+                case IncidentFact.CutOff cut -> away.add(cut.node());
+                case IncidentFact.Returned back -> away.remove(back.node());
+                default -> {}
+            }
+        }
+        return !away.isEmpty()
+                || facts.stream()
+                        .anyMatch(fact -> fact instanceof IncidentFact.Lasting lasting
+                                && lasting.untilMicros().isEmpty());
+    }
+
+    /** @param untilMicros {@link Long#MAX_VALUE} if its end was not seen */
+    private record Outage(IncidentFact first, long untilMicros) {
+        long micros() {
+            return untilMicros - first.timeMicros();
+        }
+    }
+
+    /** The periods in which writes were refused. Facts that overlap make one period: a master is back, but the cluster is still down. */
+    private List<Outage> outages() {
+        List<Outage> periods = new ArrayList<>();
+        refusals().forEach(fact -> {
+            long until = fact.untilMicros().orElse(Long.MAX_VALUE);
+            boolean overlaps =
+                    !periods.isEmpty() && fact.timeMicros() <= periods.getLast().untilMicros();
+            Outage begun = overlaps ? periods.removeLast() : new Outage(fact, until);
+            periods.add(new Outage(begun.first(), Math.max(until, begun.untilMicros())));
+        });
+        return periods;
     }
 
     private Stream<IncidentFact.Lasting> refusals() {

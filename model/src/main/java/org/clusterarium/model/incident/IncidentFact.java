@@ -87,8 +87,18 @@ public sealed interface IncidentFact {
      * The program has not watched for a while, for example because the computer slept. The facts of this moment began at an unknown time within that gap.
      *
      * @param timeMicros the end of the gap
-     * @param fromMicros the last poll before it
+     * @param fromMicros the last poll before it; 0 if there was none
      */
     @WireName("Gap")
-    record Gap(long timeMicros, long fromMicros) implements IncidentFact {}
+    record Gap(long timeMicros, long fromMicros) implements IncidentFact {
+        /** The time before the first poll. */
+        static Gap before(long firstPollMicros) {
+            return new Gap(firstPollMicros, 0);
+        }
+
+        /** Whether no poll has come before this gap. */
+        public boolean precedesFirstPoll() {
+            return fromMicros == 0;
+        }
+    }
 }

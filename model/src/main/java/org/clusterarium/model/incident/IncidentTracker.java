@@ -20,8 +20,8 @@ public final class IncidentTracker {
     /** After a longer time without a poll the program has slept, and does not know what happened. */
     private static final long MAX_PAUSE_MICROS = 30_000_000;
 
-    /** A shorter pause is a gap too, if polls usually follow each other much sooner. Open incidents go on after it. */
-    private static final long MIN_GAP_MICROS = 8_000_000;
+    /** Polls can end this long after the last sign of life of the program. */
+    private static final long SLEEP_ERROR_MICROS = 1_000_000;
 
     /** The first polls after a gap still have old answers of some servers. */
     private static final long WAKE_UP_MICROS = 3_000_000;
@@ -34,15 +34,16 @@ public final class IncidentTracker {
 
     private Optional<Watch> watch = Optional.empty();
     private boolean isOperating;
-    private final PollRhythm rhythm = new PollRhythm();
+    /** The last sleep that no poll has followed yet. */
+    private Optional<IncidentFact.Gap> sleep = Optional.empty();
     /** When the first snapshot after a gap was taken; empty once watching has gone on. */
     private OptionalLong wokeMicros = OptionalLong.empty();
 
     /** Compares each poll with the one before it. */
     private final class Watch {
         private NodeSymptoms nodes = new NodeSymptoms(this::add);
-        /** Present during the first poll after a gap. */
-        private Optional<IncidentFact> gap = Optional.empty();
+        /** Present during the first poll, and the first after a gap. */
+        private Optional<IncidentFact> gap;
 
         private Optional<FindingSymptoms> findings = Optional.empty();
         private Optional<Symptom> noAnswer = Optional.empty();
@@ -51,6 +52,7 @@ public final class IncidentTracker {
 
         Watch(PollResult first) {
             last = first;
+            gap = Optional.of(IncidentFact.Gap.before(first.timeMicros()));
         }
 
         /** Prepares to compare a poll with the last one before a gap. What has changed is dated at this poll, and gets a {@link IncidentFact.Gap}. */
@@ -72,6 +74,7 @@ public final class IncidentTracker {
             if (now.hasNoAnswer()) {
                 long since = now.estimatedStopMicros(earliestMicros);
                 if (noAnswer.isEmpty()) {
+                    nodes.rememberKeys(last);
                     noAnswer = Optional.of(
                             Symptom.of(since, HealthState.UNKNOWN, until -> new IncidentFact.NoAnswer(since, until)));
                     add(noAnswer.get());
@@ -104,6 +107,21 @@ public final class IncidentTracker {
         isOperating = isUnderWay;
     }
 
+    /** Tells that this program did not run between two moments. Pauses between polls cannot show that: a calm deployment in the background has long ones. */
+    public void noteSleep(long fromMicros, long toMicros) {
+        sleep = Optional.of(new IncidentFact.Gap(toMicros, fromMicros));
+    }
+
+    /** Whether this is the first poll after a sleep. If polls went on meanwhile, only the caller was held up. */
+    private boolean endsSleep(long pollMicros) {
+        Optional<IncidentFact.Gap> past = sleep.filter(gap -> pollMicros > gap.fromMicros() + SLEEP_ERROR_MICROS);
+        if (past.isPresent()) {
+            sleep = Optional.empty();
+        }
+        return past.filter(gap -> pollMicros > gap.timeMicros() - SLEEP_ERROR_MICROS)
+                .isPresent();
+    }
+
     /**
      * Takes the next poll into account.
      *
@@ -114,7 +132,7 @@ public final class IncidentTracker {
         Watch current = watch.orElseGet(() -> new Watch(now));
         watch = Optional.of(current);
         long lastMicros = current.last.timeMicros();
-        boolean isShortGap = rhythm.isBrokenBy(snapshot.timeMicros(), MIN_GAP_MICROS);
+        boolean isShortGap = endsSleep(snapshot.timeMicros());
         boolean isLongGap = Math.abs(now.timeMicros() - lastMicros) > MAX_PAUSE_MICROS;
         if (wokeMicros.isEmpty() && (isShortGap || isLongGap)) {
             wokeMicros = OptionalLong.of(snapshot.timeMicros());
@@ -165,6 +183,6 @@ public final class IncidentTracker {
     }
 
     private Optional<Episode> newest() {
-        return open.stream().max(Comparator.comparingLong(Episode::lastChangeMicros));
+        return open.stream().max(Comparator.comparingLong(Episode::lastBeginMicros));
     }
 }

@@ -46,6 +46,13 @@ final class NodeSymptoms {
         gapEndMicros = micros;
     }
 
+    /** Remembers the keys of all masters, because none answers any more. */
+    void rememberKeys(PollResult lastAnswered) {
+        lastAnswered.topology().masters().stream()
+                .filter(lastAnswered.topology()::isServing)
+                .forEach(master -> keyCounts.remember(master.id(), lastAnswered));
+    }
+
     /** Whether a server is lost whose failure was seen. */
     boolean hasLoss() {
         return !lost.isEmpty();
@@ -196,7 +203,7 @@ final class NodeSymptoms {
                 unserved,
                 (master, symptom) -> master.slots().isEmpty()
                         ? !nodes.containsKey(master.id()) || !now.isLost(nodes.get(master.id()))
-                        : now.serves(master.slots()),
+                        : now.serves(master.slots()) && !now.isClusterDown(),
                 changeMicros);
         unlinked.removeIf(
                 id -> unserved.keySet().stream().noneMatch(master -> master.id().equals(id)));

@@ -88,7 +88,7 @@ public record Inventory(
     /** Returns the products and versions, such as {@code Valkey 9.1.2}; several are separated by commas. */
     public String products() {
         return versions.isEmpty()
-                ? "?"
+                ? "Redis (?)"
                 : versions.stream().map(ReportedVersion::toString).distinct().collect(Collectors.joining(", "));
     }
 }

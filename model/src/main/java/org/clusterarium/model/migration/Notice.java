@@ -97,6 +97,7 @@ public record Notice(Kind kind, List<Object> facts) {
         NO_EFFECT(Level.REFUSAL),
         OBSERVE(Level.REFUSAL),
         TOO_OLD(Level.REFUSAL),
+        KEYS_UNCOUNTED(Level.REFUSAL),
         FUNCTIONS_MISSING(Level.REFUSAL),
         NOT_PERMITTED(Level.REFUSAL),
         LOGIN_REFUSED(Level.REFUSAL),

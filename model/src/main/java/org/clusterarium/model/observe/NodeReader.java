@@ -21,6 +21,7 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.Shape;
 
 /** Polls one node with one pipelined request, and detects whether it belongs to a cluster. If the user may not run a command, it falls back to a less detailed one. */
 public final class NodeReader {
@@ -137,8 +138,9 @@ public final class NodeReader {
         }
         // if CLUSTER is unknown, trust cluster_enabled in INFO: some managed services and operators block CLUSTER.
         // A Sentinel lacks the command too, but has no such field
-        boolean isBlocked =
-                nodes.isUnknownCommand() && figures.number("cluster_enabled").orElse(1) == 0;
+        boolean isBlocked = nodes instanceof NodeReply.Error
+                && !isDenied(nodes)
+                && figures.number("cluster_enabled").orElse(1) == 0;
         if (isBlocked
                 || nodes instanceof NodeReply.Error failure && failure.message().contains(CLUSTER_DISABLED)) {
             return CompletableFuture.completedFuture(Optional.of(observeServer(address, figures, before)));
@@ -164,7 +166,9 @@ public final class NodeReader {
         return new NodeObservation(
                 address,
                 now,
-                withOwnAddress(view, address),
+                withOwnAddress(
+                        info.platform().isOtherProduct() ? new ClusterTopology(Shape.CONTROLLED, view.nodes()) : view,
+                        address),
                 info,
                 state,
                 opsPerSecond(address, info, now, before, QUESTIONS.size()));

@@ -31,6 +31,16 @@ public record Platform(String withoutElection, boolean isProvided, int onlineRep
                         .count());
     }
 
+    /** Whether the server only answers as Redis does. This program watches such servers, but does not change their roles or slots. */
+    public boolean isOtherProduct() {
+        return !withoutElection.isEmpty();
+    }
+
+    /** Whether INFO has the present number of keys. Kvrocks reports the result of its last {@code DBSIZE SCAN}, and 0 before the first. */
+    public boolean countsKeys() {
+        return !withoutElection.equals("Kvrocks");
+    }
+
     /** A program that only reads the stream, as a migration does, acknowledges offset 0. */
     private static boolean isReplica(String description) {
         boolean isReader =

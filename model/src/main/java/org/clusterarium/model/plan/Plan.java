@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.ProviderCheck;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -226,6 +227,11 @@ public record Plan(
         static PlanBuilder of(PlanKind kind, ClusterPicture picture) {
             if (kind != PlanKind.FIX) {
                 picture.requireFormed();
+            }
+            if (kind != PlanKind.FIX && kind != PlanKind.CONFIGURE) {
+                ProviderCheck.otherProduct(picture.facts().values()).ifPresent(product -> {
+                    throw new RefusedException(PlanObstacle.OTHER_PRODUCT, product);
+                });
             }
             PlanBuilder builder = new PlanBuilder(
                     kind,

@@ -80,7 +80,7 @@ public enum PlanObstacle {
     ALREADY_DOWN("A master is already down. If you take another host away, the cluster could stop: {0}"),
     EMPTY_HOST("No node of the cluster is on {0}"),
     NO_REPLICA_TO_READ(
-            "No replica can be read instead of {0}. To read masters too, choose that above. They fork once, and need memory for what clients change meanwhile"),
+            "No replica can be read instead of {0}. To read masters too, choose that option. They fork once, and need memory for what clients change meanwhile"),
     NO_HEIR_ELSEWHERE(
             "Master {0} on {1} has no replica on another host that could take over. If the host can stay up, restart its nodes one by one (--node-by-node)"),
     SAME_ID(
@@ -188,6 +188,8 @@ public enum PlanObstacle {
             "Nothing was changed, because this user lacks permissions for the plan. This command grants them:\n{0}\nRun it on {1}. If the servers have an ACL file, run ACL SAVE afterwards. At a managed service, use the tools of the provider instead"),
     NO_COMMAND(
             "Nothing was changed, because {0} does not have the command {1}. Its version has it, so its operator or its provider has taken it away.\nRemove the rename-command line and restart that server, or use the tools of the provider"),
+    OTHER_PRODUCT(
+            "Nothing was changed, because these servers are {0}. This program only watches them. Use the tools of {0}"),
     NO_COMMON_PORT(
             "Nothing was changed, because {0} cannot send keys to {1}. With tls-cluster {3} it needs the {2} of that server, which is 0 there"),
     TOO_FEW_DATABASES(

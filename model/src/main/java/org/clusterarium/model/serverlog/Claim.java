@@ -71,8 +71,10 @@ public record Claim(Kind kind, String server, String other, long number) {
         PROMOTED_BY_HAND,
         /** A Sentinel gave the server its new role, and no log has the reason. */
         SENTINEL_ORDERED,
+        /** The server got REPLICAOF NO ONE, and its log hides the sender. */
+        PROMOTED_BY_CLIENT,
         NO_MAJORITY,
-        /** The node lost most masters, or a slot lost its owner. */
+        /** The node lost most masters, a slot lost its owner, or the node was reset. */
         MINORITY_OR_SLOT,
         NO_QUORUM,
         NO_LEADER,
@@ -87,6 +89,8 @@ public record Claim(Kind kind, String server, String other, long number) {
         /** The replica cannot read the format {@code number}. */
         FORMAT_UNKNOWN,
         DISK_FULL,
+        /** The system gave the error {@code other} when the server opened the file for a snapshot. */
+        FILE_ERROR,
         TILT,
         /** The host name {@code other} has no address. */
         UNRESOLVED,

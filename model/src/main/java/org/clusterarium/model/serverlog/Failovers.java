@@ -59,6 +59,9 @@ final class Failovers {
         if (draft.causes.isEmpty()
                 && promotion.evidence.stream().anyMatch(entry -> entry.remark().isSentBySentinel())) {
             draft.causes.add(Claim.of(Kind.SENTINEL_ORDERED, promotion.successor));
+        } else if (draft.causes.isEmpty()
+                && promotion.evidence.stream().anyMatch(entry -> entry.is(RemarkKind.TOLD_TO_LEAD))) {
+            draft.causes.add(Claim.of(Kind.PROMOTED_BY_CLIENT, promotion.successor));
         }
         entries.of(promotion.successor, promotion.micros() - REQUEST_MICROS, promotion.micros())
                 .filter(entry -> entry.is(RemarkKind.ELECTION))

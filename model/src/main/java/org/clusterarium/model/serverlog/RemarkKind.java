@@ -148,6 +148,9 @@ enum RemarkKind {
     /** A Sentinel's event {@code subject} with the text {@code other}. */
     EVENT("+|-", "[a-z][a-z0-9-]*(?: (?<other>.*))?"),
 
+    /** The server cannot open the file for a snapshot, for the reason {@code subject}. A full disk has a kind of its own. */
+    SAVE_FAILED("Failed opening ", ".* for saving: (?!No space left|Disk quota)(?<subject>.*)"),
+
     /** A warning that has the system's words for a full disk. */
     DISK_FULL,
     /** A warning of no other kind. */

@@ -35,6 +35,7 @@ final class ServerTroubles {
 
     private void read(List<Entry> own) {
         addEach(own, RemarkKind.DISK_FULL, Kind.CANNOT_WRITE, Kind.DISK_FULL);
+        addEach(own, RemarkKind.SAVE_FAILED, Kind.CANNOT_WRITE, Kind.FILE_ERROR);
         addEach(own, RemarkKind.LOGIN_REFUSED, Kind.CANNOT_SYNC, Kind.LOGIN_REFUSED);
         addEach(own, RemarkKind.COPY_TIMED_OUT, Kind.CANNOT_SYNC, Kind.COPY_TIMED_OUT);
         addEach(own, RemarkKind.UNRESOLVED, Kind.NAME_UNUSABLE, Kind.UNRESOLVED);

@@ -7,10 +7,11 @@ public enum Capability {
     /** There are several masters, each with its own keys. Without it there is one, and a second one is a fault. */
     SHARDS,
     /**
-     * Nodes know each other by id, gossip, remember their roles and elect a replacement for a failed master. Without it, each server must be given its master's
-     * address.
+     * Nodes know each other by id, and remember their roles. Without it, each server must be given its master's address.
      */
     BUS,
+    /** The nodes elect a replacement for a failed master. */
+    ELECTION,
     /** Conflicting views of who is master are resolved by the higher epoch. */
     EPOCHS
 }

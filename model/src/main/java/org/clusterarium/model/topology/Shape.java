@@ -7,16 +7,18 @@ import java.util.stream.Stream;
 
 /** The kind of deployment that the servers form. Only the code that parses their replies names a shape; all other code asks what it {@link #has}. */
 public enum Shape {
-    CLUSTER(Capability.SLOTS, Capability.SHARDS, Capability.BUS, Capability.EPOCHS),
+    CLUSTER(Capability.SLOTS, Capability.SHARDS, Capability.BUS, Capability.ELECTION, Capability.EPOCHS),
+    /** A cluster whose slots and roles an outside controller sets, as with Kvrocks. Its epochs decide nothing. */
+    CONTROLLED(Capability.SLOTS, Capability.SHARDS, Capability.BUS),
     /** A cluster of which only logs are known: they do not say who owns which slots. */
-    LOGGED(Capability.SHARDS, Capability.BUS, Capability.EPOCHS),
+    LOGGED(Capability.SHARDS, Capability.BUS, Capability.ELECTION, Capability.EPOCHS),
     /** A master and its replicas, without cluster support. */
     REPLICATION,
     STANDALONE,
     /** Several masters with replicas of their own, which share nothing but the Sentinels that watch them. */
     GROUPS(Capability.SHARDS),
     /** No server has answered yet. Until then it is shown as a cluster, which is the usual case. */
-    UNKNOWN(Capability.SLOTS, Capability.SHARDS, Capability.BUS, Capability.EPOCHS);
+    UNKNOWN(Capability.SLOTS, Capability.SHARDS, Capability.BUS, Capability.ELECTION, Capability.EPOCHS);
 
     private final Set<Capability> capabilities;
 

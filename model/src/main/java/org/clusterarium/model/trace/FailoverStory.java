@@ -36,6 +36,12 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
      * incident. Empty if there was neither.
      */
     public static Optional<FailoverStory> latest(Timeline timeline, long nowMicros) {
+        OptionalLong start = latestStartMicros(timeline, nowMicros);
+        return start.isPresent() ? Optional.of(since(timeline, start.getAsLong(), nowMicros)) : Optional.empty();
+    }
+
+    /** When the {@linkplain #latest latest story} began; empty if there is none. */
+    public static OptionalLong latestStartMicros(Timeline timeline, long nowMicros) {
         long lookBack = FIRST_LOOK_BACK_MICROS;
         while (true) {
             boolean readsWholeTimeline = nowMicros < Long.MIN_VALUE + lookBack || lookBack > Long.MAX_VALUE / 4;
@@ -43,13 +49,10 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
                     timeline.events(readsWholeTimeline ? Long.MIN_VALUE : nowMicros - lookBack, after(nowMicros));
             OptionalLong start = lastFault(events);
             if (start.isPresent()) {
-                return Optional.of(since(timeline, start.getAsLong(), nowMicros));
+                return start;
             }
             if (readsWholeTimeline) {
-                OptionalLong trouble = firstSymptom(timeline, events);
-                return trouble.isPresent()
-                        ? Optional.of(since(timeline, trouble.getAsLong(), nowMicros))
-                        : Optional.empty();
+                return firstSymptom(timeline, events);
             }
             lookBack *= 16;
         }

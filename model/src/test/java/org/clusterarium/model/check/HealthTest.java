@@ -54,7 +54,7 @@ class HealthTest {
             HealthState.HEALTHY,
             """
             EpochsDiffer EvenSentinels NoMemoryLimit NothingSaved SettingsHidden OutsiderCopies ReplicaBesideMaster
-            ReplicasShareHost SlotsUneven ProviderFailsOver
+            ReplicasShareHost SlotsUneven ProviderFailsOver OtherProduct
             """);
 
     @Test

@@ -36,7 +36,8 @@ class ProviderCheckTest {
     @ValueSource(strings = {"Dragonfly", "Kvrocks", "Garnet"})
     void noFailoverIsPromisedWhereNodesElectNoMaster(String product) {
         assertThat(adapted(product.toLowerCase(Locale.ROOT) + "_version:1.0\r\nredis_version:7.2.0\r\n" + REPLICA))
-                .containsExactly(new ReplicationFinding.NoElection(product));
+                .containsExactly(
+                        new ReplicationFinding.NoElection(product), new ReplicationFinding.OtherProduct(product));
     }
 
     @Test

@@ -144,4 +144,34 @@ class NotificationPolicyTest {
         assertThat(at(104, HealthState.AT_RISK, missed)).containsExactly("RECOVERED AT_RISK");
         assertThat(at(105, HealthState.AT_RISK, missed)).isEmpty();
     }
+
+    @Test
+    void theEndOfAnOutageIsAnnouncedWhileItsRiskRemains() {
+        IncidentFact failed = new IncidentFact.MasterFailed(0, Sample.M1);
+        Function<OptionalLong, Incident> until = end -> new Incident(
+                0,
+                OptionalLong.empty(),
+                HealthState.OUTAGE,
+                List.of(failed, new IncidentFact.WritesRefused(0, 100, end)),
+                Map.of());
+        Incident served = until.apply(OptionalLong.of(5 * SECOND));
+
+        assertThat(at(2, HealthState.OUTAGE, until.apply(OptionalLong.empty()))).containsExactly("WORSE OUTAGE");
+        assertThat(at(6, HealthState.AT_RISK, served)).isEmpty();
+        assertThat(at(21, HealthState.AT_RISK, served)).containsExactly("RECOVERED AT_RISK");
+        assertThat(at(90, HealthState.AT_RISK, served)).isEmpty();
+        assertThat(at(99, HealthState.HEALTHY, over())).containsExactly("RECOVERED HEALTHY");
+    }
+
+    @Test
+    void serversThatAreBackAreNotAnnouncedAsSilent() {
+        List<IncidentFact> facts =
+                List.of(new IncidentFact.ReplicaFailed(0, Sample.R1), new IncidentFact.Returned(3 * SECOND, Sample.R1));
+
+        assertThat(at(
+                        20,
+                        HealthState.AT_RISK,
+                        new Incident(0, OptionalLong.empty(), HealthState.AT_RISK, facts, Map.of())))
+                .isEmpty();
+    }
 }

@@ -75,6 +75,11 @@ class IncidentTrackerTest {
         return change;
     }
 
+    private void sleep(int seconds) {
+        tracker.noteSleep(now, now + seconds * SECOND);
+        now += seconds * SECOND;
+    }
+
     private NodeStatus status(NodeId id) {
         boolean lives = !dead.contains(id);
         if (lives && !hanging.contains(id)) {
@@ -371,7 +376,7 @@ class IncidentTrackerTest {
         dead = Set.of(R1);
         poll(10);
         long last = now;
-        now += 3_600 * SECOND;
+        sleep(3_600);
         dead = Set.of();
         poll(10);
 
@@ -384,7 +389,7 @@ class IncidentTrackerTest {
     void aFailoverDuringASleepIsAnIncidentWithoutAnInventedStartOrLength(int seconds) {
         poll(30);
         long last = now;
-        now += seconds * SECOND;
+        sleep(seconds);
         dead = Set.of(M2);
         topology = Sample.failedOver();
         flag(M2);
@@ -402,11 +407,11 @@ class IncidentTrackerTest {
     void aSleepInWhichNothingChangesIsNoIncidentButANewRiskAfterItIs() {
         findings = List.of(RISK);
         poll(30);
-        now += 3_600 * SECOND;
+        sleep(3_600);
         poll(10);
         assertThat(tracker.incidents()).isEmpty();
 
-        now += 3_600 * SECOND;
+        sleep(3_600);
         findings = List.of(RISK, new ServiceFinding.AofRewriteFailed(M1));
         poll(10);
         assertThat(only().facts()).hasExactlyElementsOfTypes(IncidentFact.Gap.class, IncidentFact.NewFinding.class);
@@ -417,7 +422,7 @@ class IncidentTrackerTest {
         poll(30);
         dead = Set.of(R1);
         poll(10);
-        now += 20 * SECOND;
+        sleep(20);
         long woke = now;
         dead = Set.copyOf(topology.byId().keySet());
         poll(10);
@@ -445,7 +450,7 @@ class IncidentTrackerTest {
         poll(30);
         findings = List.of(new ServiceFinding.NoMaster(List.of(R1)));
         poll(5);
-        now += 20 * SECOND;
+        sleep(20);
         findings = List.of();
         poll(20);
 
@@ -470,8 +475,9 @@ class IncidentTrackerTest {
 
     @Test
     void slowPollsInTheBackgroundAreNoGaps() {
+        poll(20);
         for (int i = 0; i < 10; i++) {
-            dead = i < 7 ? Set.of() : Set.of(R1);
+            dead = i < 1 ? Set.of() : Set.of(R1);
             now += 14 * SECOND;
             poll(1);
         }
@@ -494,7 +500,7 @@ class IncidentTrackerTest {
         dead = Set.copyOf(topology.byId().keySet());
         poll(5);
 
-        assertThat(only().facts()).singleElement().isInstanceOf(IncidentFact.NoAnswer.class);
+        assertThat(only().facts()).hasExactlyElementsOfTypes(IncidentFact.Gap.class, IncidentFact.NoAnswer.class);
 
         dead = Set.of();
         findings = List.of(RISK);
@@ -561,5 +567,72 @@ class IncidentTrackerTest {
         Set<NodeFlag> flags = Set.of(master.isPresent() ? NodeFlag.REPLICA : NodeFlag.MASTER);
         return new ClusterNode(
                 AddressId.of(address), address, "", flags, master, 0, 0, 0, true, SlotSet.EMPTY, List.of());
+    }
+
+    @Test
+    void serversThatAllComeBackEmptyHaveLostTheirKeysAndTheIncidentIsDatedAtTheirSilence() {
+        keys.put(M1, 300L);
+        poll(30);
+        dead = Set.copyOf(topology.byId().keySet());
+        long stopped = poll(40);
+        keys.put(M1, 1L);
+        dead = Set.of();
+        isClusterOk = false;
+        poll(2);
+        isClusterOk = true;
+        poll(10);
+
+        assertThat(only().hasLostKeys()).isTrue();
+        assertThat(only().headlineMicros()).isEqualTo(stopped);
+    }
+
+    @Test
+    void anOutageLastsUntilTheClusterIsUpAgainAndDoesNotJoinAnOldRisk() {
+        poll(30);
+        dead = Set.of(R2);
+        findings = List.of(new PlacementFinding.MasterWithoutReplica(M2));
+        poll(90);
+        dead = Set.of(R2, M2);
+        poll(2);
+        findings = List.of();
+        poll(2);
+        flag(M2);
+        isClusterOk = false;
+        poll(10);
+        dead = Set.of(R2);
+        topology = Sample.healthy();
+        poll(5);
+        isClusterOk = true;
+        poll(10);
+
+        assertThat(tracker.incidents())
+                .extracting(Incident::refusalMicros)
+                .containsExactly(OptionalLong.empty(), OptionalLong.of(19 * SECOND));
+    }
+
+    @Test
+    void anOutageNamesItsMasterAlthoughAReplicaFailedFirst() {
+        poll(30);
+        dead = Set.of(R2);
+        poll(2);
+        dead = Set.of(R2, M2);
+        findings = List.of(new ServiceFinding.NoMaster(List.of(M2)));
+        poll(1);
+
+        assertThat(only().worst()).isEqualTo(HealthState.OUTAGE);
+        assertThat(only().facts()).hasAtLeastOneElementOfType(IncidentFact.MasterFailed.class);
+    }
+
+    @Test
+    void aRiskThatTurnsIntoAnOutageGetsALength() {
+        poll(30);
+        findings = List.of(new ServiceFinding.DiskRefused(M1, false));
+        poll(3);
+        findings = List.of(new ServiceFinding.DiskRefused(M1, true));
+        poll(20);
+        findings = List.of(new ServiceFinding.DiskRefused(M1, false));
+        poll(10);
+
+        assertThat(only().refusalMicros()).hasValue(20 * SECOND);
     }
 }

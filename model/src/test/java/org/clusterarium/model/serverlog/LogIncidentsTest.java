@@ -68,6 +68,12 @@ class LogIncidentsTest {
                 of(
                         "FAILOVER FORCED",
                         "1 S # Forced failover user request accepted.\n2 S # Failover election won: I'm the new master."),
+                of(
+                        "FAILOVER PROMOTED_BY_CLIENT",
+                        "1 S * Connecting to PRIMARY 10.0.0.1:7000\n5 M * PRIMARY MODE enabled (user request from 'id=7 name=*redacted* user=*redacted* lib-name=')"),
+                of(
+                        "CANNOT_WRITE FILE_ERROR",
+                        "1 M # Failed opening the temp RDB file temp-7.rdb (in server root dir /data) for saving: Permission denied"),
                 of("FAILOVER TAKEN_OVER", "1 S # Taking over the master (user request)."),
                 of("FAILOVER UNKNOWN", "2 S # Failover election won: I'm the new master."),
                 of(

@@ -116,7 +116,7 @@ public record Usage(List<Flow> flows, List<Habit> habits) {
         }
         long since = latest;
         boolean stillFails =
-                only(Answer.class, seen).anyMatch(answer -> answer.atMillis() > since && answer.isFailure());
+                only(Answer.class, seen).anyMatch(answer -> answer.atMillis() > since && !answer.isRoutine());
         return stillFails ? OptionalLong.empty() : OptionalLong.of(since);
     }
 

@@ -155,6 +155,12 @@ class AnalysisTest {
             calm.addAll(List.of(write(at, "old", ""), read.apply(at)));
         }
         repeat(3_200, 10_000, read);
+        // a client without a slot map is redirected all the time
+        repeat(
+                3_200,
+                10_000,
+                at -> new Answer(
+                        at, at, "other", new Call("GET", "k", 0, Call.Kind.READ), "MOVED 0 new", Optional.empty()));
 
         Outcome outcome = Analysis.of(PLAY, Usage.of(calm, 1_000, MASTERS), seen, List.of());
 

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -82,7 +83,11 @@ public final class MomentWriter {
             case Situation.Returned it ->
                 say("returned", list(it.masters(), names), it.masters().size());
             case Situation.Abandoned it ->
-                say("abandoned", list(it.masters(), names), it.masters().size(), slots(it.slots()));
+                say(
+                        names.topology().has(Capability.ELECTION) ? "abandoned" : "controlled",
+                        list(it.masters(), names),
+                        it.masters().size(),
+                        slots(it.slots()));
             case Situation.Unassigned it ->
                 say(it.slots().size() == HashSlot.COUNT ? "unassigned.all" : "unassigned", slots(it.slots()));
             case Situation.Met it -> say("met", quantities.count(it.servers()));

@@ -50,6 +50,8 @@ final class FindingActions {
             case ReplicationFinding.BufferBelowBacklog f -> configure(f.option());
             case ConfigurationFinding.NodeTimeoutShort _ -> configure("cluster-node-timeout");
             case ConfigurationFinding.NothingSaved _ -> configure("appendonly");
+            case MembershipFinding.NodeFailed f
+            when cluster.slotsOf(f.node()).isEmpty() -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.node()));
             case MembershipFinding.SlowNode f -> showPage("slowlog");
             case PlacementFinding.SlotsUneven f -> openWizard(WizardKind.REBALANCE, Optional.empty());
             case PlacementFinding.OneHost f -> openWizard(WizardKind.ADD_NODE, Optional.empty());

@@ -250,7 +250,7 @@ final class FleetWords {
     /** When an incident began, and how long writes were refused. */
     private String incident(Incident incident, FleetRow row) {
         OptionalLong refused = incident.refusalMicros();
-        String start = time(incident.startMicros(), row.nowMicros());
+        String start = time(incident.headlineMicros(), row.nowMicros());
         if (refused.isPresent()) {
             return start + texts.get("comma") + quantities.duration(refused.getAsLong() / MICROS_PER_MILLI);
         }

@@ -114,7 +114,10 @@ public final class MetricsView extends StackPane {
         } else {
             page.setHeadline(
                     messages.get("headline", rounded(commands.getAsDouble())),
-                    messages.get("headline.detail", bytes(peak(data.memoryBytes())), bytes(peak(data.lagBytes()))));
+                    messages.get(
+                            peak(data.lagBytes()).isEmpty() ? "headline.memory" : "headline.detail",
+                            bytes(peak(data.memoryBytes())),
+                            bytes(peak(data.lagBytes()))));
         }
     }
 

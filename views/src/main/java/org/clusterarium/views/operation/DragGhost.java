@@ -2,6 +2,7 @@ package org.clusterarium.views.operation;
 
 import java.util.Locale;
 import java.util.Optional;
+import javafx.event.Event;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -56,8 +57,8 @@ public final class DragGhost extends Pane {
     public void follow(Pane root) {
         root.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::move);
         root.addEventFilter(MouseEvent.MOUSE_PRESSED, this::move);
-        // end the drag here, even if another view gets the release; the earlier moves have set the target
-        root.addEventFilter(MouseEvent.MOUSE_RELEASED, event -> drop());
+        // end the drag here, even if another view gets the release
+        root.addEventFilter(MouseEvent.MOUSE_RELEASED, this::drop);
         root.addEventFilter(MouseEvent.MOUSE_MOVED, this::hideIfPointerLeft);
         root.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ESCAPE && model.drag().get().isPresent()) {
@@ -68,7 +69,13 @@ public final class DragGhost extends Pane {
     }
 
     /** Ends the drag. If the drop is refused, the reason stays at the pointer. */
-    private void drop() {
+    private void drop(MouseEvent release) {
+        if (model.drag().get().isPresent()) {
+            // repeat the release as a move, which sets the target: the toolkit can drop the last moves of a quick drag
+            Event.fireEvent(
+                    release.getTarget(),
+                    release.copyFor(release.getSource(), release.getTarget(), MouseEvent.MOUSE_DRAGGED));
+        }
         boolean isRefused = model.drag().get().filter(now -> !now.fits()).isPresent();
         model.drop();
         ghost.setVisible(isRefused);

@@ -1,6 +1,7 @@
 package org.clusterarium.views.operation;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.topology.ClusterNode;
@@ -17,12 +18,16 @@ public final class DragViewModel {
     private final StagedPlanViewModel staged;
     private final ReadOnlyObjectWrapper<Optional<Drag>> drag = new ReadOnlyObjectWrapper<>(Optional.empty());
 
+    private Predicate<DragContent> isOffered = any -> true;
+
     /** Why something cannot be dropped where it is. */
     public enum Refusal {
         /** The deployment does not support operations. */
         NO_OPERATIONS,
         /** The window shows the past. */
         NOT_LIVE,
+        /** The servers do not offer this change, or not to this user. */
+        NOT_OFFERED,
         /** Slots belong to masters only. */
         NOT_A_MASTER,
         /** The target is considered down. */
@@ -55,20 +60,25 @@ public final class DragViewModel {
         this.staged = staged;
     }
 
+    /** Refuses from now on each drop for which the test fails. */
+    public void allowOnly(Predicate<DragContent> offered) {
+        isOffered = offered;
+    }
+
     /** What is dragged now; empty while nothing is. */
     public ReadOnlyObjectProperty<Optional<Drag>> drag() {
         return drag.getReadOnlyProperty();
     }
 
     public void begin(DragContent dragged) {
-        drag.set(Optional.of(new Drag(dragged, Optional.empty(), deploymentRefusal())));
+        drag.set(Optional.of(new Drag(dragged, Optional.empty(), deploymentRefusal(dragged))));
     }
 
     /** The pointer is over a node, or over none. */
     public void over(Optional<NodeId> target) {
         drag.get().filter(now -> !now.target().equals(target)).ifPresent(now -> {
             Optional<Refusal> refusal =
-                    deploymentRefusal().or(() -> target.flatMap(node -> refusal(now.dragged(), node)));
+                    deploymentRefusal(now.dragged()).or(() -> target.flatMap(node -> refusal(now.dragged(), node)));
             drag.set(Optional.of(new Drag(now.dragged(), target, refusal)));
         });
     }
@@ -87,7 +97,7 @@ public final class DragViewModel {
 
     /** Why slots or a replica cannot be dropped on a node; empty if they can. */
     public Optional<Refusal> refusalOf(DragContent dragged, NodeId target) {
-        return deploymentRefusal().or(() -> refusal(dragged, target));
+        return deploymentRefusal(dragged).or(() -> refusal(dragged, target));
     }
 
     /** Stages the change without a drag, as from a menu; does nothing if it is refused. */
@@ -117,8 +127,10 @@ public final class DragViewModel {
         };
     }
 
-    private Optional<Refusal> deploymentRefusal() {
-        return Obstacle.toPlan(moment).map(why -> why == Obstacle.NOT_LIVE ? Refusal.NOT_LIVE : Refusal.NO_OPERATIONS);
+    private Optional<Refusal> deploymentRefusal(DragContent dragged) {
+        return Obstacle.toPlan(moment)
+                .map(why -> why == Obstacle.NOT_LIVE ? Refusal.NOT_LIVE : Refusal.NO_OPERATIONS)
+                .or(() -> Optional.of(Refusal.NOT_OFFERED).filter(any -> !isOffered.test(dragged)));
     }
 
     private Optional<Refusal> refusal(DragContent dragged, NodeId target) {

@@ -10,6 +10,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
+import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -17,6 +18,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.operation.DragContent;
 import org.clusterarium.views.wizard.WizardRequest;
 import org.clusterarium.views.wizard.WizardView;
 import org.clusterarium.views.wizard.WizardViewModel;
@@ -39,7 +41,13 @@ final class WizardDialogs extends StackPane {
     WizardDialogs(WindowViewModel window, Locale language) {
         this.window = window;
         this.language = language;
-        gate = new WizardGate(window.moment(), language);
+        gate = new WizardGate(
+                window.moment(), () -> window.health().verdict().get().map(HealthVerdict::health), language);
+        window.operations()
+                .drag()
+                .allowOnly(dragged -> gate.notOffered(
+                                dragged instanceof DragContent.Node ? WizardKind.REPLICATE : WizardKind.RESHARD)
+                        .isEmpty());
         frame = new WizardViewModel(
                 window.moment(),
                 window.windowThread(),
@@ -102,7 +110,10 @@ final class WizardDialogs extends StackPane {
             create();
             return;
         }
-        open(WizardCatalog.request(kind, node, host, language));
+        gate.notOffered(kind)
+                .ifPresentOrElse(
+                        reason -> window.showNotice(new Notice(Notice.Severity.INFO, gate.label(kind))),
+                        () -> open(WizardCatalog.request(kind, node, host, language)));
     }
 
     /** Opens the wizard that adds a node on a host of a lab; without a name, on a new host. It says why if it cannot. */

@@ -1,6 +1,7 @@
 package org.clusterarium.views.timeline;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,9 +11,12 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
@@ -87,7 +91,9 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                     : ClientOutages.withoutIncident(interruptions, begin, endMicros);
         }
         long start = story.get().startMicros();
-        List<StoryStep> steps = withoutReplicaFailures(story.get().steps(), timeline);
+        List<StoryStep> steps = withoutReplicaFailures(story.get().steps(), timeline).stream()
+                .filter(step -> !isUnknownToSentinels(step, last))
+                .toList();
         // if the first step was left out, a replica had failed before the master did
         boolean keepsFirstStep = steps.stream()
                 .limit(1)
@@ -123,6 +129,16 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 .toList();
     }
 
+    /** Whether a step promotes a replica while Sentinels still send clients to the former master, as after REPLICAOF NO ONE by hand. */
+    private static boolean isUnknownToSentinels(StoryStep step, DeploymentSnapshot now) {
+        return step.kind() == StoryKind.PROMOTED
+                && step.subject()
+                        .flatMap(now.topology()::node)
+                        .filter(former ->
+                                !now.answers(former.id()) && now.sentinels().stillSendClientsTo(former.address()))
+                        .isPresent();
+    }
+
     /** Whether a lab knows that a master is off, which the other nodes may not have noticed yet. */
     private static boolean isAnyMasterOff(DeploymentSnapshot snapshot) {
         return snapshot.topology().owners().stream()
@@ -151,28 +167,35 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
     static List<Phase> of(Phase whole, List<StoryStep> steps) {
         List<Phase> phases = new ArrayList<>(List.of(whole));
         boolean losesMaster = steps.stream().anyMatch(Phase::isLoss);
+        Set<NodeId> lost = new HashSet<>();
+        // without injected faults, failures in quick succession form one story, and each passes through the phases
+        // again
+        int firstOfFailure = 0;
         for (StoryStep step : steps) {
-            boolean isPromoted = phases.stream().anyMatch(phase -> phase.kind == Kind.PROMOTED);
+            boolean isPromoted = phases.stream().skip(firstOfFailure).anyMatch(phase -> phase.kind == Kind.PROMOTED);
             boolean mayBeFormerMaster = isPromoted && isAboutReplica(step);
             if (losesMaster && isReplicaOrSentinelSdown(step) && !mayBeFormerMaster) {
                 continue;
             }
-            if (isLoss(step) && phases.stream().anyMatch(phase -> isRecovery(phase.kind))) {
-                // without injected faults, failures in quick succession form one story; show only the latest
-                phases.clear();
-                phases.add(new Phase(Kind.BEFORE, whole.fromMicros, whole.toMicros));
+            if (isNewLoss(step, lost)
+                    && phases.stream().skip(firstOfFailure).anyMatch(phase -> isRecovery(phase.kind))) {
+                firstOfFailure = phases.size();
             }
-            kind(step).filter(kind -> beginsNewPhase(kind, phases)).ifPresent(kind -> {
-                Phase last = phases.removeLast();
-                // a replica waits from the moment at which its master is declared failed
-                boolean replacesLast = kind == Kind.WAITING && last.kind == Kind.FAILED;
-                long from =
-                        replacesLast ? last.fromMicros : Math.clamp(step.timeMicros(), last.fromMicros, last.toMicros);
-                if (!replacesLast) {
-                    phases.add(new Phase(last.kind, last.fromMicros, from));
-                }
-                phases.add(new Phase(kind, from, last.toMicros));
-            });
+            List<Phase> ofFailure = List.copyOf(phases.subList(firstOfFailure, phases.size()));
+            kind(step)
+                    .filter(kind -> ofFailure.isEmpty() || beginsNewPhase(kind, ofFailure))
+                    .ifPresent(kind -> {
+                        Phase last = phases.removeLast();
+                        // a replica waits from the moment at which its master is declared failed
+                        boolean replacesLast = kind == Kind.WAITING && last.kind == Kind.FAILED;
+                        long from = replacesLast
+                                ? last.fromMicros
+                                : Math.clamp(step.timeMicros(), last.fromMicros, last.toMicros);
+                        if (!replacesLast) {
+                            phases.add(new Phase(last.kind, last.fromMicros, from));
+                        }
+                        phases.add(new Phase(kind, from, last.toMicros));
+                    });
         }
         return Outages.overlay(phases, steps);
     }
@@ -180,6 +203,17 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
     /** Whether a phase ends a failure: a replica was promoted, the fault was repaired, or the node is back. */
     private static boolean isRecovery(Kind kind) {
         return kind.compareTo(Kind.PROMOTED) >= 0 && kind != Kind.STUCK;
+    }
+
+    /** Whether a step loses a node that was not lost already, and updates the set. A Sentinel that starts late reports an old loss again. */
+    private static boolean isNewLoss(StoryStep step, Set<NodeId> lost) {
+        Optional<NodeId> node = step.subject()
+                .or(() -> step.news().flatMap(ParsedSentinelEvent::subject).map(AddressId::of));
+        if (kind(step).equals(Optional.of(Kind.ANSWERS)) && !isReplicaOrSentinelSdown(step)
+                || step.kind() == StoryKind.RETURNED_AS_REPLICA) {
+            node.ifPresent(lost::remove);
+        }
+        return isLoss(step) && node.map(lost::add).orElse(true);
     }
 
     /** Whether a node stops answering, or a Sentinel marks a master as SDOWN. */

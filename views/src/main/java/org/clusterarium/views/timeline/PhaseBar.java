@@ -97,9 +97,12 @@ final class PhaseBar {
             phasesTimeline = moment.timeline();
             phasesTimeline.ifPresent(timeline -> {
                 phases = Phase.of(timeline, end);
+                // count from the same moment as the story, even if the bar leaves out its first steps
                 incidentStartMicros = phases.size() > 1
                         ? OptionalLong.of(FailoverStory.wholeStartMicros(
-                                timeline, phases.get(1).fromMicros()))
+                                timeline,
+                                FailoverStory.latestStartMicros(timeline, end)
+                                        .orElse(phases.get(1).fromMicros())))
                         : OptionalLong.empty();
             });
         }

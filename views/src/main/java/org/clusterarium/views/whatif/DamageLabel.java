@@ -34,6 +34,7 @@ final class DamageLabel extends Label {
                 switch (damage) {
                     case NONE -> "mdi2c-check-circle-outline";
                     case PAUSE -> "mdi2t-timer-sand";
+                    case UNKNOWN -> "mdi2h-help-circle-outline";
                     case GONE -> "mdi2a-alert-outline";
                     case STOP -> "mdi2a-alert-octagon-outline";
                 });
@@ -43,7 +44,7 @@ final class DamageLabel extends Label {
         return switch (damage) {
             case NONE -> Tone.OK;
             case PAUSE -> Tone.INFO;
-            case GONE -> Tone.WARN;
+            case UNKNOWN, GONE -> Tone.WARN;
             case STOP -> Tone.DANGER;
         };
     }

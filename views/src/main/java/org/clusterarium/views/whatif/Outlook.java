@@ -21,6 +21,8 @@ public record Outlook(Damage damage, String headline, List<Line> lines) {
         NONE,
         /** Slots pause until replicas were promoted. */
         PAUSE,
+        /** Writes stop, and a provider or a controller decides for how long. */
+        UNKNOWN,
         /** Slots are gone until their nodes come back. */
         GONE,
         /** The whole cluster refuses commands. */

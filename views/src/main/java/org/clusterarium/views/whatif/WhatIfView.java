@@ -65,10 +65,15 @@ public final class WhatIfView extends VBox {
                 viewModel.choices().subscribe(this::showHosts),
                 viewModel.outlook().subscribe(this::showForecast),
                 viewModel.coverageSource().subscribe(this::showCoverageSource),
-                viewModel.hasSlots().subscribe(offered -> {
-                    Parts.show(coverage, offered);
-                    Parts.show(coverageSourceNote, offered);
-                }));
+                viewModel.hasSlots().subscribe(any -> showControls()),
+                viewModel.isExternal().subscribe(any -> showControls()));
+    }
+
+    private void showControls() {
+        boolean isPredictable = !viewModel.isExternal().get();
+        duration.setDisable(!isPredictable);
+        Parts.show(coverage, isPredictable && viewModel.hasSlots().get());
+        Parts.show(coverageSourceNote, isPredictable && viewModel.hasSlots().get());
     }
 
     public void dispose() {

@@ -16,6 +16,7 @@ import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
+import org.clusterarium.model.check.ProviderCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
@@ -64,6 +65,8 @@ public final class WhatIfViewModel {
     private final ReadOnlyObjectWrapper<Optional<Outlook>> outlook = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyIntegerWrapper timeoutMillis = new ReadOnlyIntegerWrapper(DEFAULT_TIMEOUT_MILLIS);
     private final ReadOnlyBooleanWrapper hasSlots = new ReadOnlyBooleanWrapper(true);
+    private final ReadOnlyBooleanWrapper isExternal = new ReadOnlyBooleanWrapper();
+    private boolean isManaged;
     private DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
     private long untilNextForecastMicros;
     private boolean hasRequestedConfiguration;
@@ -112,6 +115,11 @@ public final class WhatIfViewModel {
     /** Whether it is a cluster: only there slots can be lost, and coverage be required. */
     public ReadOnlyBooleanProperty hasSlots() {
         return hasSlots.getReadOnlyProperty();
+    }
+
+    /** Whether a provider or an outside controller does the failovers, so that no simulation can tell their length. */
+    public ReadOnlyBooleanProperty isExternal() {
+        return isExternal.getReadOnlyProperty();
     }
 
     /** The node timeout of the cluster in milliseconds, or the longest {@code down-after-milliseconds} of Sentinels, as far as known; else Redis' default. */
@@ -174,6 +182,7 @@ public final class WhatIfViewModel {
     private void reset() {
         configurationRequest.cancel();
         hasRequestedConfiguration = false;
+        isManaged = false;
         chosenHosts.clear();
         chosenNodes.clear();
         fullCoverage = true;
@@ -189,6 +198,8 @@ public final class WhatIfViewModel {
     }
 
     private void readConfiguration(ClusterSurvey survey) {
+        isManaged = survey.picture().watching().reports().isEmpty() && ProviderCheck.isManaged(survey.observation());
+        compute();
         survey.observation().configuration().values().stream()
                 .map(values -> values.getOrDefault(TIMEOUT, ""))
                 .filter(value -> value.matches("[0-9]{1,9}"))
@@ -220,9 +231,8 @@ public final class WhatIfViewModel {
         Set<NodeId> dead = dead();
         Set<NodeId> dying = new TreeSet<>(dead);
         dying.addAll(chosenNodes);
-        OutageForecaster forecaster = hasSlots.get()
-                ? new ClusterOutlook(snapshot, fullCoverage, texts)
-                : new ReplicationOutlook(snapshot, texts);
+        isExternal.set(isManaged || hasSlots.get() && !snapshot.topology().has(Capability.ELECTION));
+        OutageForecaster forecaster = forecaster();
         List<HostChoice> made = new ArrayList<>();
         for (HostStatus host : snapshot.hosts()) {
             String name = host.host().name();
@@ -243,6 +253,15 @@ public final class WhatIfViewModel {
                 isAnyChosen && !members.isEmpty()
                         ? Optional.of(forecaster.predict(dying, chosenHosts))
                         : Optional.empty());
+    }
+
+    private OutageForecaster forecaster() {
+        if (isExternal.get()) {
+            return new ExternalOutlook(snapshot, texts);
+        }
+        return hasSlots.get()
+                ? new ClusterOutlook(snapshot, fullCoverage, texts)
+                : new ReplicationOutlook(snapshot, texts);
     }
 
     private NodeChoice choice(NodeId id, Map<NodeId, ClusterNode> members, Set<NodeId> dead) {

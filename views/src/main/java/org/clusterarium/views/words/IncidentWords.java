@@ -66,8 +66,9 @@ public final class IncidentWords {
                 // a split brain after a failover is what matters now
                 .or(() -> incident.ongoingOutageFinding()
                         .filter(any -> incident.refusalMicros().isPresent()))
-                .or(incident::outage)
-                .map(outage -> outage.timeMicros() - EXACT_MICROS)
+                .map(IncidentFact::timeMicros)
+                .or(() -> incident.outage().map(any -> incident.headlineMicros()))
+                .map(start -> start - EXACT_MICROS)
                 .orElse(Long.MIN_VALUE);
         Optional<IncidentFact> change = incident.facts().reversed().stream()
                 .filter(fact ->
@@ -84,10 +85,14 @@ public final class IncidentWords {
                 .limit(sentences
                         + change.stream().count()
                         + incident.facts().stream()
-                                .filter(IncidentFact.Gap.class::isInstance)
+                                .filter(fact -> fact instanceof IncidentFact.Gap || isJustBeforeOutage(fact, incident))
                                 .count());
         Stream<IncidentFact> always = incident.facts().stream()
-                .filter(fact -> fact instanceof IncidentFact.KeysLost || fact instanceof IncidentFact.NoAnswer);
+                .filter(fact -> fact instanceof IncidentFact.KeysLost
+                        || fact instanceof IncidentFact.NoAnswer
+                        || incident.ongoingOutageFinding()
+                                .filter(any -> refusals == 0)
+                                .equals(Optional.of(fact)));
         boolean hasEarlierOutage =
                 incident.silence().isPresent() && incident.refusalMicros().isPresent();
         int outages = incident.outageCount() + (hasEarlierOutage ? 1 : 0);
@@ -95,6 +100,12 @@ public final class IncidentWords {
                         Stream.concat(first, always).distinct().map(fact -> sentence(incident, fact)),
                         Stream.of(texts.get("outages", outages)).filter(any -> outages > 1))
                 .collect(Collectors.joining(texts.get("between")));
+    }
+
+    /** Whether a fact leads up to the outage. It must not take the place of the outage in a summary. */
+    private static boolean isJustBeforeOutage(IncidentFact fact, Incident incident) {
+        long before = incident.headlineMicros() - fact.timeMicros();
+        return before > 0 && before <= EXACT_MICROS && !(fact instanceof IncidentFact.OwnChange);
     }
 
     /** A change as a sentence. It names the period in which the change happened, unless that is only seconds long. */
@@ -113,7 +124,7 @@ public final class IncidentWords {
                         c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")),
                         c.nodes().size());
             case Change.ShardEmptied c -> texts.get("change.emptied", c.master().hostAndPort(), c.keys());
-            case Change.SlotsMoved c -> texts.get("change.slots", c.slots());
+            case Change.SlotsMoved c -> texts.get("change.slots", c.slots().size());
         };
         boolean isExact = change instanceof Change.Operated || change.toMicros() - change.fromMicros() <= EXACT_MICROS;
         return isExact
@@ -134,9 +145,11 @@ public final class IncidentWords {
         String key = switch (notification.kind()) {
             case TEST -> "TEST";
             case RECOVERED ->
-                notification.incident().hasLostKeys()
-                        ? "RECOVERED.keysLost"
-                        : notification.state() == HealthState.HEALTHY ? "RECOVERED" : "RECOVERED.partly";
+                notification.incident().endMicros().isEmpty()
+                        ? "RECOVERED.outage"
+                        : notification.incident().hasLostKeys()
+                                ? "RECOVERED.keysLost"
+                                : notification.state() == HealthState.HEALTHY ? "RECOVERED" : "RECOVERED.partly";
             case WORSE ->
                 notification.state() == HealthState.OUTAGE && !isOutageOver(notification.incident())
                         ? "OUTAGE.now"
@@ -146,7 +159,7 @@ public final class IncidentWords {
     }
 
     private static boolean isOutageOver(Incident incident) {
-        return (incident.refusalMicros().isPresent() || incident.hadUnseenOutage())
+        return (incident.refusalMicros().isPresent() || incident.hadUnseenOutage() || incident.hasLostKeys())
                 && incident.silence().isEmpty()
                 && !incident.hasOngoingOutage();
     }
@@ -196,6 +209,7 @@ public final class IncidentWords {
             case IncidentFact.KeysLost f -> texts.get("keysLost", name.apply(f.master()), f.keys(), f.formerKeys());
             case IncidentFact.Returned f -> texts.get("returned", name.apply(f.node()));
             case IncidentFact.OwnChange f -> texts.get("own.began", operation(f.kind(), f.setting(), f.slots()));
+            case IncidentFact.Gap f when f.precedesFirstPoll() -> texts.get("gap.first");
             case IncidentFact.Gap f -> texts.get("gap", dateAndTime(f.fromMicros()), dateAndTime(f.timeMicros()));
             case IncidentFact.NotWatched f -> texts.get("notWatched");
             case IncidentFact.WritesRefused f ->

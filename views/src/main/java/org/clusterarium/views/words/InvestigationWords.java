@@ -196,6 +196,9 @@ public final class InvestigationWords {
 
     /** Returns the summary, with a note if not all nodes replied. */
     public Summary partly(Summary summary, int answered, int all) {
+        if (answered == 0 && all > 0) {
+            return new Summary(texts.get("unanswered"), "");
+        }
         return answered == all
                 ? summary
                 : new Summary(texts.get("partly", answered, all, summary.answer()), summary.detail());

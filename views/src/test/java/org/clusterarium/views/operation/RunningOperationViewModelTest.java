@@ -113,7 +113,7 @@ class RunningOperationViewModelTest {
                         ClusterTopology.EMPTY,
                         running.shown().get()))
                 .isEmpty();
-        assertThat(new WizardGate(moment, Locale.ENGLISH).obstacle(WizardKind.RESHARD))
+        assertThat(new WizardGate(moment, Optional::empty, Locale.ENGLISH).obstacle(WizardKind.RESHARD))
                 .isEmpty();
         assertThat(operations.obstacleToApply()).isEmpty();
     }

@@ -75,7 +75,22 @@ class PhaseTest {
                 said("+sdown", "master shop 10.0.0.2 6379", 9));
 
         assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 20), steps))
-                .containsExactly(new Phase(Kind.BEFORE, 0, 9), new Phase(Kind.SUSPECTED, 9, 20));
+                .containsExactly(
+                        new Phase(Kind.HEALTHY, 0, 1),
+                        new Phase(Kind.ELECTION, 1, 2),
+                        new Phase(Kind.PROMOTED, 2, 9),
+                        new Phase(Kind.SUSPECTED, 9, 20));
+    }
+
+    @Test
+    void aSentinelThatReportsAnOldLossLateBeginsNoFurtherFailure() {
+        String master = "master shop 10.0.0.1 6379";
+        List<StoryStep> steps =
+                List.of(said("+sdown", master, 1), said("+switch-master", "", 2), said("+sdown", master, 9));
+
+        assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 20), steps))
+                .extracting(Phase::kind)
+                .containsExactly(Kind.HEALTHY, Kind.SUSPECTED, Kind.PROMOTED);
     }
 
     @Test

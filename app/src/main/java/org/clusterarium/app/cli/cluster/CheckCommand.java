@@ -252,7 +252,9 @@ public final class CheckCommand extends ServerCommand {
         /** Returns the node's key count, or empty if the node did not report it, for example because INFO is denied. */
         private OptionalLong keys(ClusterNode node) {
             NodeObservation answer = byId.get(node.id());
-            return answer == null || answer.info().version().isEmpty()
+            return answer == null
+                            || answer.info().version().isEmpty()
+                            || !answer.info().platform().countsKeys()
                     ? OptionalLong.empty()
                     : OptionalLong.of(answer.info().keys());
         }

@@ -91,9 +91,14 @@ final class Follower implements AutoCloseable {
         this.scripts = new ScriptsAsText(run.values);
         target.connect();
         Layout from = run.from.completeLayout();
-        NodeCommand table = NodeCommand.of("COMMAND");
-        NodeReply ofTarget = target.links().ask(target.layout().addresses().getFirst(), table);
-        commands = new CommandKeys(source.ask(from.addresses().getFirst(), table), ofTarget);
+
+        NodeReply ofSource = source.commandTable(from.addresses().getFirst());
+        NodeReply ofTarget =
+                target.links().commandTable(target.layout().addresses().getFirst());
+        // some managed services have no COMMAND. A source without it is not followed, and a target refuses what it does
+        // not know
+        ofTarget = ofTarget.isOk() ? ofTarget : ofSource;
+        commands = new CommandKeys(ofSource, ofTarget);
         writes = target.countWrites(new WriteCommands(ofTarget));
         run.unknownCommands.forEach(commands::refused);
 

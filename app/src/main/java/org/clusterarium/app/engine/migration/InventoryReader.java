@@ -17,6 +17,7 @@ import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationUsers;
+import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Transaction;
 import org.clusterarium.model.migration.ValueFormats;
 import org.clusterarium.model.migration.WriteCommands;
@@ -24,6 +25,8 @@ import org.clusterarium.model.migration.WriteStop;
 import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.parse.Platform;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +61,10 @@ final class InventoryReader {
         long expiringHashes = 0;
         for (Layout.Master master : layout.masters()) {
             InfoReply info = links.info(master.address(), "default");
+            Platform platform = NodeInfo.of(info).platform();
+            if (!platform.countsKeys()) {
+                throw new MigrationException(Notice.Kind.KEYS_UNCOUNTED, side.name(), platform.withoutElection());
+            }
             ReportedVersion.of(info).ifPresent(versions::add);
             memory.add(memory(master, info));
             info.keysByDatabase().forEach((database, count) -> keys.merge(database, count, Long::sum));
@@ -140,8 +147,9 @@ final class InventoryReader {
                                         .isOk())
                 .flatMap(master -> AclUser.all(links, master).stream())
                 .toList();
-        // a migration cannot replay writes without this table, so a refusal must end the preview
-        WriteCommands writes = new WriteCommands(links.ask(first, NodeCommand.of("COMMAND")));
+        // a switch cannot take the right to write from users without this table, so a refusal must then end the preview
+        WriteCommands writes = new WriteCommands(
+                users.isEmpty() ? links.commandTable(first) : links.ask(first, NodeCommand.of("COMMAND")));
         return new Inventory.Users(
                 users.stream()
                         .map(AclUser::name)
@@ -214,7 +222,8 @@ final class InventoryReader {
         if (!knows(first, "PSYNC")) {
             return Optional.of("unknown command PSYNC");
         }
-        for (NodeCommand needed : List.of(NodeCommand.of("REPLCONF"), KeyValue.ROLE)) {
+        for (NodeCommand needed :
+                List.of(NodeCommand.of("REPLCONF"), KeyValue.ROLE, NodeCommand.of("COMMAND", "INFO", "set"))) {
             if (links.tryAsk(first, needed) instanceof NodeReply.Error error) {
                 return Optional.of(error.message());
             }

@@ -131,6 +131,19 @@ final class Links implements AutoCloseable {
         return send(server, List.of(command)).getFirst();
     }
 
+    /**
+     * Returns the reply to COMMAND, or the error of a server that forbids it.
+     *
+     * @throws MigrationException for any other error
+     */
+    NodeReply commandTable(NodeAddress server) {
+        NodeCommand table = NodeCommand.of("COMMAND");
+        NodeReply reply = tryAsk(server, table);
+        return reply instanceof NodeReply.Error error && !error.forbidsCommand() && !reply.isUnknownCommand()
+                ? ask(server, table)
+                : reply;
+    }
+
     /** Sends a command to one database of a server, and returns any reply, also an error. */
     NodeReply tryAsk(NodeAddress server, int database, NodeCommand command) {
         return withoutSelect(server, database, send(server, withSelect(database, List.of(command))))

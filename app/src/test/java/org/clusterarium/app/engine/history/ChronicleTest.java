@@ -36,6 +36,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
+import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.history.HistoryWords;
 import org.clusterarium.views.words.IncidentWords;
@@ -165,7 +166,9 @@ class ChronicleTest {
         store.put("shop", withSlotsOfFirst(START + 10 * MINUTE, 250));
 
         assertThat(read().changes())
-                .containsExactly(operations.getFirst(), new Change.SlotsMoved(START, START + 1_000_000, 50));
+                .containsExactly(
+                        operations.getFirst(),
+                        new Change.SlotsMoved(START, START + 1_000_000, SlotSet.of(new SlotRange(100, 149))));
     }
 
     @Test

@@ -239,4 +239,21 @@ class MigrateJobTest {
             source.run("SET open 1");
         }
     }
+
+    /** As Memorystore, which has no COMMAND. */
+    @Test
+    void aServerThatCannotListItsCommandsIsATargetAndAScannedSource() throws Exception {
+        try (MigrationServers first = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers managed = MigrationServers.single(
+                        TestServer.REDIS_7, "--rename-command", "COMMAND", "", "--rename-command", "ACL", "");
+                MigrationServers last = MigrationServers.single(TestServer.REDIS_7)) {
+            first.run("RPUSH list a b; SET text x");
+            done(first, managed, "--yes --switch");
+            assertThat(commands.out()).doesNotContain("you can switch back");
+
+            refused(managed, last, "--yes --switch", "--writes-stopped");
+            done(managed, last, "--yes --switch --writes-stopped");
+            assertThat(last.content()).hasSize(2).isEqualTo(first.content());
+        }
+    }
 }

@@ -3,7 +3,9 @@ package org.clusterarium.views.wizard.catalog;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.clusterarium.model.check.Health;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.operation.Operations;
@@ -20,8 +22,12 @@ public final class WizardGate {
     private final MomentViewModel moment;
     private final Messages texts;
 
-    public WizardGate(MomentViewModel moment, Locale language) {
+    private final Supplier<Optional<Health>> health;
+
+    /** @param health gives the health of the deployment shown, which tells who runs its servers */
+    public WizardGate(MomentViewModel moment, Supplier<Optional<Health>> health, Locale language) {
         this.moment = moment;
+        this.health = health;
         texts = Messages.of(WizardGate.class, "Catalog", language);
     }
 
@@ -53,7 +59,19 @@ public final class WizardGate {
 
     /** Why the wizard cannot be opened now, in a few words; empty if it can. */
     public Optional<String> obstacle(WizardKind kind) {
-        return commonObstacle().or(this::running).or(() -> missing(kind)).or(() -> nothingToDo(kind));
+        return commonObstacle().or(this::running).or(() -> notOffered(kind)).or(() -> nothingToDo(kind));
+    }
+
+    /** Why the wizard cannot work with these servers and this user at any time, in a few words; empty if nothing is known against it. */
+    public Optional<String> notOffered(WizardKind kind) {
+        boolean hidesReplicas = health.get().filter(Health::isProvided).isPresent()
+                && !moment.snapshot().get().topology().has(Capability.BUS);
+        return health.get()
+                .flatMap(Health::otherProduct)
+                .map(product -> texts.get("obstacle.product", product))
+                .or(() -> Optional.of(texts.get("obstacle.provider"))
+                        .filter(any -> hidesReplicas && fits(kind) && kind != WizardKind.BACKUP))
+                .or(() -> missing(kind));
     }
 
     /** Whether the wizard is of any use for the servers that are shown. */

@@ -31,7 +31,7 @@ public enum WizardKind {
     MAINTENANCE(1, Set.of(), "cluster|failover"),
     REPLICATE(2, Set.of(), "cluster|replicate"),
     IMPORT(1, Set.of(Capability.SLOTS)),
-    BACKUP(1, Set.of()),
+    BACKUP(1, Set.of(), "sync"),
     RESTORE(1, Set.of(Capability.SLOTS), "mset", "restore-asking");
 
     /** What a wizard changes. */
@@ -73,7 +73,7 @@ public enum WizardKind {
 
     /** The commands that the wizard's plans need, as ACL rules name them. */
     List<String> commands(Shape shape) {
-        return shape.has(Capability.BUS) || commands.isEmpty() ? commands : List.of("replicaof");
+        return shape.has(Capability.BUS) || group() == Group.DATA ? commands : List.of("replicaof");
     }
 
     /** The wizard's id, in lower case with hyphens, e.g. {@code remove-node}. */

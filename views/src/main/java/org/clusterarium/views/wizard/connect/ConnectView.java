@@ -59,7 +59,11 @@ public final class ConnectView extends StackPane {
         VBox.setVgrow(scroll, Priority.ALWAYS);
         getChildren().setAll(Dialogs.box(title, hint, scroll, buttons()));
         Dialogs.onEscape(this, viewModel::cancel);
-        Dialogs.onEnter(this, control -> isOneLine(control) && !viewModel.busy().get(), viewModel::connect);
+        Dialogs.onEnter(
+                this,
+                control -> (isOneLine(control) || control == seeds)
+                        && !viewModel.busy().get(),
+                viewModel::connect);
         visibleProperty().bind(viewModel.open());
         subscriptions.add(viewModel.open().subscribe(open -> {
             if (open) {

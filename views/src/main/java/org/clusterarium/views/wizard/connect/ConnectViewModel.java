@@ -241,11 +241,12 @@ public final class ConnectViewModel {
         if (parsed.seeds().isEmpty()) {
             throw new IllegalArgumentException(texts.get("problem.seeds"));
         }
+        tls.set(tls.get() || parsed.encrypted());
         parsed.password().ifPresent(secret -> {
             // move a URI's password to its own field, where it is neither shown nor saved with the addresses
             password.set(secret);
             user.set(parsed.user());
-            tls.set(tls.get() || parsed.encrypted());
+
             seeds.set(parsed.seeds().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(" ")));
         });
         String title = name.get().isBlank()
@@ -261,7 +262,7 @@ public final class ConnectViewModel {
                         parsed.seeds(),
                         user.get().isBlank() ? parsed.user() : user.get().strip(),
                         new TlsSettings(
-                                tls.get() || parsed.encrypted(),
+                                tls.get(),
                                 caFile.get().strip(),
                                 certificateFile.get().strip(),
                                 keyFile.get().strip(),

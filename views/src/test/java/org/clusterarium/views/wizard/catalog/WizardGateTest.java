@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.wizard.WizardBench;
 import org.junit.jupiter.api.Test;
@@ -14,7 +16,7 @@ class WizardGateTest {
 
     @Test
     void theGateSaysWhyNothingCanBeOpened() {
-        WizardGate gate = new WizardGate(bench.moment(), Locale.ENGLISH);
+        WizardGate gate = new WizardGate(bench.moment(), Optional::empty, Locale.ENGLISH);
         assertThat(List.of(WizardKind.values()))
                 .allMatch(kind -> gate.obstacle(kind).isEmpty() || kind == WizardKind.CREATE);
         assertThat(gate.obstacle(WizardKind.CREATE)).contains("this is already a cluster");
@@ -22,5 +24,15 @@ class WizardGateTest {
         assertThat(gate.obstacle(WizardKind.RESHARD)).contains("go live first");
         bench.moment().deployment().set(Optional.empty());
         assertThat(gate.obstacle(WizardKind.RESHARD)).contains("nothing is shown yet");
+    }
+
+    @Test
+    void serversOfAnotherProductAreOnlyWatched() {
+        Health health =
+                Health.of(List.of(new ReplicationFinding.OtherProduct("Kvrocks")), Health.Circumstances.DEFAULT);
+        WizardGate gate = new WizardGate(bench.moment(), () -> Optional.of(health), Locale.ENGLISH);
+
+        assertThat(gate.label(WizardKind.FAILOVER)).isEqualTo("Failover… (use the tools of Kvrocks)");
+        assertThat(gate.obstacle(WizardKind.RESHARD)).isPresent();
     }
 }

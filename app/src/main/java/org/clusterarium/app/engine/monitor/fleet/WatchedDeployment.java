@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.monitor.fleet;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -35,6 +36,9 @@ final class WatchedDeployment {
     /** How long a connection without any known server counts as connecting, even if one of its addresses fails. */
     private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** A longer pause between two evaluations means that the program did not run. */
+    private static final long MIN_SLEEP_MICROS = 5_000_000;
+
     private final long openedNanos = System.nanoTime();
     private final Deployment deployment;
     private final Monitor monitor;
@@ -48,6 +52,7 @@ final class WatchedDeployment {
     private DeploymentSnapshot lastJudged = DeploymentSnapshot.EMPTY;
     private long judgedMicros;
     private long pulsedMicros = TimeUnit.NANOSECONDS.toMicros(openedNanos);
+    private OptionalLong evaluatedMicros = OptionalLong.empty();
     private boolean isOperating;
     private volatile Optional<DeploymentStatus> status = Optional.empty();
 
@@ -73,7 +78,9 @@ final class WatchedDeployment {
 
     /** Evaluates the newest snapshot if that is due, and returns the new status; otherwise empty. */
     Optional<DeploymentStatus> evaluate(Function<String, AlarmSuppression> suppressions) {
-        DeploymentSnapshot now = deployment.timeline().snapshotAt(deployment.nowMicros());
+        long clockMicros = deployment.nowMicros();
+        noticeSleep(clockMicros);
+        DeploymentSnapshot now = deployment.timeline().snapshotAt(clockMicros);
         if (now == DeploymentSnapshot.EMPTY) {
             return Optional.empty();
         }
@@ -115,6 +122,15 @@ final class WatchedDeployment {
         servers = made.observation();
         status = Optional.of(log.note(name(), now, servers, verdict, tracker.incidents()));
         return status;
+    }
+
+    private void noticeSleep(long clockMicros) {
+        long before = evaluatedMicros.orElse(clockMicros);
+        // the clock of a simulation jumps, but its polls go on
+        if (clockMicros - before > MIN_SLEEP_MICROS && deployment.clock().isEmpty()) {
+            tracker.noteSleep(before, clockMicros);
+        }
+        evaluatedMicros = OptionalLong.of(clockMicros);
     }
 
     /** Passes the snapshots since the last evaluation to the incident tracker, which needs every poll. */

@@ -6,8 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.MasterProbes;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -40,7 +44,9 @@ final class PermissionCheck {
             "cluster|set-config-epoch",
             "config|get",
             "config|set",
-            "replicaof");
+            "replicaof",
+            "sync");
+
     private static final List<String> MOVING_KEYS = List.of(
             "cluster|setslot",
             "cluster|getkeysinslot",
@@ -68,26 +74,40 @@ final class PermissionCheck {
     /** Returns the missing permissions, or empty if they are unknown: older servers lack ACL DRYRUN, and others may deny it. */
     CompletionStage<Optional<List<Permission>>> missing() {
         return notOffered()
-                .thenCompose(blocked ->
-                        blocked.isEmpty() ? denied() : CompletableFuture.completedFuture(Optional.of(blocked)));
+                .thenCombine(
+                        denied(),
+                        (blocked, denied) -> blocked.isEmpty()
+                                ? denied
+                                : Optional.of(Stream.concat(blocked.stream(), denied.orElse(List.of()).stream())
+                                        .toList()));
     }
 
-    /** Returns MIGRATE and REPLICAOF if the server lacks them: COMMAND INFO then answers nil. SLAVEOF counts as REPLICAOF, for Redis 4.0. */
+    /** Returns MIGRATE, REPLICAOF and SYNC if the server lacks them: COMMAND INFO then answers nil. SLAVEOF counts as REPLICAOF, for Redis 4.0. */
     private CompletionStage<List<Permission>> notOffered() {
-        return gateway.send(node, NodeCommand.of("COMMAND", "INFO", "migrate", "replicaof", "slaveof"))
-                .thenApply(reply -> {
-                    List<Boolean> isMissing = reply.items().stream()
-                            .map(command -> command.items().isEmpty())
-                            .toList();
-                    List<Permission> blocked = new ArrayList<>();
-                    if (isMissing.size() == 3 && isMissing.get(0)) {
-                        blocked.add(new Permission("migrate", Purpose.NOT_OFFERED));
+        return gateway.send(node, NodeCommand.of("COMMAND", "INFO", "migrate", "replicaof", "slaveof", "sync"))
+                .thenCompose(reply -> {
+                    if (reply.isUnknownCommand()) {
+                        return gateway.send(node, AclRights.MALFORMED_SYNC)
+                                .thenApply(answer ->
+                                        notOffered(answer.isUnknownCommand() ? Stream.of("sync") : Stream.empty()));
                     }
-                    if (isMissing.size() == 3 && isMissing.get(1) && isMissing.get(2)) {
-                        blocked.add(new Permission("replicaof", Purpose.NOT_OFFERED));
-                    }
-                    return blocked;
+                    IntPredicate lacks = index -> reply.items().size() == 4
+                            && reply.items().get(index).items().isEmpty();
+                    Map<String, Boolean> isMissing = new TreeMap<>(Map.of(
+                            "migrate",
+                            lacks.test(0),
+                            "replicaof",
+                            lacks.test(1) && lacks.test(2),
+                            "sync",
+                            lacks.test(3)));
+                    return CompletableFuture.completedFuture(
+                            notOffered(isMissing.keySet().stream().filter(isMissing::get)));
                 });
+    }
+
+    private static List<Permission> notOffered(Stream<String> commands) {
+        return commands.map(command -> new Permission(command, Purpose.NOT_OFFERED))
+                .toList();
     }
 
     private CompletionStage<Optional<List<Permission>>> denied() {
@@ -114,17 +134,34 @@ final class PermissionCheck {
         asked.forEach((purpose, rights) -> rights.forEach(right -> all.add(new Permission(right, purpose))));
         List<NodeCommand> questions =
                 all.stream().map(one -> AclRights.dryRun(user, one.command())).toList();
-        return gateway.sendAll(node, questions).thenApply(answers -> {
-            if (!answers.stream().allMatch(NodeReply.Text.class::isInstance)) {
-                return Optional.empty();
-            }
-            List<Permission> missing = new ArrayList<>();
-            for (int i = 0; i < answers.size(); i++) {
-                if (!answers.get(i).equals(NodeReply.Text.of("OK"))) {
-                    missing.add(all.get(i));
-                }
-            }
-            return Optional.of(missing);
-        });
+        return gateway.sendAll(node, questions)
+                .thenCompose(answers -> {
+                    // only servers since 7.0 name the subcommand, and only their scripts can test rights
+                    boolean mayNotAsk = answers.getFirst() instanceof NodeReply.Error error
+                            && error.message().contains("acl|dryrun");
+                    return mayNotAsk
+                            ? gateway.sendAll(
+                                    node,
+                                    all.stream()
+                                            .map(one -> AclRights.script(one.command()))
+                                            .toList())
+                            : CompletableFuture.completedFuture(answers);
+                })
+                .thenApply(answers -> deniedAmong(all, answers));
+    }
+
+    /** @param answers of ACL DRYRUN or of the script, one for each permission. An error means that the command does not exist, or that asking failed */
+    private static Optional<List<Permission>> deniedAmong(List<Permission> asked, List<NodeReply> answers) {
+        if (!(answers.getFirst() instanceof NodeReply.Text || answers.getFirst() instanceof NodeReply.Int)) {
+            return Optional.empty();
+        }
+        return Optional.of(IntStream.range(0, asked.size())
+                .filter(i -> switch (answers.get(i)) {
+                    case NodeReply.Text text -> !text.equals(NodeReply.Text.of("OK"));
+                    case NodeReply.Int allowed -> allowed.value() == 0;
+                    default -> false;
+                })
+                .mapToObj(asked::get)
+                .toList());
     }
 }

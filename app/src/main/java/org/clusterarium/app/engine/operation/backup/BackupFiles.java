@@ -14,6 +14,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -52,6 +54,8 @@ public final class BackupFiles {
 
     private static final Pattern DATA = Pattern.compile("redis-node-(.*)-(\\d{1,5})-([0-9a-f]{40})\\.rdb");
 
+    private static final DateTimeFormatter TIME_IN_NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT);
+
     private final Path folder;
 
     public BackupFiles(Path folder) {
@@ -80,6 +84,21 @@ public final class BackupFiles {
             retire();
             return result;
         });
+    }
+
+    /** Renames the folder if it has data, so that the next backup replaces nothing. The new name ends with the local time of its last change. */
+    public void setAside() throws IOException {
+        if (files("*.rdb").isEmpty()) {
+            return;
+        }
+        String name = folder.getFileName() + "-"
+                + TIME_IN_NAME.format(
+                        Files.getLastModifiedTime(folder).toInstant().atZone(ZoneId.systemDefault()));
+        Path free = folder.resolveSibling(name);
+        for (int i = 2; Files.exists(free); i++) {
+            free = folder.resolveSibling(name + "-" + i);
+        }
+        BusyFiles.move(folder, free);
     }
 
     /** Renames the old {@code nodes.json}. The folder now mixes two backups, and neither may be restored until the new one is complete. */

@@ -196,9 +196,8 @@ final class NodeRights {
         }
     }
 
-    /** Asks a server without COMMAND. With an argument too many, SYNC fails before it starts a copy. */
     private boolean lacksSync() {
-        return send(0, List.of(NodeCommand.of("SYNC", "value"))).getFirst().isUnknownCommand();
+        return send(0, List.of(AclRights.MALFORMED_SYNC)).getFirst().isUnknownCommand();
     }
 
     /** Does not report commands as unknown that the server is too old to have, because the steps work without them. */

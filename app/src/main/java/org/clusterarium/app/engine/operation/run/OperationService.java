@@ -12,6 +12,7 @@ import org.clusterarium.app.engine.monitor.poll.SessionAccess;
 import org.clusterarium.app.engine.monitor.poll.SessionWork;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.backup.BackupFiles;
 import org.clusterarium.app.engine.operation.preflight.Preflight;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.MergedView;
@@ -120,6 +121,8 @@ public final class OperationService implements SessionWork {
         Preflight.require(plan, views);
         if (plan.kind() == PlanKind.CREATE) {
             inspection.newcomers().requireEmpty(plan);
+        } else if (plan.kind() == PlanKind.BACKUP) {
+            new BackupFiles(context.backups()).setAside();
         }
         OperationRun next =
                 OperationRun.begin(context, journals, plan, now, RunnerOptions.DEFAULT, pace, OperationListener.NONE);

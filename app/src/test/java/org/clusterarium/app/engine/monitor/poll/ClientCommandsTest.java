@@ -77,7 +77,7 @@ class ClientCommandsTest {
                 .orElseThrow();
     }
 
-    private static final class NoContext implements NodeReader.Context {
+    static final class NoContext implements NodeReader.Context {
         @Override
         public NodeAddress announced(NodeAddress reachable) {
             return reachable;

@@ -153,4 +153,20 @@ class BackupFilesTest {
         assertThat(folder.resolve("nodes.json")).content().contains(FORMER.value());
         assertThat(names()).hasSize(2);
     }
+
+    @Test
+    void anEarlierBackupIsSetAsideUnderANameOfItsOwn(@TempDir Path state) throws IOException {
+        Path backups = state.resolve("backups");
+        for (String data : List.of("first", "second")) {
+            Files.writeString(Files.createDirectories(backups).resolve("dump.rdb"), data);
+            Files.setLastModifiedTime(backups, FileTime.fromMillis(0));
+            new BackupFiles(backups).setAside();
+        }
+        new BackupFiles(backups).setAside();
+
+        assertThat(backups).doesNotExist();
+        try (Stream<Path> kept = Files.list(state)) {
+            assertThat(kept.map(one -> Files.exists(one.resolve("dump.rdb")))).containsExactly(true, true);
+        }
+    }
 }

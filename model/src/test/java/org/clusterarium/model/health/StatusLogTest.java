@@ -1,0 +1,52 @@
+package org.clusterarium.model.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.clusterarium.model.Sample;
+import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
+import org.clusterarium.model.incident.Incident;
+import org.junit.jupiter.api.Test;
+
+class StatusLogTest {
+    private static final long SECOND = 1_000_000;
+    private final StatusLog log = new StatusLog();
+
+    /** Returns the second since which the state is said to last. An incident has begun at second 10. */
+    private long since(int second, HealthState state) {
+        Incident open = new Incident(10 * SECOND, OptionalLong.empty(), HealthState.OUTAGE, List.of(), Map.of());
+        HealthVerdict verdict = new HealthVerdict(
+                new Health(state, List.of(), List.of()), AlarmSuppression.NONE, false, OptionalLong.empty());
+        return log.note(
+                                "shop",
+                                Sample.snapshot(second * SECOND, Sample.healthy()),
+                                Optional.empty(),
+                                verdict,
+                                second > 10 ? List.of(open) : List.of())
+                        .sinceMicros()
+                / SECOND;
+    }
+
+    @Test
+    void aSecondOutageIsNotDatedBackToTheFirst() {
+        since(1, HealthState.HEALTHY);
+        assertThat(since(12, HealthState.OUTAGE)).isEqualTo(10);
+        assertThat(since(17, HealthState.AT_RISK)).isEqualTo(17);
+        since(38, HealthState.UNKNOWN);
+
+        assertThat(since(39, HealthState.OUTAGE)).isEqualTo(39);
+    }
+
+    @Test
+    void aRiskGoesOnAfterSecondsWithoutAnswers() {
+        since(1, HealthState.AT_RISK);
+        since(20, HealthState.UNKNOWN);
+
+        assertThat(since(25, HealthState.AT_RISK)).isEqualTo(1);
+    }
+}
