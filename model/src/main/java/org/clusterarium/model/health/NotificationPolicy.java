@@ -79,7 +79,11 @@ public final class NotificationPolicy {
 
     /** Whether an announced outage has been over for a while, although a risk keeps its incident open. */
     private boolean hasOutageEnded(Key key, Incident incident, DeploymentStatus now) {
-        boolean isServed = now.state() == HealthState.AT_RISK
+        // a dead master that was replaced by hand leaves the state unknown
+        boolean hasServingState = now.state() == HealthState.AT_RISK
+                || now.state() == HealthState.UNKNOWN
+                        && incident.refusalMicros().isPresent();
+        boolean isServed = hasServingState
                 && !incident.hasOngoingOutage()
                 && incident.silence().isEmpty();
         if (!isServed

@@ -22,6 +22,8 @@ final class FindingSymptoms {
     private static final long BASELINE_EXPIRY_MICROS = 600_000_000;
     /** Risks found within this time after connecting count as pre-existing, because some checks need a while. */
     private static final long WARM_UP_MICROS = 20_000_000;
+    /** A reshard counts as running for this long after a slot has moved. A survey that saw it is as old. */
+    private static final long RESHARD_MICROS = 10_000_000;
     /** Kinds of findings that {@link NodeSymptoms} reports better. */
     private static final Set<Class<?>> NODE_FINDINGS = Set.of(
             SlotFinding.SlotsOfFailedOwner.class,
@@ -50,6 +52,8 @@ final class FindingSymptoms {
     /** When a server was last seen to be lost; far in the past if never. */
     private long lastLossMicros = Long.MIN_VALUE / 2;
 
+    /** When a slot was last seen to move; far in the past if never. */
+    private long lastMoveMicros = Long.MIN_VALUE / 2;
     /** Whether an operation has run since the start. What it leaves behind is new, even during the warm-up. */
     private boolean hasSeenOperation;
 
@@ -75,6 +79,7 @@ final class FindingSymptoms {
      */
     void note(Health health, boolean hasLoss, boolean isOperating, long nowMicros, long changeMicros) {
         Map<Class<?>, Finding> found = kinds(health);
+        found.values().removeIf(finding -> isStepOfReshard(finding, nowMicros));
         lastFound = found;
         wasProvided |= health.isProvided();
         lastLossMicros = hasLoss ? nowMicros : lastLossMicros;
@@ -119,6 +124,20 @@ final class FindingSymptoms {
                 }
             }
         });
+    }
+
+    void noteSlotMove(long nowMicros) {
+        lastMoveMicros = nowMicros;
+    }
+
+    /** Whether a risk only shows that slots are moving, also by another tool: one is open, or answers of different moments name different owners. */
+    private boolean isStepOfReshard(Finding finding, long nowMicros) {
+        return nowMicros - lastMoveMicros < RESHARD_MICROS
+                && finding instanceof SlotFinding
+                && finding.state() == HealthState.AT_RISK
+                && Optional.ofNullable(symptoms.get(finding.getClass()))
+                        .filter(Symptom::isCertain)
+                        .isEmpty();
     }
 
     /** Tells whether an incident is open for another reason. A planned failover would make that an outage, so its findings must first outlast it. */

@@ -170,6 +170,12 @@ public record Incident(
         return longerSilence().or(this::outage).map(IncidentFact::timeMicros).orElse(startMicros);
     }
 
+    /** Whether its {@linkplain #headlineMicros main outage} began while the program did not watch, so that it was longer than measured. */
+    public boolean beganUnseen() {
+        return facts.stream()
+                .anyMatch(fact -> fact instanceof IncidentFact.Gap && fact.timeMicros() == headlineMicros());
+    }
+
     /** Whether a server is still away, or anything else that it reports still lasts. */
     public boolean hasOngoingFact() {
         Set<NodeId> away = new HashSet<>();

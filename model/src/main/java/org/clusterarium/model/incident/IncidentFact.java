@@ -87,17 +87,17 @@ public sealed interface IncidentFact {
      * The program has not watched for a while, for example because the computer slept. The facts of this moment began at an unknown time within that gap.
      *
      * @param timeMicros the end of the gap
-     * @param fromMicros the last poll before it; 0 if there was none
+     * @param fromMicros the last poll before it; 0 if there was none, or if it did not show the servers at work
      */
     @WireName("Gap")
     record Gap(long timeMicros, long fromMicros) implements IncidentFact {
-        /** The time before the first poll. */
-        static Gap before(long firstPollMicros) {
-            return new Gap(firstPollMicros, 0);
+        /** A gap without a known beginning. */
+        static Gap before(long pollMicros) {
+            return new Gap(pollMicros, 0);
         }
 
-        /** Whether no poll has come before this gap. */
-        public boolean precedesFirstPoll() {
+        /** Whether no poll before this gap has shown the servers at work. */
+        public boolean hasUnknownStart() {
             return fromMicros == 0;
         }
     }

@@ -48,6 +48,9 @@ public final class IncidentTracker {
         private Optional<FindingSymptoms> findings = Optional.empty();
         private Optional<Symptom> noAnswer = Optional.empty();
         private PollResult last;
+        /** Whether the last poll proved that clients were served. Otherwise a failure after a gap may be older than the gap. */
+        private boolean wasServing;
+
         private long nowMicros;
 
         Watch(PollResult first) {
@@ -57,7 +60,10 @@ public final class IncidentTracker {
 
         /** Prepares to compare a poll with the last one before a gap. What has changed is dated at this poll, and gets a {@link IncidentFact.Gap}. */
         void resume(PollResult now) {
-            gap = Optional.of(new IncidentFact.Gap(now.timeMicros(), Math.min(last.timeMicros(), now.timeMicros())));
+            gap = Optional.of(
+                    wasServing
+                            ? new IncidentFact.Gap(now.timeMicros(), Math.min(last.timeMicros(), now.timeMicros()))
+                            : IncidentFact.Gap.before(now.timeMicros()));
 
             if (open.isEmpty()) {
                 nodes = new NodeSymptoms(this::add);
@@ -87,9 +93,14 @@ public final class IncidentTracker {
                 // silence before the first answer is no loss, so that the first risks count as pre-existing
                 boolean hasLoss = nodes.hasLoss() || last.hasNoAnswer() && findings.isPresent();
                 findings = findings.or(() -> Optional.of(new FindingSymptoms(nowMicros, this::add)));
+                if (now.hasOtherSlotsThan(last)) {
+                    findings.orElseThrow().noteSlotMove(nowMicros);
+                }
                 findings.orElseThrow().note(health, hasLoss, isOperating, nowMicros, changeMicros);
             }
             last = now;
+            wasServing =
+                    !now.hasNoAnswer() && health.state() != HealthState.OUTAGE && health.state() != HealthState.UNKNOWN;
             gap = Optional.empty();
         }
 
@@ -145,9 +156,9 @@ public final class IncidentTracker {
                 return;
             }
             wokeMicros = OptionalLong.empty();
-            // no poll has seen when such an outage ended
-            if (health.state() != HealthState.OUTAGE
-                    && recent.values().stream().anyMatch(one -> one.endMicros().isEmpty() && one.isRefusing())) {
+
+            if (recent.values().stream()
+                    .anyMatch(one -> one.endMicros().isEmpty() && hasEndedUnseen(one, now, health))) {
                 interrupt(lastMicros);
             }
             current.resume(now);
@@ -169,6 +180,17 @@ public final class IncidentTracker {
                         recent.size() > MAX_RECENT_INCIDENTS && one.endMicros().isPresent())
                 .findFirst()
                 .ifPresent(oldest -> recent.remove(oldest.startMicros()));
+    }
+
+    /** Whether an outage or a silence has ended during a gap, so that no poll has seen when. */
+    private static boolean hasEndedUnseen(Incident open, PollResult now, Health health) {
+        return !now.hasNoAnswer()
+                && (open.silence().isPresent() || open.hasOngoingOutage() && health.state() != HealthState.OUTAGE);
+    }
+
+    /** Whether the first polls after a gap are awaited. The incidents are out of date until then. */
+    public boolean isWaking() {
+        return wokeMicros.isPresent();
     }
 
     /** Ends the open incidents at the last poll before a gap, with an unknown end. */

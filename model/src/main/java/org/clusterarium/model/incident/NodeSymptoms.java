@@ -66,6 +66,9 @@ final class NodeSymptoms {
     void note(PollResult before, PollResult now, long changeMicros) {
         detectLostServers(before, now, changeMicros);
         detectTakeovers(now, changeMicros);
+        before.topology().masters().stream()
+                .filter(master -> before.topology().isServing(master) && now.hasRestarted(master.id(), before))
+                .forEach(master -> keyCounts.remember(master.id(), before));
         keyCounts.losses(now, changeMicros).forEach(this::reportKeysLost);
         updateRefusedWrites(now, changeMicros);
         updateLostServers(now, changeMicros);

@@ -1,5 +1,7 @@
 package org.clusterarium.model.incident;
 
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -85,6 +87,25 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
     /** Estimates when a failure began, given the time of the last successful reply. */
     long estimatedStopMicros(long lastAnswerMicros) {
         return Math.min(lastAnswerMicros + HALF_A_POLL_MICROS, timeMicros);
+    }
+
+    /** Whether a server that is a master in both polls has gained or lost slots. */
+    boolean hasOtherSlotsThan(PollResult before) {
+        Map<NodeId, ClusterNode> earlier = before.topology().byId();
+        return topology().masters().stream()
+                .anyMatch(master -> Optional.ofNullable(earlier.get(master.id()))
+                        .filter(was -> was.isMaster() && !was.slots().equals(master.slots()))
+                        .isPresent());
+    }
+
+    /** Whether a master has restarted since the earlier poll, even if no poll has missed it. Only then does its replication offset fall. */
+    boolean hasRestarted(NodeId master, PollResult before) {
+        NodeStatus now = snapshot.nodes().get(master);
+        NodeStatus earlier = before.snapshot().nodes().get(master);
+        return now != null
+                && earlier != null
+                && now.reachable()
+                && now.replicationOffset() < earlier.replicationOffset();
     }
 
     /** Whether all these slots have a master that is not lost. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -238,7 +239,7 @@ public record MigrationPreview(Inventory from, Inventory to, boolean isResumed, 
     /** Why the program cannot even pause the applications' writes; empty if it can. */
     public Optional<Notice> refusedPause() {
         return from.refusedReplication()
-                .map(why -> "PSYNC")
+                .map(why -> why.toUpperCase(Locale.ROOT).matches(".*[`']COMMAND[|`'].*") ? "COMMAND" : "PSYNC")
                 .or(from::refusedSwitch)
                 .map(command -> Notice.of(Kind.WRITES_NOT_STOPPED, from.name(), command));
     }

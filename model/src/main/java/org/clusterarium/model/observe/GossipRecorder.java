@@ -25,7 +25,8 @@ public final class GossipRecorder {
     public List<NodeObservation> note(List<NodeObservation> answers) {
         List<GossipInference.NodePoll> poll = new ArrayList<>();
         for (NodeObservation answer : answers) {
-            if (answer.shape().has(Capability.BUS)) {
+            // nodes that a controller manages invent the times of their pings
+            if (answer.shape().has(Capability.ELECTION)) {
                 answer.id()
                         .ifPresent(id -> poll.add(new GossipInference.NodePoll(
                                 id,

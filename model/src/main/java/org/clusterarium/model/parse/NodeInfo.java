@@ -2,6 +2,7 @@ package org.clusterarium.model.parse;
 
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -125,8 +126,10 @@ public record NodeInfo(
     }
 
     private static String version(InfoReply info) {
-        return info.text("valkey_version")
-                .map(number -> "valkey " + number)
+        String other = Platform.of(info).withoutElection();
+        return info.text(other.toLowerCase(Locale.ROOT) + "_version")
+                .map(number -> other + " " + number)
+                .or(() -> info.text("valkey_version").map(number -> "valkey " + number))
                 .or(() -> info.text("redis_version").map(number -> "redis " + number))
                 .orElse("");
     }

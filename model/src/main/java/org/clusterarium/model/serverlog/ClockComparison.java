@@ -22,6 +22,8 @@ import org.clusterarium.model.topology.ParsedSentinelEvent;
 final class ClockComparison {
     /** Clocks that differ by less count as equal, because messages can be delayed this long. */
     private static final long TOLERANCE_MICROS = 100_000;
+    /** A smaller offset is not corrected: a busy Sentinel writes its line after the receiver of its command has. */
+    private static final long MIN_OFFSET_MICROS = 300_000;
     /** A Sentinel names its connection after the first eight digits of its id. */
     private static final Pattern SENTINEL_CLIENT = Pattern.compile(" name=sentinel-([0-9a-f]{8})-cmd");
 
@@ -184,7 +186,7 @@ final class ClockComparison {
     }
 
     private static long zeroIfNegligible(long differenceMicros) {
-        return Math.abs(differenceMicros) < TOLERANCE_MICROS ? 0 : differenceMicros;
+        return Math.abs(differenceMicros) < MIN_OFFSET_MICROS ? 0 : differenceMicros;
     }
 
     /** The reference offset: the median of the servers with a known time zone, or of all servers if there are none. */

@@ -57,6 +57,7 @@ class IncidentTrackerTest {
     private Set<NodeId> hanging = Set.of();
     private List<Finding> findings = List.of();
     private SentinelReports sentinels = SentinelReports.EMPTY;
+    private long offset;
     private boolean isClusterOk = true;
     private long now = 100 * SECOND;
 
@@ -94,7 +95,7 @@ class IncidentTrackerTest {
                 keys.getOrDefault(id, 0L),
                 0,
                 0,
-                0,
+                offset,
                 OptionalLong.empty(),
                 lives && !unlinked.contains(id),
                 "",
@@ -634,5 +635,49 @@ class IncidentTrackerTest {
         poll(10);
 
         assertThat(only().refusalMicros()).hasValue(20 * SECOND);
+    }
+
+    @Test
+    void aSilenceThatEndsDuringAShortSleepGetsNoLength() {
+        poll(30);
+        dead = Set.copyOf(topology.byId().keySet());
+        poll(6);
+        sleep(20);
+        dead = Set.of();
+        poll(20);
+
+        assertThat(only().facts()).last().isInstanceOf(IncidentFact.NotWatched.class);
+    }
+
+    @Test
+    void aReshardByAnotherToolIsNoIncidentUntilItStopsWithAnOpenSlot() {
+        poll(30);
+        for (int slot = 0; slot < 30; slot++) {
+            SlotSet moved = SlotSet.of(new SlotRange(0, slot));
+            topology = topology.with(Sample.healthy().nodes().stream()
+                    .map(node -> node.withSlots(
+                            node.id().equals(M2)
+                                    ? node.slots().plus(moved)
+                                    : node.slots().minus(moved)))
+                    .toList());
+            findings = List.of(new SlotFinding.SlotsDisputed(List.of(M1, M2), moved));
+            poll(1);
+        }
+        assertThat(tracker.incidents()).isEmpty();
+
+        poll(15);
+        assertThat(only().worst()).isEqualTo(HealthState.AT_RISK);
+    }
+
+    @Test
+    void aRestartBetweenTwoPollsThatEmptiesAMasterIsAnIncident() {
+        keys.put(M1, 300L);
+        offset = 9_000;
+        poll(30);
+        keys.put(M1, 1L);
+        offset = 40;
+        poll(10);
+
+        assertThat(only().hasLostKeys()).isTrue();
     }
 }

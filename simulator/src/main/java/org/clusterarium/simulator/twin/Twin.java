@@ -112,6 +112,9 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
         require(
                 topology.nodes().isEmpty() || topology.has(Capability.SLOTS) && topology.has(Capability.BUS),
                 "these servers are no cluster");
+        require(
+                topology.nodes().isEmpty() || topology.has(Capability.ELECTION),
+                "these servers elect no master, and simulated ones would");
         List<Host> hosts = new ArrayList<>();
         List<Member> members = new ArrayList<>();
         Map<NodeId, ClusterNode> nodes = topology.byId();

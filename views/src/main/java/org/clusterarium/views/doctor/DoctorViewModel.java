@@ -65,6 +65,7 @@ public final class DoctorViewModel {
         boolean needsServers = action instanceof FindingAction.Command
                 || action instanceof FindingAction.Page page && !page.id().equals("sentinels");
         return health.opener().isPresent()
+                && health.isOffered(action)
                 && moment.operations().isPresent()
                 && moment.live().get()
                 && (!needsServers || moment.clock().isEmpty());

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -68,6 +69,7 @@ public final class HealthViewModel {
 
     private Executor background = Runnable::run;
     private Optional<Consumer<FindingAction>> opener = Optional.empty();
+    private Predicate<FindingAction> isOffered = any -> true;
     private boolean isChecking;
     private final LatestRequest backgroundCheck;
     private boolean isOperating;
@@ -97,6 +99,15 @@ public final class HealthViewModel {
     /** Sets the handler that repairs a finding; without it no such button is offered. */
     public void setOnAction(Consumer<FindingAction> action) {
         opener = Optional.of(action);
+    }
+
+    /** Leaves out the buttons of findings for which the test fails, because the servers do not offer their action. */
+    public void offerOnly(Predicate<FindingAction> offered) {
+        isOffered = offered;
+    }
+
+    boolean isOffered(FindingAction action) {
+        return isOffered.test(action);
     }
 
     Optional<Consumer<FindingAction>> opener() {

@@ -139,7 +139,9 @@ public final class HistoryWords {
         }
         if (incident.refusalMicros().isPresent()) {
             return text(
-                    "headline.refused", when, duration(incident.refusalMicros().getAsLong()));
+                    "headline.refused",
+                    when,
+                    incidents.lengthOf(incident, incident.refusalMicros().getAsLong()));
         }
         if (incident.isRefusing()) {
             return text(incident.endMicros().isEmpty() ? "headline.refusing" : "headline.stopped", when);
@@ -173,14 +175,19 @@ public final class HistoryWords {
         OptionalLong refused = incident.refusalMicros();
         if (incident.longerSilenceMicros().isPresent()) {
             end = text(
-                    "incident.silent", duration(incident.longerSilenceMicros().getAsLong()), end);
+                    "incident.silent",
+                    incidents.lengthOf(incident, incident.longerSilenceMicros().getAsLong()),
+                    end);
         } else if (refused.isPresent() && incident.outageCount() > 1) {
             end = text("incident.several", incident.outageCount(), duration(refused.getAsLong()), end);
         } else if (refused.isPresent()) {
             boolean isOutageWholeIncident = incident.isResolved()
                     && incident.endMicros().orElseThrow() - incident.startMicros()
                             < refused.getAsLong() + Period.MINUTE;
-            end = text(isOutageWholeIncident ? "incident.over" : "incident.inside", duration(refused.getAsLong()), end);
+            end = text(
+                    isOutageWholeIncident ? "incident.over" : "incident.inside",
+                    incidents.lengthOf(incident, refused.getAsLong()),
+                    end);
         } else if (incident.hadUnseenOutage()) {
             end = text("incident.unseen", end);
         }

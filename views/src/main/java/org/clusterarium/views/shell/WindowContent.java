@@ -18,6 +18,7 @@ import javafx.util.Subscription;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.doctor.FindingAction;
 import org.clusterarium.views.fleet.FleetView;
 import org.clusterarium.views.lesson.LessonView;
 import org.clusterarium.views.migration.MigrationView;
@@ -74,6 +75,9 @@ final class WindowContent extends StackPane {
         dialogs = new ConnectionDialogs(window, language);
         wizards = new WizardDialogs(window, language);
         window.health().setOnAction(new FindingButtons(window, wizards, lab, language)::perform);
+        window.health()
+                .offerOnly(action -> !(action instanceof FindingAction.Wizard wizard)
+                        || wizards.gate().notOffered(wizard.kind()).isEmpty());
         Messages operationTexts = Messages.of(OperationStrip.class, "Operation", language);
         ghost = new DragGhost(window.operations().drag(), window.moment(), operationTexts);
         ghost.follow(this);

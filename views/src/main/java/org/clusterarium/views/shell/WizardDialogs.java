@@ -110,10 +110,7 @@ final class WizardDialogs extends StackPane {
             create();
             return;
         }
-        gate.notOffered(kind)
-                .ifPresentOrElse(
-                        reason -> window.showNotice(new Notice(Notice.Severity.INFO, gate.label(kind))),
-                        () -> open(WizardCatalog.request(kind, node, host, language)));
+        open(WizardCatalog.request(kind, node, host, language));
     }
 
     /** Opens the wizard that adds a node on a host of a lab; without a name, on a new host. It says why if it cannot. */

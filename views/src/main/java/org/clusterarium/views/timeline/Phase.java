@@ -52,6 +52,8 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         EMPTIED(Token.DANGER),
         BACK(Token.OK),
         STUCK(Token.DANGER),
+        /** Phases of a failure for which the bar has no room. */
+        EARLIER(Token.DANGER),
         /** The kinds from here on come from {@link Outages}. */
         SPLIT(Token.DANGER),
         REFUSED(Token.DANGER),
@@ -104,11 +106,18 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         return ClientOutages.overlay(of(whole, steps), interruptions);
     }
 
-    /** Merges the oldest phases into one of the kind {@link Kind#BEFORE} until the labels fit side by side. The widths may have any one unit. */
+    /** Merges the oldest phases of the incident into one of the kind {@link Kind#EARLIER} until the labels fit side by side. The widths may have any one unit. */
     static List<Phase> fitting(List<Phase> phases, ToDoubleFunction<Phase> labelWidth, double width) {
         List<Phase> kept = new ArrayList<>(phases);
         while (kept.size() > 2 && kept.stream().mapToDouble(labelWidth).sum() > width) {
-            kept.set(0, new Phase(Kind.BEFORE, kept.getFirst().fromMicros, kept.remove(1).toMicros));
+            // the time before the incident goes last, so that a failure never turns grey while there is room for it
+            int oldest = kept.size() > 3 ? 1 : 0;
+            kept.set(
+                    oldest,
+                    new Phase(
+                            oldest == 0 ? Kind.BEFORE : Kind.EARLIER,
+                            kept.get(oldest).fromMicros,
+                            kept.remove(oldest + 1).toMicros));
         }
         return kept;
     }

@@ -188,6 +188,11 @@ public final class IncidentWords {
         return format("dateAndTime", micros);
     }
 
+    /** Formats the length of an incident's outage, such as "7.9 s", or "at least 7.9 s" if its start was not seen. */
+    public String lengthOf(Incident incident, long micros) {
+        return incident.beganUnseen() ? texts.get("atLeast", duration(micros)) : duration(micros);
+    }
+
     /** Formats a duration, such as "7.9 s". */
     public String duration(long micros) {
         return quantities.duration(micros / MICROS_PER_MILLI);
@@ -209,7 +214,7 @@ public final class IncidentWords {
             case IncidentFact.KeysLost f -> texts.get("keysLost", name.apply(f.master()), f.keys(), f.formerKeys());
             case IncidentFact.Returned f -> texts.get("returned", name.apply(f.node()));
             case IncidentFact.OwnChange f -> texts.get("own.began", operation(f.kind(), f.setting(), f.slots()));
-            case IncidentFact.Gap f when f.precedesFirstPoll() -> texts.get("gap.first");
+            case IncidentFact.Gap f when f.hasUnknownStart() -> texts.get("gap.first");
             case IncidentFact.Gap f -> texts.get("gap", dateAndTime(f.fromMicros()), dateAndTime(f.timeMicros()));
             case IncidentFact.NotWatched f -> texts.get("notWatched");
             case IncidentFact.WritesRefused f ->

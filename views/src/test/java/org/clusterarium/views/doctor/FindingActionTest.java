@@ -3,16 +3,20 @@ package org.clusterarium.views.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
 
 class FindingActionTest {
@@ -81,5 +85,24 @@ class FindingActionTest {
 
     private FindingAction action(Finding finding) {
         return FindingActions.of(finding, topology, node -> 0).orElseThrow();
+    }
+
+    @Test
+    void aDeadReplicaCanBeRemovedAndEachWizardOfAFindingHasALabel() {
+        NodeId replica = topology.nodes().stream()
+                .filter(ClusterNode::isReplica)
+                .findFirst()
+                .orElseThrow()
+                .id();
+        Messages texts = Messages.of(DoctorViewModel.class, "Doctor", Locale.ENGLISH);
+
+        assertThat(Stream.of(
+                                new MembershipFinding.NodeFailed(replica, List.of()),
+                                new MembershipFinding.MasterSilent(master, List.of(), 0, 0),
+                                new PlacementFinding.FewMasters(1))
+                        .map(finding -> texts.get(FindingActions.of(finding, topology, node -> 0)
+                                .orElseThrow()
+                                .key())))
+                .containsExactly("Remove this node…", "Promote a replica…", "Add a node…");
     }
 }

@@ -229,7 +229,8 @@ class PhaseTest {
 
         assertThat(Phase.fitting(phases, phase -> 10, 40)).isEqualTo(phases);
         assertThat(Phase.fitting(phases, phase -> 10, 39))
-                .containsExactly(new Phase(Kind.BEFORE, 0, 2), phases.get(2), phases.get(3));
+                .containsExactly(phases.get(0), new Phase(Kind.EARLIER, 1, 3), phases.get(3));
+        assertThat(Phase.fitting(phases, phase -> 10, 29)).containsExactly(new Phase(Kind.BEFORE, 0, 3), phases.get(3));
     }
 
     @Test

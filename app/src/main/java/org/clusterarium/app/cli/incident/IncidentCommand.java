@@ -109,12 +109,13 @@ public abstract class IncidentCommand extends BaseCommand {
                 : incident.endMicros().isEmpty() ? "not resolved" : "not watched to its end";
         if (incident.longerSilenceMicros().isPresent()) {
             end = "no server answered for "
-                    + words.duration(incident.longerSilenceMicros().getAsLong()) + "; the whole incident: " + end;
+                    + words.lengthOf(incident, incident.longerSilenceMicros().getAsLong()) + "; the whole incident: "
+                    + end;
         } else if (incident.refusalMicros().isPresent()) {
             end = (incident.outageCount() > 1
                             ? "writes refused " + incident.outageCount() + " times, at most for "
                             : "writes refused for ")
-                    + words.duration(incident.refusalMicros().getAsLong()) + "; the whole incident: " + end;
+                    + words.lengthOf(incident, incident.refusalMicros().getAsLong()) + "; the whole incident: " + end;
         } else if (incident.hadUnseenOutage()) {
             end = "over, of unknown length; the whole incident: " + end;
         }

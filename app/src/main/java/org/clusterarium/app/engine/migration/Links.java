@@ -69,7 +69,14 @@ final class Links implements AutoCloseable {
             connection = side.connect(server, purpose);
             open.put(server, connection);
             try {
-                greeting.get().forEach(command -> ask(server, command));
+                // a connection works without its name, and some managed services have no CLIENT
+                greeting.get().forEach(command -> {
+                    if (command.name().equals("CLIENT")) {
+                        tryAsk(server, command);
+                    } else {
+                        ask(server, command);
+                    }
+                });
             } catch (MigrationException e) {
                 close();
                 throw e;

@@ -245,13 +245,22 @@ class MigrateJobTest {
     void aServerThatCannotListItsCommandsIsATargetAndAScannedSource() throws Exception {
         try (MigrationServers first = MigrationServers.single(TestServer.REDIS_7);
                 MigrationServers managed = MigrationServers.single(
-                        TestServer.REDIS_7, "--rename-command", "COMMAND", "", "--rename-command", "ACL", "");
+                        TestServer.REDIS_7,
+                        "--rename-command",
+                        "COMMAND",
+                        "",
+                        "--rename-command",
+                        "ACL",
+                        "",
+                        "--rename-command",
+                        "CLIENT",
+                        "");
                 MigrationServers last = MigrationServers.single(TestServer.REDIS_7)) {
             first.run("RPUSH list a b; SET text x");
             done(first, managed, "--yes --switch");
             assertThat(commands.out()).doesNotContain("you can switch back");
 
-            refused(managed, last, "--yes --switch", "--writes-stopped");
+            refused(managed, last, "--yes --switch", "does not permit COMMAND");
             done(managed, last, "--yes --switch --writes-stopped");
             assertThat(last.content()).hasSize(2).isEqualTo(first.content());
         }

@@ -64,13 +64,16 @@ public final class WizardGate {
 
     /** Why the wizard cannot work with these servers and this user at any time, in a few words; empty if nothing is known against it. */
     public Optional<String> notOffered(WizardKind kind) {
-        boolean hidesReplicas = health.get().filter(Health::isProvided).isPresent()
-                && !moment.snapshot().get().topology().has(Capability.BUS);
+        // outside a cluster, a provider hides the replicas that all these wizards work with
+        boolean needsOwnHosts = moment.snapshot().get().topology().has(Capability.BUS)
+                ? kind == WizardKind.MAINTENANCE
+                : fits(kind) && kind != WizardKind.BACKUP;
         return health.get()
                 .flatMap(Health::otherProduct)
                 .map(product -> texts.get("obstacle.product", product))
-                .or(() -> Optional.of(texts.get("obstacle.provider"))
-                        .filter(any -> hidesReplicas && fits(kind) && kind != WizardKind.BACKUP))
+                .or(() -> health.get()
+                        .filter(known -> known.isProvided() && needsOwnHosts)
+                        .map(any -> texts.get("obstacle.provider")))
                 .or(() -> missing(kind));
     }
 

@@ -28,6 +28,7 @@ import org.clusterarium.model.deployment.ConnectionSettings.TlsSettings;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.Secrets;
 import org.clusterarium.model.deployment.SeedText;
+import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.topology.NodeAddress;
@@ -220,12 +221,13 @@ public final class ConnectViewModel {
             addressMap.set(text(knownAddresses));
         }
         lines.set(words.lines(report));
-        unfolded.set(unfolded.get() || !report.usable());
-        if (!report.usable()
-                && report.seeds().stream()
-                        .flatMap(seed -> seed.trouble().stream())
-                        .anyMatch(trouble -> trouble.kind() == TroubleKind.PASSWORD_NEEDED
-                                || trouble.kind() == TroubleKind.WRONG_PASSWORD)) {
+        List<TroubleKind> troubles = report.seeds().stream()
+                .flatMap(seed -> seed.trouble().stream())
+                .map(Trouble::kind)
+                .toList();
+        boolean lacksPassword = troubles.contains(TroubleKind.PASSWORD_NEEDED);
+        unfolded.set(unfolded.get() || !report.usable() && !lacksPassword);
+        if (!report.usable() && (lacksPassword || troubles.contains(TroubleKind.WRONG_PASSWORD))) {
             onPasswordNeeded.run();
         }
         foundEmptyServers.set(report.usable() && report.uncreated());

@@ -88,7 +88,9 @@ public final class FleetWatch implements Fleet, AutoCloseable {
     /** Evaluates one deployment and notifies the listeners. Failures are only logged, so that they do not stop the other deployments. */
     private void evaluate(WatchedDeployment one) {
         try {
-            one.evaluate(suppressions).ifPresent(status -> listeners.forEach(listener -> listener.accept(status)));
+            one.evaluate(suppressions)
+                    .filter(any -> !one.isWaking())
+                    .ifPresent(status -> listeners.forEach(listener -> listener.accept(status)));
         } catch (RuntimeException e) {
             LOG.warn("{} could not be judged", one.name(), e);
         }

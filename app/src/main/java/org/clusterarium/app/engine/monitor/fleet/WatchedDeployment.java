@@ -76,6 +76,11 @@ final class WatchedDeployment {
         return status;
     }
 
+    /** Whether the program has just slept, so that the incidents in the status are out of date. */
+    boolean isWaking() {
+        return tracker.isWaking();
+    }
+
     /** Evaluates the newest snapshot if that is due, and returns the new status; otherwise empty. */
     Optional<DeploymentStatus> evaluate(Function<String, AlarmSuppression> suppressions) {
         long clockMicros = deployment.nowMicros();

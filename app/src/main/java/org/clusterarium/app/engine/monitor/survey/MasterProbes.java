@@ -21,6 +21,7 @@ import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.parse.Abilities;
 import org.clusterarium.model.parse.Ability;
+import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.ReportedVersion;
@@ -83,7 +84,17 @@ public final class MasterProbes {
         for (int sample = 0; sample < SAMPLES && hidden > 0; sample++) {
             hidden = Math.min(hidden, sampleHiddenKeys(gateway, address, master));
         }
-        return hidden;
+        return hidden > 0 && hasSameSlots(gateway, address, master) ? hidden : 0;
+    }
+
+    /** Whether a master still has the slots that it had before the samples. During a reshard, the keys of its new slots would count as hidden. */
+    private static boolean hasSameSlots(ClusterGateway gateway, NodeAddress address, ClusterNode master) {
+        return gateway.ask(address, NodeCommand.of("CLUSTER", "NODES"))
+                .text()
+                .flatMap(text -> ClusterNodesParser.parse(text).node(master.id()))
+                .filter(now ->
+                        now.slots().equals(master.slots()) && now.openSlots().equals(master.openSlots()))
+                .isPresent();
     }
 
     private static long sampleHiddenKeys(ClusterGateway gateway, NodeAddress address, ClusterNode master) {
