@@ -190,6 +190,8 @@ public final class HistoryWords {
                     end);
         } else if (incident.hadUnseenOutage()) {
             end = text("incident.unseen", end);
+        } else if (incident.hasLostKeys()) {
+            end = text("incident.keys", end);
         }
         return text("incident.title", second(incident.headlineMicros()), health.name(incident.worst()), end);
     }

@@ -3,6 +3,7 @@ package org.clusterarium.views.operation;
 import java.util.Locale;
 import java.util.Optional;
 import javafx.event.Event;
+import javafx.geometry.Point2D;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -35,6 +36,8 @@ public final class DragGhost extends Pane {
     private final Label what = Parts.label("", "strong");
     private final Label why = Parts.label("", "muted", "small");
     private final Subscription subscription;
+    /** Where the last press or move was, in the scene. */
+    private Point2D pointer = Point2D.ZERO;
 
     public DragGhost(DragViewModel model, MomentViewModel moment, Messages messages) {
         this.model = model;
@@ -70,8 +73,8 @@ public final class DragGhost extends Pane {
 
     /** Ends the drag. If the drop is refused, the reason stays at the pointer. */
     private void drop(MouseEvent release) {
-        if (model.drag().get().isPresent()) {
-            // repeat the release as a move, which sets the target: the toolkit can drop the last moves of a quick drag
+        if (pointer.distance(release.getSceneX(), release.getSceneY()) >= 1) {
+            // repeat the release as a move: the toolkit can drop the last moves of a quick drag, or all of them
             Event.fireEvent(
                     release.getTarget(),
                     release.copyFor(release.getSource(), release.getTarget(), MouseEvent.MOUSE_DRAGGED));
@@ -90,6 +93,7 @@ public final class DragGhost extends Pane {
     }
 
     private void move(MouseEvent event) {
+        pointer = new Point2D(event.getSceneX(), event.getSceneY());
         ghost.setVisible(model.drag().get().isPresent());
         double x = event.getSceneX() + BESIDE;
         double y = event.getSceneY() + BESIDE;

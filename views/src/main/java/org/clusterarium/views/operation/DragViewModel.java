@@ -65,6 +65,11 @@ public final class DragViewModel {
         isOffered = offered;
     }
 
+    /** Whether the servers offer to move slots. */
+    public boolean offersSlotMoves() {
+        return isOffered.test(new DragContent.Slots(SlotSet.ALL));
+    }
+
     /** What is dragged now; empty while nothing is. */
     public ReadOnlyObjectProperty<Optional<Drag>> drag() {
         return drag.getReadOnlyProperty();

@@ -49,7 +49,8 @@ final class PictureHeader extends HBox {
         Parts.show(tools, shown);
     }
 
-    void show(LiveScene scene) {
+    /** @param canMoveSlots whether to explain the drag */
+    void show(LiveScene scene, boolean canMoveSlots) {
         int nodes = scene.actors().size();
         Parts.show(grouping, nodes > Layout.MAX_BY_HOST && nodes <= Layout.MAX_FULL_SIZE);
         grouping.setText(messages.get(viewModel.byHost().get() ? "grouping.shard" : "grouping.host"));
@@ -58,12 +59,12 @@ final class PictureHeader extends HBox {
         client.refresh();
         pseudoClassStateChanged(
                 Tone.DANGER.pseudoClass(), writes.filter(ClientLine::hasLost).isPresent());
-        line.setWordings(writes.map(ClientLine::wordings).orElseGet(() -> hint(scene)));
+        line.setWordings(writes.map(ClientLine::wordings).orElseGet(() -> hint(scene, canMoveSlots)));
     }
 
-    private List<String> hint(LiveScene scene) {
+    private List<String> hint(LiveScene scene, boolean canMoveSlots) {
         SlotRange zoomed = viewModel.zoomed().get();
-        if (scene.bar().isEmpty() || !tools.isVisible()) {
+        if (scene.bar().isEmpty() || !tools.isVisible() || !canMoveSlots && zoomed.equals(Focus.ALL_SLOTS)) {
             return List.of("");
         }
         return zoomed.equals(Focus.ALL_SLOTS)

@@ -248,7 +248,7 @@ public final class TopologyView extends VBox implements FrameView {
                 canvas.palette().zoom(),
                 lab.filter(control -> control.obstacle().isEmpty()).isPresent());
         if (scene != before) {
-            header.show(scene);
+            header.show(scene, drag.map(DragViewModel::offersSlotMoves).orElse(true));
             updateDescription();
         }
         if (legend.isVisible()) {

@@ -3,8 +3,10 @@ package org.clusterarium.views.wizard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import javafx.animation.PauseTransition;
 import javafx.application.Platform;
 import javafx.scene.Node;
@@ -29,6 +31,7 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.TabStops;
 import org.clusterarium.views.plan.PlanPreviewView;
 import org.clusterarium.views.words.Messages;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The dialog frame of all wizards: title, the page's form at the left, the plan preview at the right (below in a narrow window), and the buttons. Esc cancels, and
@@ -303,14 +306,23 @@ public final class WizardView extends StackPane {
         event.consume();
     }
 
-    /** While the wizard is open the focus comes back to it when Tab leaves it. */
+    /** While the wizard is open the focus comes back to its form when Tab leaves it, and when a field that vanishes passes it on to Cancel. */
     private void watchFocus(Scene scene) {
         if (scene != null) {
-            subscriptions.add(scene.focusOwnerProperty().subscribe(owner -> {
-                if (isVisible() && owner != null && !TabStops.isWithin(this, owner)) {
+            subscriptions.add(scene.focusOwnerProperty().subscribe((before, owner) -> {
+                boolean isPassedOn = owner instanceof Button button
+                        && ButtonBar.getButtonData(button) == ButtonBar.ButtonData.CANCEL_CLOSE
+                        && hasVanished(before);
+                if (isVisible() && owner != null && (isPassedOn || !TabStops.isWithin(this, owner))) {
                     Platform.runLater(() -> form.ifPresentOrElse(FormPane::focusFirst, box::requestFocus));
                 }
             }));
         }
+    }
+
+    private static boolean hasVanished(@Nullable Node field) {
+        return field == null
+                || field.getScene() == null
+                || Stream.iterate(field, Objects::nonNull, Node::getParent).anyMatch(one -> !one.isVisible());
     }
 }

@@ -118,6 +118,8 @@ public abstract class IncidentCommand extends BaseCommand {
                     + words.lengthOf(incident, incident.refusalMicros().getAsLong()) + "; the whole incident: " + end;
         } else if (incident.hadUnseenOutage()) {
             end = "over, of unknown length; the whole incident: " + end;
+        } else if (incident.hasLostKeys()) {
+            end = "keys are missing; the whole incident: " + end;
         }
         return "%s  %s  %s, %s  (id %s)"
                 .formatted(
