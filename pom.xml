@@ -396,6 +396,8 @@
             </goals>
             <configuration>
               <version>[25,)</version>
+              <!-- select it even if Maven runs on it: the exec plugin would otherwise start the java of the PATH -->
+              <useJdk>Never</useJdk>
             </configuration>
           </execution>
         </executions>
