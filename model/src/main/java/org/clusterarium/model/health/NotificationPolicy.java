@@ -38,7 +38,7 @@ public final class NotificationPolicy {
     /** The open incidents whose last announcement was the end of an outage. */
     private final Set<Key> cleared = new HashSet<>();
 
-    /** Since when each deployment has had no outage and no open incident. */
+    /** Since when each deployment has had no outage, and no open incident that is more than a risk. */
     private final Map<String, Long> calmSinceMicros = new HashMap<>();
 
     /** Returns the notifications that are due now. The statuses of each deployment must come in chronological order. */
@@ -146,7 +146,8 @@ public final class NotificationPolicy {
         return now.state() != HealthState.OUTAGE
                 && now.state() != HealthState.UNKNOWN
                 && now.incidents().stream()
-                        .allMatch(incident -> incident.endMicros().isPresent());
+                        .allMatch(incident ->
+                                incident.endMicros().isPresent() || incident.worst() == HealthState.AT_RISK);
     }
 
     private static boolean isDue(Incident incident, HealthState state, DeploymentStatus now) {

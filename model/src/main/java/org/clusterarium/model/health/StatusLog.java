@@ -8,6 +8,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
 
 /** Builds the status of a deployment. Tracks when its state last changed, and its last 24 hours. Pure; not thread-safe. */
 public final class StatusLog {
@@ -78,12 +79,20 @@ public final class StatusLog {
         // Do it on every call, because the incident can be reported later still
         sinceMicros = incidents.stream()
                 .filter(incident -> beginsTrouble && incident.endMicros().isEmpty())
-                .mapToLong(incident -> next == HealthState.OUTAGE && incident.isRefusing()
-                        ? incident.headlineMicros()
-                        : incident.startMicros())
+                .mapToLong(incident -> next == HealthState.OUTAGE ? outageMicros(incident) : incident.startMicros())
                 .filter(start -> start > earliestMicros && stateChangeMicros - start <= MAX_VERDICT_DELAY_MICROS)
                 .reduce(sinceMicros, Math::min);
         return new DeploymentStatus(name, verdict, sinceMicros, now, figures, day.slices(), incidents, recorded, parts);
+    }
+
+    /** When the present outage of an incident began, which can be long after the incident. In the future while the incident does not tell. */
+    private static long outageMicros(Incident incident) {
+        return incident.outage()
+                .filter(any -> incident.isRefusing())
+                .or(incident::silence)
+                .or(incident::ongoingOutageFinding)
+                .map(IncidentFact::timeMicros)
+                .orElse(Long.MAX_VALUE);
     }
 
     private void enter(HealthState next, long nowMicros) {

@@ -15,6 +15,7 @@ import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.topology.NodeId;
 
 /** Turns findings that are new into symptoms, one for each kind of finding. */
 final class FindingSymptoms {
@@ -36,19 +37,39 @@ final class FindingSymptoms {
             ServiceFinding.NoMaster.class,
             SentinelFinding.MasterDown.class);
 
+    /**
+     * What identifies a symptom.
+     *
+     * @param master for findings of which each stops the writes of one master; else empty
+     */
+    private record Kind(Class<?> type, Optional<NodeId> master) {
+        static Kind of(Finding finding) {
+            return new Kind(
+                    finding.getClass(),
+                    switch (finding) {
+                        case ServiceFinding.MemoryFull full -> Optional.of(full.master());
+                        case ServiceFinding.TooFewReplicas few -> Optional.of(few.master());
+                        case ServiceFinding.ClientsPaused paused -> Optional.of(paused.master());
+                        case ServiceFinding.DiskRefused disk -> Optional.of(disk.node());
+                        default -> Optional.empty();
+                    });
+        }
+    }
+
     /** When the warm-up began. An outage at the start hides the lasting risks, so it puts this off. */
     private long startMicros;
 
     private boolean hasSeenService;
+    private boolean hasBegunInOutage;
 
     private boolean isInIncident;
     private final Consumer<Symptom> report;
     /** Kinds of pre-existing risks, and when each was last seen. */
-    private final Map<Class<?>, Long> baseline = new HashMap<>();
+    private final Map<Kind, Long> baseline = new HashMap<>();
 
-    private final Map<Class<?>, Symptom> symptoms = new HashMap<>();
+    private final Map<Kind, Symptom> symptoms = new HashMap<>();
     /** The kinds whose present symptom began as an outage. */
-    private final Set<Class<?>> begunAsOutage = new HashSet<>();
+    private final Set<Kind> begunAsOutage = new HashSet<>();
     /** When a server was last seen to be lost; far in the past if never. */
     private long lastLossMicros = Long.MIN_VALUE / 2;
 
@@ -60,7 +81,7 @@ final class FindingSymptoms {
     /** Whether the servers were seen to belong to a managed service. Its replicas may be no nodes here, so only a finding shows their loss. */
     private boolean wasProvided;
 
-    private Map<Class<?>, Finding> lastFound = Map.of();
+    private Map<Kind, Finding> lastFound = Map.of();
 
     /**
      * @param startMicros when monitoring begins: risks present at that time cause no symptom, but an outage does
@@ -78,7 +99,7 @@ final class FindingSymptoms {
      * @param isOperating whether this process runs an operation. One of another process shows in the findings
      */
     void note(Health health, boolean hasLoss, boolean isOperating, long nowMicros, long changeMicros) {
-        Map<Class<?>, Finding> found = kinds(health);
+        Map<Kind, Finding> found = kinds(health);
         found.values().removeIf(finding -> isStepOfReshard(finding, nowMicros));
         lastFound = found;
         wasProvided |= health.isProvided();
@@ -89,12 +110,13 @@ final class FindingSymptoms {
                                 finding instanceof ServiceFinding.OperationUnfinished open && open.isUnderWay());
         hasSeenOperation |= isOperationRunning;
         hasSeenService |= health.state() != HealthState.OUTAGE && health.state() != HealthState.UNKNOWN;
-        startMicros = !hasSeenService && health.state() == HealthState.OUTAGE ? nowMicros : startMicros;
+        hasBegunInOutage |= !hasSeenService && health.state() == HealthState.OUTAGE;
+        startMicros = !hasSeenService && hasBegunInOutage ? nowMicros : startMicros;
         if (nowMicros - startMicros < WARM_UP_MICROS && lastLossMicros < startMicros) {
             found.values().stream()
                     .filter(finding -> finding.state() != HealthState.OUTAGE && !isLossOfHiddenReplica(finding))
                     .filter(finding -> !hasSeenOperation || !mayBeLeftByOperation(finding))
-                    .forEach(finding -> baseline.put(finding.getClass(), nowMicros));
+                    .forEach(finding -> baseline.put(Kind.of(finding), nowMicros));
         }
         baseline.replaceAll((kind, seen) -> found.containsKey(kind) || hasLoss ? nowMicros : seen);
         baseline.values().removeIf(seen -> nowMicros - seen > BASELINE_EXPIRY_MICROS);
@@ -105,6 +127,8 @@ final class FindingSymptoms {
                 symptom.end(changeMicros);
             }
         });
+        // short sightings must not add up: each can be a mix of answers from different moments
+        symptoms.values().removeIf(symptom -> !symptom.lasts() && !symptom.isCertain());
         endWhereSeverityChanged(found, changeMicros);
         boolean hasNoRecentLoss = nowMicros - lastLossMicros >= Episode.SETTLE_MICROS;
         found.forEach((kind, finding) -> {
@@ -114,9 +138,9 @@ final class FindingSymptoms {
                 Symptom symptom = symptoms.computeIfAbsent(kind, unseen -> begin(finding, changeMicros));
                 symptom.resume();
                 boolean isOutage = finding.state() == HealthState.OUTAGE;
-                boolean isOwnKind = !NODE_FINDINGS.contains(kind) || isLossOfHiddenReplica(finding);
+                boolean isOwnKind = !NODE_FINDINGS.contains(finding.getClass()) || isLossOfHiddenReplica(finding);
                 boolean mayBecomeCertain = isOutage ? hasNoRecentLoss || isOwnKind : hasNoRecentLoss && isOwnKind;
-                boolean mayStillBeHandover = isInIncident
+                boolean mayStillBeHandover = (isInIncident || finding instanceof SlotFinding.SlotsClaimedTwice)
                         && Incident.mayBeHandover(finding)
                         && nowMicros - symptom.sinceMicros() < Incident.MAX_HANDOVER_MICROS;
                 if (mayBecomeCertain && !mayStillBeHandover) {
@@ -135,7 +159,7 @@ final class FindingSymptoms {
         return nowMicros - lastMoveMicros < RESHARD_MICROS
                 && finding instanceof SlotFinding
                 && finding.state() == HealthState.AT_RISK
-                && Optional.ofNullable(symptoms.get(finding.getClass()))
+                && Optional.ofNullable(symptoms.get(Kind.of(finding)))
                         .filter(Symptom::isCertain)
                         .isEmpty();
     }
@@ -151,7 +175,7 @@ final class FindingSymptoms {
                 && health.findings().stream()
                         .filter(finding -> finding.state() == HealthState.OUTAGE)
                         .allMatch(finding -> Incident.mayBeHandover(finding)
-                                && Optional.ofNullable(symptoms.get(finding.getClass()))
+                                && Optional.ofNullable(symptoms.get(Kind.of(finding)))
                                         .filter(Symptom::isCertain)
                                         .isEmpty());
     }
@@ -162,7 +186,7 @@ final class FindingSymptoms {
         baseline.replaceAll((kind, seen) -> nowMicros);
         lastFound.values().stream()
                 .filter(finding -> finding.state() != HealthState.OUTAGE)
-                .forEach(finding -> baseline.put(finding.getClass(), nowMicros));
+                .forEach(finding -> baseline.put(Kind.of(finding), nowMicros));
     }
 
     private boolean isLossOfHiddenReplica(Finding finding) {
@@ -174,7 +198,7 @@ final class FindingSymptoms {
     }
 
     /** A finding can turn from an outage into a risk, and back: a master cannot save, but clients use its successor. Each period gets a symptom of its own. */
-    private void endWhereSeverityChanged(Map<Class<?>, Finding> found, long changeMicros) {
+    private void endWhereSeverityChanged(Map<Kind, Finding> found, long changeMicros) {
         found.forEach((kind, finding) -> {
             Symptom symptom = symptoms.get(kind);
             if (symptom != null && begunAsOutage.contains(kind) != (finding.state() == HealthState.OUTAGE)) {
@@ -187,9 +211,9 @@ final class FindingSymptoms {
     }
 
     private Symptom begin(Finding finding, long sinceMicros) {
-        begunAsOutage.remove(finding.getClass());
+        begunAsOutage.remove(Kind.of(finding));
         if (finding.state() == HealthState.OUTAGE) {
-            begunAsOutage.add(finding.getClass());
+            begunAsOutage.add(Kind.of(finding));
         }
         HealthState implied = switch (finding.state()) {
             case OUTAGE -> NODE_FINDINGS.contains(finding.getClass()) ? HealthState.HEALTHY : HealthState.OUTAGE;
@@ -203,11 +227,11 @@ final class FindingSymptoms {
     }
 
     /** The first finding of each kind that is more than a note. */
-    private static Map<Class<?>, Finding> kinds(Health health) {
-        Map<Class<?>, Finding> kinds = new LinkedHashMap<>();
+    private static Map<Kind, Finding> kinds(Health health) {
+        Map<Kind, Finding> kinds = new LinkedHashMap<>();
         health.findings().stream()
                 .filter(finding -> finding.severity() != Finding.Severity.NOTE)
-                .forEach(finding -> kinds.putIfAbsent(finding.getClass(), finding));
+                .forEach(finding -> kinds.putIfAbsent(Kind.of(finding), finding));
         return kinds;
     }
 }

@@ -60,13 +60,14 @@ public final class IncidentTracker {
 
         /** Prepares to compare a poll with the last one before a gap. What has changed is dated at this poll, and gets a {@link IncidentFact.Gap}. */
         void resume(PollResult now) {
+            boolean mayBeOlder = !wasServing || open.isEmpty() && nodes.hasLoss();
             gap = Optional.of(
-                    wasServing
+                    !mayBeOlder
                             ? new IncidentFact.Gap(now.timeMicros(), Math.min(last.timeMicros(), now.timeMicros()))
                             : IncidentFact.Gap.before(now.timeMicros()));
 
             if (open.isEmpty()) {
-                nodes = new NodeSymptoms(this::add);
+                nodes = nodes.afterGap();
                 noAnswer = Optional.empty();
                 findings.ifPresent(known -> known.restart(now.timeMicros()));
             }

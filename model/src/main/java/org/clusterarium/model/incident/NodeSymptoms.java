@@ -34,12 +34,22 @@ final class NodeSymptoms {
     /** The silent masters whose replicas have lost them, too. */
     private final Set<NodeId> unlinked = new HashSet<>();
 
+    /** Servers that were lost before the last gap. They count as lost anew if they still are. */
+    private final Set<NodeId> lostBeforeGap = new HashSet<>();
+
     private final KeyCounts keyCounts = new KeyCounts();
     private Optional<Symptom> clusterDown = Optional.empty();
 
     /** @param report is given each symptom that begins */
     NodeSymptoms(Consumer<Symptom> report) {
         this.report = report;
+    }
+
+    /** Returns an instance for the time after a gap that has ended all incidents. */
+    NodeSymptoms afterGap() {
+        NodeSymptoms next = new NodeSymptoms(report);
+        next.lostBeforeGap.addAll(lost.keySet());
+        return next;
     }
 
     void resumeAt(long micros) {
@@ -65,6 +75,7 @@ final class NodeSymptoms {
      */
     void note(PollResult before, PollResult now, long changeMicros) {
         detectLostServers(before, now, changeMicros);
+        lostBeforeGap.clear();
         detectTakeovers(now, changeMicros);
         before.topology().masters().stream()
                 .filter(master -> before.topology().isServing(master) && now.hasRestarted(master.id(), before))
@@ -85,7 +96,7 @@ final class NodeSymptoms {
             // after a poll without any answer, trust only the peers' reports: our connections come back one by one
             boolean isNewlyLost = before.hasNoAnswer()
                     ? now.isReportedDown(node) && !before.isReportedDown(was)
-                    : now.isLost(node) && !before.isLost(was);
+                    : now.isLost(node) && (!before.isLost(was) || lostBeforeGap.contains(node.id()));
             if (isNewlyLost) {
                 boolean isSilent = now.isSilent(node);
                 long since = isSilent && !before.hasNoAnswer() ? now.stoppedMicros(node.id()) : changeMicros;

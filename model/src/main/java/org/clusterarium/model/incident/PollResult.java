@@ -89,12 +89,12 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
         return Math.min(lastAnswerMicros + HALF_A_POLL_MICROS, timeMicros);
     }
 
-    /** Whether a server that is a master in both polls has gained or lost slots. */
+    /** Whether a master has gained or lost slots, by a reshard or a failover. */
     boolean hasOtherSlotsThan(PollResult before) {
         Map<NodeId, ClusterNode> earlier = before.topology().byId();
         return topology().masters().stream()
                 .anyMatch(master -> Optional.ofNullable(earlier.get(master.id()))
-                        .filter(was -> was.isMaster() && !was.slots().equals(master.slots()))
+                        .filter(was -> !was.slots().equals(master.slots()))
                         .isPresent());
     }
 

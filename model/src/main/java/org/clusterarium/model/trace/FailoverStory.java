@@ -94,7 +94,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         List<TraceEvent> events = timeline.events(startMicros, after(nowMicros));
         builder.prepare(events);
         events.forEach(builder::accept);
-        return new FailoverStory(startMicros, ForgottenNodes.addTo(builder.steps(), timeline, startMicros, nowMicros));
+        return new FailoverStory(startMicros, PolledSteps.complete(builder.steps(), timeline, startMicros, nowMicros));
     }
 
     /** Whether the cluster or the Sentinels have promoted a replica in this story. */

@@ -438,6 +438,12 @@ final class StoryBuilder {
             return;
         }
         StoryKind kind = absent.isAwaited(event.node()) ? StoryKind.RETURNED_AS_REPLICA : StoryKind.REPLICA_FOLLOWS;
+        if (steps.stream()
+                .anyMatch(step ->
+                        step.kind() == StoryKind.ANSWERS && step.subject().equals(Optional.of(event.node())))) {
+            // real servers report no sync; PolledSteps moves the end of the story to it
+            absent.synchronised(event.node());
+        }
         shardOf.put(event.node(), shardOf.getOrDefault(event.master(), event.master()));
         if (addedKeys.add(List.of(event.node(), event.master())) || endsSplit) {
             add(new StoryStepBuilder(kind, event).subject(event.master()).actor(event.node()));

@@ -11,15 +11,17 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
 import org.junit.jupiter.api.Test;
 
 class StatusLogTest {
     private static final long SECOND = 1_000_000;
     private final StatusLog log = new StatusLog();
+    private List<IncidentFact> facts = List.of(new IncidentFact.WritesRefused(10 * SECOND, 0, OptionalLong.empty()));
 
     /** Returns the second since which the state is said to last. An incident has begun at second 10. */
     private long since(int second, HealthState state) {
-        Incident open = new Incident(10 * SECOND, OptionalLong.empty(), HealthState.OUTAGE, List.of(), Map.of());
+        Incident open = new Incident(10 * SECOND, OptionalLong.empty(), HealthState.OUTAGE, facts, Map.of());
         HealthVerdict verdict = new HealthVerdict(
                 new Health(state, List.of(), List.of()), AlarmSuppression.NONE, false, OptionalLong.empty());
         return log.note(
@@ -48,5 +50,18 @@ class StatusLogTest {
         since(20, HealthState.UNKNOWN);
 
         assertThat(since(25, HealthState.AT_RISK)).isEqualTo(1);
+    }
+
+    @Test
+    void anOutageIsNotDatedBackToTheReplicaThatDiedBeforeIt() {
+        IncidentFact replica = new IncidentFact.ReplicaFailed(10 * SECOND, Sample.R1);
+        facts = List.of(replica);
+        since(1, HealthState.HEALTHY);
+        since(12, HealthState.UNKNOWN);
+        assertThat(since(26, HealthState.OUTAGE)).isEqualTo(26);
+
+        facts = List.of(replica, new IncidentFact.NoAnswer(25 * SECOND, OptionalLong.empty()));
+
+        assertThat(since(28, HealthState.OUTAGE)).isEqualTo(25);
     }
 }

@@ -19,6 +19,7 @@ import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServiceFinding;
@@ -679,5 +680,54 @@ class IncidentTrackerTest {
         poll(10);
 
         assertThat(only().hasLostKeys()).isTrue();
+    }
+
+    @Test
+    void shortSightingsOfTwoOwnersDoNotAddUpToAnOutage() {
+        poll(30);
+        for (int failover = 0; failover < 6; failover++) {
+            findings = List.of(new SlotFinding.SlotsClaimedTwice(List.of(M2, R2), Sample.SLOTS2));
+            poll(3);
+            findings = List.of();
+            poll(2);
+        }
+
+        assertThat(tracker.incidents()).isEmpty();
+    }
+
+    @Test
+    void aReplicaThatIsStillDownAfterASleepKeepsAnIncidentOpenUntilItIsBack() {
+        poll(30);
+        dead = Set.of(R1);
+        poll(10);
+        sleep(3_600);
+        poll(10);
+        assertThat(tracker.incidents().getLast().endMicros()).isEmpty();
+
+        dead = Set.of();
+        poll(10);
+
+        assertThat(tracker.incidents()).extracting(Incident::isResolved).containsExactly(false, true);
+    }
+
+    @Test
+    void eachMasterThatRefusesWritesIsNamed() {
+        poll(30);
+        findings = List.of(new ServiceFinding.TooFewReplicas(M1), new ServiceFinding.TooFewReplicas(M2));
+        poll(5);
+
+        assertThat(only().facts()).hasSize(2);
+    }
+
+    @Test
+    void aLastingRiskStaysOutOfAnIncidentThatBeganBeforeTheFirstPollAndEndedSlowly() {
+        findings = List.of(new ServiceFinding.NoMaster(List.of(R1)));
+        poll(10);
+        findings = List.of(new MembershipFinding.NotAsked(M1));
+        poll(40);
+        findings = List.of(RISK);
+        poll(30);
+
+        assertThat(only().isResolved()).isTrue();
     }
 }

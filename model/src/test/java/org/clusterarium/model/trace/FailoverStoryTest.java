@@ -27,6 +27,7 @@ import static org.clusterarium.model.trace.StoryKind.SLOTS_LOST;
 import static org.clusterarium.model.trace.StoryKind.SYNCHRONISED_FULLY;
 import static org.clusterarium.model.trace.StoryKind.VOTE;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -299,5 +300,46 @@ class FailoverStoryTest {
         assertThat(FailoverStory.since(polls, KILL, Long.MAX_VALUE).steps().getLast())
                 .extracting(StoryStep::kind, StoryStep::timeMicros, StoryStep::subject)
                 .containsExactly(StoryKind.FORGOTTEN, 7_000_000L, Optional.of(R1));
+    }
+
+    @Test
+    void aReplicaThatAnswersAgainIsBackOnlyWhenAPollShowsItsLink() {
+        RecordedTimeline polls = new RecordedTimeline();
+        polls.append(withLinks(500_000, true));
+        polls.append(new TraceEvent.Answering(KILL, R1, false));
+        polls.append(new TraceEvent.Answering(5_000_000, R1, true));
+        polls.append(withLinks(5_100_000, false));
+        assertThat(FailoverStory.since(polls, KILL, 6_000_000).steps())
+                .extracting(StoryStep::kind)
+                .doesNotContain(StoryKind.ALL_RETURNED);
+
+        polls.append(withLinks(11_000_000, true));
+
+        assertThat(FailoverStory.since(polls, KILL, 12_000_000).steps().getLast())
+                .extracting(StoryStep::kind, StoryStep::timeMicros)
+                .containsExactly(StoryKind.ALL_RETURNED, 11_000_000L);
+    }
+
+    private static DeploymentSnapshot withLinks(long micros, boolean areUp) {
+        DeploymentSnapshot poll = Sample.snapshot(micros, Sample.healthy());
+        Map<NodeId, NodeStatus> nodes = new HashMap<>();
+        poll.topology()
+                .nodes()
+                .forEach(node -> nodes.put(
+                        node.id(),
+                        new NodeStatus(
+                                node.id(),
+                                ProcessState.UNKNOWN,
+                                true,
+                                micros,
+                                1,
+                                1,
+                                0,
+                                1,
+                                OptionalLong.empty(),
+                                areUp,
+                                "redis 7.2.0",
+                                false)));
+        return poll.withNodes(nodes);
     }
 }

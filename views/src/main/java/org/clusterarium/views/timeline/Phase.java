@@ -190,6 +190,10 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                     && phases.stream().skip(firstOfFailure).anyMatch(phase -> isRecovery(phase.kind))) {
                 firstOfFailure = phases.size();
             }
+            if (kind(step).equals(Optional.of(Kind.ANSWERS)) && !lost.isEmpty() && !isPromoted) {
+                // one node answers again, but the failure goes on
+                continue;
+            }
             List<Phase> ofFailure = List.copyOf(phases.subList(firstOfFailure, phases.size()));
             kind(step)
                     .filter(kind -> ofFailure.isEmpty() || beginsNewPhase(kind, ofFailure))

@@ -92,7 +92,10 @@ public final class MigrationWords {
                 !redirect.isBlank()
                         ? "switch.command"
                         : preview.from().refusedSwitch().isPresent() ? "switch.noCommand.open" : "switch.noCommand");
-        steps.add(stop.usesRights() && preview.to().refusedReplication().isEmpty() ? "switch.back" : "switch.end");
+        steps.add(
+                !stop.usesRights()
+                        ? "switch.end"
+                        : preview.to().refusedReplication().isEmpty() ? "switch.back" : "switch.backByScan");
         List<String> lines = new ArrayList<>(List.of(texts.get("switch")));
         steps.forEach(step -> lines.add("  " + lines.size() + ". "
                 + texts.get(step, preview.from().name(), preview.to().name())));

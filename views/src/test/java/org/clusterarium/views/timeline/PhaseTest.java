@@ -242,4 +242,13 @@ class PhaseTest {
                 .containsExactly(
                         new Phase(Kind.HEALTHY, 0, 1), new Phase(Kind.SILENT, 1, 6), new Phase(Kind.FORGOTTEN, 6, 20));
     }
+
+    @Test
+    void aReplicaThatReturnsDoesNotEndTheSilenceOfItsMaster() {
+        List<StoryStep> steps = List.of(said("+sdown", "master shop 10.0.0.1 6379", 1), step(StoryKind.ANSWERS, 4, 0));
+
+        assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 20), steps))
+                .extracting(Phase::kind)
+                .containsExactly(Kind.HEALTHY, Kind.SUSPECTED);
+    }
 }

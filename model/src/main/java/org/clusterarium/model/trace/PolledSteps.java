@@ -1,0 +1,124 @@
+package org.clusterarium.model.trace;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
+
+/** Completes a story with what only the polls of real servers show: that a silent node was removed, and when a returned replica is in sync. */
+final class PolledSteps {
+    /** A poll that is this much later than a step says nothing about it. */
+    private static final long NEXT_POLL_MICROS = 3_000_000;
+
+    private PolledSteps() {}
+
+    /** Returns the completed steps, in order of time. */
+    static List<StoryStep> complete(List<StoryStep> steps, Timeline timeline, long startMicros, long nowMicros) {
+        if (steps.stream().noneMatch(step -> step.kind() == StoryKind.SILENT)) {
+            return steps;
+        }
+        List<StoryStep> all = new ArrayList<>(forgotten(steps, timeline, startMicros, nowMicros));
+        for (int i = 0; i < steps.size(); i++) {
+            StoryStep step = steps.get(i);
+            if (step.kind() == StoryKind.ALL_RETURNED) {
+                long untilMicros = steps.stream()
+                        .skip(i)
+                        .filter(later -> later.kind() == StoryKind.SILENT)
+                        .mapToLong(StoryStep::timeMicros)
+                        .findFirst()
+                        .orElse(nowMicros);
+                inSyncMicros(timeline, step.timeMicros(), untilMicros)
+                        .ifPresent(time -> all.add(new StoryStepBuilder(step.kind(), time)
+                                .count(step.count(), 0)
+                                .since(startMicros)));
+            } else {
+                all.add(step);
+            }
+        }
+        all.sort(Comparator.comparingLong(StoryStep::timeMicros));
+        return all;
+    }
+
+    /** When all replicas had their link to the master, after all nodes had answered again. Empty if that was not before the given end. */
+    private static OptionalLong inSyncMicros(Timeline timeline, long backMicros, long untilMicros) {
+        if (timeline.snapshots(backMicros, backMicros + NEXT_POLL_MICROS).stream()
+                .limit(1)
+                .allMatch(PolledSteps::isInSync)) {
+            return OptionalLong.of(backMicros);
+        }
+        return timeline.snapshots(backMicros, Long.MAX_VALUE).stream()
+                .filter(PolledSteps::isInSync)
+                .limit(1)
+                .mapToLong(DeploymentSnapshot::timeMicros)
+                .filter(time -> time <= untilMicros)
+                .findFirst();
+    }
+
+    private static boolean isInSync(DeploymentSnapshot poll) {
+        return poll.topology().nodes().stream()
+                .filter(ClusterNode::isReplica)
+                .map(replica -> poll.nodes().get(replica.id()))
+                .allMatch(status -> status == null || !status.reachable() || status.masterLinkUp());
+    }
+
+    /** A {@link StoryKind#FORGOTTEN} for each silent node that has left the topology by now. */
+    private static List<StoryStep> forgotten(
+            List<StoryStep> steps, Timeline timeline, long startMicros, long nowMicros) {
+        Map<NodeId, Long> silentSince = silentSince(steps);
+        DeploymentSnapshot now = timeline.snapshotAt(nowMicros);
+        List<Map.Entry<NodeId, Long>> removals = silentSince.entrySet().stream()
+                .filter(silent ->
+                        lacks(now, silent.getKey()) && !lacks(timeline.snapshotAt(silent.getValue()), silent.getKey()))
+                .map(silent -> Map.entry(
+                        silent.getKey(), removalMicros(silent.getKey(), timeline, silent.getValue(), now.timeMicros())))
+                .sorted(Map.Entry.<NodeId, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                .toList();
+        List<StoryStep> all = new ArrayList<>();
+        int stillSilent = silentSince.size();
+        for (Map.Entry<NodeId, Long> removal : removals) {
+            stillSilent--;
+            all.add(new StoryStepBuilder(StoryKind.FORGOTTEN, removal.getValue())
+                    .subject(removal.getKey())
+                    .count(stillSilent, 0)
+                    .since(startMicros));
+        }
+        return all;
+    }
+
+    private static Map<NodeId, Long> silentSince(List<StoryStep> steps) {
+        Map<NodeId, Long> since = new HashMap<>();
+        for (StoryStep step : steps) {
+            if (step.kind() == StoryKind.SILENT) {
+                step.subject().ifPresent(node -> since.put(node, step.timeMicros()));
+            } else if (step.kind() == StoryKind.ANSWERS) {
+                step.subject().ifPresent(since::remove);
+            }
+        }
+        return since;
+    }
+
+    /** Finds the first moment without the node by bisection, because a story can last for hours. */
+    private static long removalMicros(NodeId node, Timeline timeline, long listedMicros, long goneMicros) {
+        long listed = listedMicros;
+        long gone = goneMicros;
+        while (gone - listed > 1) {
+            long middle = listed + (gone - listed) / 2;
+            if (lacks(timeline.snapshotAt(middle), node)) {
+                gone = middle;
+            } else {
+                listed = middle;
+            }
+        }
+        return gone;
+    }
+
+    private static boolean lacks(DeploymentSnapshot snapshot, NodeId node) {
+        return !snapshot.topology().nodes().isEmpty()
+                && snapshot.topology().node(node).isEmpty();
+    }
+}
