@@ -16,6 +16,9 @@ public final class StatusLog {
     /** A state is backdated to its incident by at most this time: twice the default node timeout. */
     private static final long MAX_VERDICT_DELAY_MICROS = 30_000_000;
 
+    /** A finding follows the first answer within this time. */
+    private static final long POLLS_MICROS = 3_000_000;
+
     private final DayLog day = new DayLog();
     private final Map<String, StatusLog> masters = new HashMap<>();
     private Optional<HealthState> state = Optional.empty();
@@ -87,12 +90,18 @@ public final class StatusLog {
 
     /** When the present outage of an incident began, which can be long after the incident. In the future while the incident does not tell. */
     private static long outageMicros(Incident incident) {
-        return incident.outage()
+        long start = incident.outage()
                 .filter(any -> incident.isRefusing())
                 .or(incident::silence)
                 .or(incident::ongoingOutageFinding)
                 .map(IncidentFact::timeMicros)
                 .orElse(Long.MAX_VALUE);
+        // the first server that answers after a silence of all only proves what began with that silence
+        return incident.facts().stream()
+                .filter(fact -> fact instanceof IncidentFact.NoAnswer silence
+                        && silence.untilMicros().stream().anyMatch(end -> Math.abs(start - end) <= POLLS_MICROS))
+                .mapToLong(IncidentFact::timeMicros)
+                .reduce(start, Math::min);
     }
 
     private void enter(HealthState next, long nowMicros) {

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
@@ -63,5 +64,17 @@ class StatusLogTest {
         facts = List.of(replica, new IncidentFact.NoAnswer(25 * SECOND, OptionalLong.empty()));
 
         assertThat(since(28, HealthState.OUTAGE)).isEqualTo(25);
+    }
+
+    @Test
+    void anOutageThatAReturningReplicaProvesBeganWithTheSilenceOfAll() {
+        facts = List.of(
+                new IncidentFact.NoAnswer(10 * SECOND, OptionalLong.of(16 * SECOND)),
+                new IncidentFact.NewFinding(
+                        16 * SECOND, new ServiceFinding.NoMaster(List.of(Sample.R1)), OptionalLong.empty()));
+        since(1, HealthState.HEALTHY);
+        since(11, HealthState.UNKNOWN);
+
+        assertThat(since(18, HealthState.OUTAGE)).isEqualTo(10);
     }
 }

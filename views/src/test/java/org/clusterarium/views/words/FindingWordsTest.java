@@ -109,7 +109,7 @@ class FindingWordsTest {
 
         assertThat(words.summary(incident)).contains("5,461 slots", "5,462 slots", "had no keys", "had 1,000.");
         assertThat(words.title(new Notification(Notification.Kind.RECOVERED, "shop", HealthState.HEALTHY, incident)))
-                .isEqualTo("An incident of shop is over, but keys are missing.");
+                .isEqualTo("An incident of shop is over, but keys are missing. Its state is now: Healthy.");
     }
 
     @Test
