@@ -94,7 +94,10 @@ final class SituationReader {
                 .filter(fate -> !fate.candidates().isEmpty())
                 .toList();
         if (waiting.isEmpty()) {
-            return new Situation.Abandoned(masters(forecast.shards()), forecast.gone());
+            List<NodeId> lost = masters(forecast.shards());
+            return lost.stream().allMatch(this::hasReturned)
+                    ? new Situation.Returned(lost)
+                    : new Situation.Abandoned(lost, forecast.gone());
         }
         for (ShardOutcome fate : waiting) {
             Optional<StoryStep> election =

@@ -265,7 +265,9 @@ public final class CommandPolicy {
 
     /** Whether this is {@link AclRights#MALFORMED_SYNC}. */
     private static boolean isMalformedSync(NodeCommand command) {
-        return command.name().equals("SYNC") && command.size() == 2;
+        return command.name().equals("SYNC")
+                && command.size() == 2
+                && command.text(1).equals(AclRights.MALFORMED_SYNC.text(1));
     }
 
     /** Whether this is EVAL of the program's own {@link AclRights#SCRIPT}, without keys. */

@@ -99,6 +99,26 @@ public record DeploymentSnapshot(
         return all;
     }
 
+    /** The masters that have restarted since an earlier poll, although they answered both. Only then does the replication offset of a master fall. */
+    public List<NodeId> restartedSince(DeploymentSnapshot earlier) {
+        return earlier.topology().masters().stream()
+                .filter(master -> earlier.topology().isServing(master)
+                        && !earlier.sentinels().haveReplaced(master))
+                .map(ClusterNode::id)
+                .filter(id -> {
+                    NodeStatus before = earlier.nodes().get(id);
+                    NodeStatus now = nodes.get(id);
+                    return before != null
+                            && now != null
+                            && before.reachable()
+                            && now.reachable()
+                            && now.hasKeyCount()
+                            && now.replicationOffset() < before.replicationOffset()
+                            && topology.node(id).filter(ClusterNode::isMaster).isPresent();
+                })
+                .toList();
+    }
+
     /** Whether the node answers, and no poll proves that it refuses writes. */
     public boolean acceptsWrites(NodeId node) {
         NodeStatus status = nodes.get(node);

@@ -63,4 +63,12 @@ public sealed interface Change {
     /** These slots went to other shards, once or several times. */
     @WireName("SlotsMoved")
     record SlotsMoved(long fromMicros, long toMicros, SlotSet slots) implements Change {}
+
+    /** These servers had answered before a gap in the recording, and do not answer after it. */
+    @WireName("NodesSilent")
+    record NodesSilent(long fromMicros, long toMicros, List<NodeAddress> nodes) implements Change {
+        public NodesSilent {
+            nodes = List.copyOf(nodes);
+        }
+    }
 }

@@ -59,6 +59,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                         .noneMatch(incident -> reportsTakeover(incident, change)
                                 || reportsReturn(incident, change)
                                 || reportsLoss(incident, change)
+                                || reportsSilence(incident, change)
                                 || isRestartNoise(incident, change)))
                 .forEach(change -> addOrMerge(changes, change));
         operations.stream()
@@ -143,6 +144,17 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                 && incident.facts().stream()
                         .anyMatch(fact -> fact instanceof IncidentFact.TookOver
                                 && Math.abs(fact.timeMicros() - change.toMicros()) < POLL_LAG_MICROS);
+    }
+
+    /** Whether the incident has seen servers fail in that time. Its facts can be a little later than the change, which compares a settled state. */
+    private static boolean reportsSilence(Incident incident, Change change) {
+        return change instanceof Change.NodesSilent
+                && incident.facts().stream()
+                        .filter(fact -> fact instanceof IncidentFact.MasterFailed
+                                || fact instanceof IncidentFact.ReplicaFailed
+                                || fact instanceof IncidentFact.NoAnswer)
+                        .anyMatch(fact -> change.fromMicros() - POLL_LAG_MICROS <= fact.timeMicros()
+                                && fact.timeMicros() <= change.toMicros() + POLL_LAG_MICROS);
     }
 
     private static boolean reportsLoss(Incident incident, Change change) {

@@ -50,15 +50,15 @@ final class TopologyChanges {
     }
 
     /**
-     * What the servers' own replies show to have changed: who answers again, and which shard has no keys any more.
+     * What the servers' own replies show to have changed: who has stopped answering or answers again, and which shard has no keys any more.
      */
     static List<Change> ofServers(DeploymentSnapshot before, DeploymentSnapshot now) {
         List<Change> changes = new ArrayList<>();
-        List<NodeAddress> returned = now.topology().nodes().stream()
-                .filter(node ->
-                        before.nodes().containsKey(node.id()) && !before.answers(node.id()) && now.answers(node.id()))
-                .map(ClusterNode::address)
-                .toList();
+        List<NodeAddress> silent = answeringOnlyIn(before, now);
+        if (!silent.isEmpty()) {
+            changes.add(new Change.NodesSilent(before.timeMicros(), now.timeMicros(), silent));
+        }
+        List<NodeAddress> returned = answeringOnlyIn(now, before);
         if (!returned.isEmpty()) {
             changes.add(new Change.NodesReturned(before.timeMicros(), now.timeMicros(), returned));
         }
@@ -69,12 +69,30 @@ final class TopologyChanges {
                             .filter(old -> !isStillMaster(old.address(), now))
                             .orElse(master)
                             .id());
-            if (former != null && former.keys() > 0 && servesNoKeys(master, now)) {
+            if (former != null && former.keys() > 0 && servesNoKeys(master, now) && !isReplaced(master, now)) {
                 changes.add(new Change.ShardEmptied(
                         before.timeMicros(), now.timeMicros(), master.address(), former.keys()));
             }
         }
         return changes;
+    }
+
+    /** The servers that both states know, and that answer only in the first. */
+    private static List<NodeAddress> answeringOnlyIn(DeploymentSnapshot one, DeploymentSnapshot other) {
+        return one.topology().nodes().stream()
+                .filter(node ->
+                        other.nodes().containsKey(node.id()) && !other.answers(node.id()) && one.answers(node.id()))
+                .map(ClusterNode::address)
+                .toList();
+    }
+
+    /** Whether a master that came back empty has a successor with the keys. */
+    private static boolean isReplaced(ClusterNode master, DeploymentSnapshot now) {
+        return now.sentinels().haveReplaced(master)
+                || !now.topology().has(Capability.SHARDS)
+                        && now.topology().masters().stream()
+                                .map(other -> now.nodes().get(other.id()))
+                                .anyMatch(status -> status != null && status.reachable() && status.keys() > 0);
     }
 
     /**

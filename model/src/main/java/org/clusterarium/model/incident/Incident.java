@@ -170,6 +170,15 @@ public record Incident(
         return longerSilence().or(this::outage).map(IncidentFact::timeMicros).orElse(startMicros);
     }
 
+    /** The moments that charts mark: {@link #headlineMicros}, and the start of each further outage. */
+    public List<Long> markMicros() {
+        return Stream.concat(
+                        Stream.of(headlineMicros()),
+                        outages().stream().map(outage -> outage.first().timeMicros()))
+                .distinct()
+                .toList();
+    }
+
     /** Whether its {@linkplain #headlineMicros main outage} began while the program did not watch, so that it was longer than measured. */
     public boolean beganUnseen() {
         return facts.stream()

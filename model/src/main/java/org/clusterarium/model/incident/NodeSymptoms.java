@@ -37,7 +37,7 @@ final class NodeSymptoms {
     /** Servers that were lost before the last gap. They count as lost anew if they still are. */
     private final Set<NodeId> lostBeforeGap = new HashSet<>();
 
-    private final KeyCounts keyCounts = new KeyCounts();
+    private KeyCounts keyCounts = new KeyCounts();
     private Optional<Symptom> clusterDown = Optional.empty();
 
     /** @param report is given each symptom that begins */
@@ -49,6 +49,7 @@ final class NodeSymptoms {
     NodeSymptoms afterGap() {
         NodeSymptoms next = new NodeSymptoms(report);
         next.lostBeforeGap.addAll(lost.keySet());
+        next.keyCounts = keyCounts;
         return next;
     }
 
@@ -77,9 +78,9 @@ final class NodeSymptoms {
         detectLostServers(before, now, changeMicros);
         lostBeforeGap.clear();
         detectTakeovers(now, changeMicros);
-        before.topology().masters().stream()
-                .filter(master -> before.topology().isServing(master) && now.hasRestarted(master.id(), before))
-                .forEach(master -> keyCounts.remember(master.id(), before));
+        now.snapshot().restartedSince(before.snapshot()).stream()
+                .filter(id -> !lost.containsKey(id))
+                .forEach(master -> reportRestart(master, before, changeMicros));
         keyCounts.losses(now, changeMicros).forEach(this::reportKeysLost);
         updateRefusedWrites(now, changeMicros);
         updateLostServers(now, changeMicros);
@@ -112,6 +113,19 @@ final class NodeSymptoms {
     /** Whether another master has all slots of this one, although no node has reported it down. Only a planned failover does that. */
     private static boolean hasHandedOver(ClusterNode was, ClusterNode node, PollResult now) {
         return !was.slots().isEmpty() && !now.isReportedDown(node) && now.serves(was.slots());
+    }
+
+    /** Reports a restart that was over before a poll could miss the master. */
+    private void reportRestart(NodeId master, PollResult before, long changeMicros) {
+        keyCounts.remember(master, before);
+        begin(new Symptom(
+                        changeMicros,
+                        HealthState.HEALTHY,
+                        until -> Stream.of(
+                                new IncidentFact.MasterFailed(changeMicros, master),
+                                new IncidentFact.Returned(changeMicros, master))))
+                .confirm()
+                .end(changeMicros);
     }
 
     private void reportKeysLost(IncidentFact.KeysLost loss) {
@@ -160,7 +174,7 @@ final class NodeSymptoms {
                 successors.values().removeIf(master::equals);
                 keyCounts.passOn(master, node.id());
                 if (hasFailed(master, now)) {
-                    reportTakeover(node.id(), master, changeMicros);
+                    reportTakeover(node.id(), master, now, changeMicros);
                 }
             }
         }
@@ -177,7 +191,7 @@ final class NodeSymptoms {
                 || now.timeMicros() - silence.sinceMicros() >= Symptom.CERTAIN_MICROS;
     }
 
-    private void reportTakeover(NodeId replica, NodeId master, long changeMicros) {
+    private void reportTakeover(NodeId replica, NodeId master, PollResult now, long changeMicros) {
         Objects.requireNonNull(lost.get(master)).confirm();
 
         unserved.forEach((node, symptom) -> {
@@ -186,7 +200,9 @@ final class NodeSymptoms {
                 if (changeMicros != gapEndMicros) {
                     symptom.confirm();
                 }
-                symptom.end(changeMicros);
+                if (!now.isClusterDown()) {
+                    symptom.end(changeMicros);
+                }
             }
         });
         unserved.values().removeIf(symptom -> !symptom.lasts());

@@ -98,16 +98,6 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
                         .isPresent());
     }
 
-    /** Whether a master has restarted since the earlier poll, even if no poll has missed it. Only then does its replication offset fall. */
-    boolean hasRestarted(NodeId master, PollResult before) {
-        NodeStatus now = snapshot.nodes().get(master);
-        NodeStatus earlier = before.snapshot().nodes().get(master);
-        return now != null
-                && earlier != null
-                && now.reachable()
-                && now.replicationOffset() < earlier.replicationOffset();
-    }
-
     /** Whether all these slots have a master that is not lost. */
     boolean serves(SlotSet slots) {
         SlotSet left = slots;

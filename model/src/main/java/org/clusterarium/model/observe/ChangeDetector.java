@@ -70,6 +70,10 @@ public final class ChangeDetector {
     }
 
     private void addAnswerEvents(Map<NodeId, Long> sinceMicros) {
+        for (NodeId master : now.restartedSince(before)) {
+            events.add(new TraceEvent.Answering(now.timeMicros() - 1, master, false));
+            events.add(new TraceEvent.Answering(now.timeMicros(), master, true));
+        }
         for (NodeStatus status : now.nodes().values()) {
             NodeStatus earlier = before.nodes().get(status.id());
             if (earlier != null && answers(before, status.id()) != answers(now, status.id())) {

@@ -59,6 +59,7 @@ class IncidentTrackerTest {
     private List<Finding> findings = List.of();
     private SentinelReports sentinels = SentinelReports.EMPTY;
     private long offset;
+    private final Map<NodeId, Long> offsets = new HashMap<>();
     private boolean isClusterOk = true;
     private long now = 100 * SECOND;
 
@@ -96,7 +97,7 @@ class IncidentTrackerTest {
                 keys.getOrDefault(id, 0L),
                 0,
                 0,
-                offset,
+                offsets.getOrDefault(id, offset),
                 OptionalLong.empty(),
                 lives && !unlinked.contains(id),
                 "",
@@ -729,5 +730,25 @@ class IncidentTrackerTest {
         poll(30);
 
         assertThat(only().isResolved()).isTrue();
+    }
+
+    @Test
+    void anOldMasterThatReturnsEmptyAfterATakeoverHasLostNothing() {
+        ClusterNode master = server(1, Optional.empty());
+        ClusterNode successor = server(2, Optional.empty());
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));
+        keys.putAll(Map.of(master.id(), 200L, successor.id(), 200L));
+        offset = 9_000;
+        poll(30);
+        dead = Set.of(master.id());
+        poll(5);
+        topology = topology.with(List.of(master, successor));
+        poll(5);
+        keys.put(master.id(), 0L);
+        offsets.put(master.id(), 0L);
+        dead = Set.of();
+        poll(10);
+
+        assertThat(only().hasLostKeys()).isFalse();
     }
 }

@@ -197,12 +197,15 @@ final class ChartPainter {
     }
 
     private void mark(GraphicsContext graphics, Incident incident) {
-        Token colour = Axes.colour(incident);
         double from = x(incident.startMicros());
         graphics.setFill(palette.color(Axes.bandColour(incident), 0.13));
         graphics.fillRect(
                 from, top, Math.max(MIN_MARK, x(incident.endMicros().orElse(review.nowMicros())) - from), height);
-        double at = x(incident.headlineMicros());
+        incident.markMicros().forEach(micros -> markMoment(graphics, incident, x(micros)));
+    }
+
+    private void markMoment(GraphicsContext graphics, Incident incident, double at) {
+        Token colour = Axes.colour(incident);
         graphics.setFill(palette.color(colour));
         graphics.fillRect(Math.round(at), top, 1, height);
         boolean isOutage = incident.worst() == HealthState.OUTAGE;

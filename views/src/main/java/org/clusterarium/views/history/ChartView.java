@@ -116,7 +116,8 @@ final class ChartView extends VBox {
     private void open(long micros, double nearPixels) {
         painter.ifPresent(known -> review.stream()
                 .flatMap(read -> read.incidents().stream())
-                .filter(incident -> Math.abs(known.x(incident.headlineMicros()) - known.x(micros)) <= nearPixels)
+                .filter(incident -> incident.markMicros().stream()
+                        .anyMatch(mark -> Math.abs(known.x(mark) - known.x(micros)) <= nearPixels))
                 .min(Comparator.comparingLong(incident -> Math.abs(incident.headlineMicros() - micros)))
                 .ifPresentOrElse(navigation::open, () -> navigation.open(micros)));
     }

@@ -172,6 +172,10 @@ public final class HistoryWords {
     public String title(Incident incident) {
         String end = text(
                 "incident." + outcome(incident), duration(incident.endMicros().orElse(0) - incident.startMicros()));
+        if (incident.headlineMicros() - incident.startMicros() >= 1_000_000) {
+            // the title begins with the time of the outage, but this length counts from the start of the incident
+            end = text("incident.since", incidents.time(incident.startMicros()), end);
+        }
         OptionalLong refused = incident.refusalMicros();
         if (incident.longerSilenceMicros().isPresent()) {
             end = text(

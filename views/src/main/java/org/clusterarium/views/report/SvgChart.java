@@ -53,7 +53,7 @@ final class SvgChart {
         double to = x(chart.period()
                 .fraction(incident.endMicros().orElse(chart.period().toMicros())));
         box(from, TOP, to - from, BOTTOM - TOP, Axes.bandColour(incident), 0.13);
-        verticalLine(incident.headlineMicros(), Axes.colour(incident));
+        incident.markMicros().forEach(micros -> verticalLine(micros, Axes.colour(incident)));
     }
 
     private void verticalLine(long micros, Token colour) {

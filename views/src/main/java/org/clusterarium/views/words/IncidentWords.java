@@ -23,6 +23,9 @@ import org.clusterarium.model.topology.NodeId;
 public final class IncidentWords {
     private static final long MICROS_PER_MILLI = 1_000;
     private static final long EXACT_MICROS = 3_000_000;
+    /** A story says how long ago an older change was, so that it does not read as the cause. */
+    private static final long RECENT_MICROS = 30_000_000;
+
     private static final int MAX_LISTED = 3;
     /** The maximum number of sentences in a summary. */
     private static final int MAX_SUMMARY_SENTENCES = 3;
@@ -123,6 +126,10 @@ public final class IncidentWords {
                         "change.returned",
                         c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")),
                         c.nodes().size());
+            case Change.NodesSilent c ->
+                texts.get(
+                        "change.silent",
+                        c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
             case Change.ShardEmptied c -> texts.get("change.emptied", c.master().hostAndPort(), c.keys());
             case Change.SlotsMoved c -> texts.get("change.slots", c.slots().size());
         };
@@ -213,6 +220,12 @@ public final class IncidentWords {
             case IncidentFact.TookOver f -> texts.get("tookOver", name.apply(f.replica()));
             case IncidentFact.KeysLost f -> texts.get("keysLost", name.apply(f.master()), f.keys(), f.formerKeys());
             case IncidentFact.Returned f -> texts.get("returned", name.apply(f.node()));
+            case IncidentFact.OwnChange f
+            when incident.startMicros() - f.timeMicros() > RECENT_MICROS ->
+                texts.get(
+                        "own.earlier",
+                        operation(f.kind(), f.setting(), f.slots()),
+                        duration(incident.startMicros() - f.timeMicros()));
             case IncidentFact.OwnChange f -> texts.get("own.began", operation(f.kind(), f.setting(), f.slots()));
             case IncidentFact.Gap f when f.hasUnknownStart() -> texts.get("gap.first");
             case IncidentFact.Gap f -> texts.get("gap", dateAndTime(f.fromMicros()), dateAndTime(f.timeMicros()));

@@ -226,7 +226,7 @@ class ManagedServicesTest {
             cluster.server(5).kill();
             Await.until(commands::said, () -> commands.execute("cluster", "check", first) == AT_RISK);
             assertThat(commands.out())
-                    .contains("The provider replaces failed nodes")
+                    .contains("The provider or the controller of these servers replaces failed nodes")
                     .doesNotContain("Start it again", "Add a replica", "cluster fix");
         }
     }

@@ -262,7 +262,7 @@ class ChronicleTest {
 
         assertThat(words.title(incident))
                 .startsWith(words.second(outage))
-                .contains("over after 38 s", "risk: over after 20 min");
+                .contains("over after 38 s", "risk: from 08:00:00, over after 20 min");
         assertThat(new IncidentWords(Locale.ENGLISH, ZoneOffset.UTC).summary(incident))
                 .isEqualTo("You began a change: Change an option (maxmemory 1mb). Clients could not write for 38 s.");
     }
@@ -311,5 +311,14 @@ class ChronicleTest {
                 true,
                 SlotSet.EMPTY,
                 List.of());
+    }
+
+    @Test
+    void serversThatStoppedDuringAGapAreNamed() throws IOException {
+        store.put("shop", polled(START, true, 5_000, Set.of()));
+        store.put("shop", polled(START + 90 * MINUTE, false, 5_000, Set.of()));
+
+        assertThat(read().changes())
+                .containsExactly(new Change.NodesSilent(START, START + 90 * MINUTE, List.of(FIRST, SECOND)));
     }
 }
