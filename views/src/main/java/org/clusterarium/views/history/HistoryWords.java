@@ -134,6 +134,9 @@ public final class HistoryWords {
     }
 
     private String headline(Incident incident, String when) {
+        if (incident.hasLostKeys()) {
+            return text("headline.keys", when);
+        }
         if (silence(incident).isPresent()) {
             return text("headline.silent", when);
         }

@@ -20,7 +20,7 @@ public record Review(
         Optional<Span> span, Chart chart, Chronicle chronicle, Optional<List<SlotSample>> slots, long nowMicros) {
     /** Orders incidents by their worst state; among equals, the one that refused writes longest comes first. */
     public static final Comparator<Incident> WORST_FIRST =
-            Comparator.comparing(Incident::worst).thenComparingLong(incident -> -refusedMicros(incident));
+            Comparator.comparing(Incident::worst).thenComparingLong(incident -> -harm(incident));
 
     /** The newest first. */
     public List<Incident> incidents() {
@@ -41,7 +41,7 @@ public record Review(
                         .allMatch(stretch -> stretch.startMicros() >= micros);
     }
 
-    /** The incident with the worst state; among equals, the one that refused writes longest, then the newest. */
+    /** The incident with the worst state; among equals, one that lost keys, then the one that refused writes longest, then the newest. */
     public Optional<Incident> worst() {
         return incidents().stream().min(WORST_FIRST);
     }
@@ -54,7 +54,9 @@ public record Review(
                 .or(this::worst);
     }
 
-    private static long refusedMicros(Incident incident) {
-        return incident.isRefusing() ? Long.MAX_VALUE : incident.refusalMicros().orElse(0);
+    private static long harm(Incident incident) {
+        return incident.isRefusing() || incident.hasLostKeys()
+                ? Long.MAX_VALUE
+                : incident.refusalMicros().orElse(0);
     }
 }
