@@ -10,6 +10,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -182,13 +183,21 @@ final class NodeSymptoms {
 
     /** Whether more than a short silence shows the failure. A planned failover pauses an old server, which then answers no client. */
     private boolean hasFailed(NodeId master, PollResult now) {
+        if (now.topology()
+                .node(master)
+                .filter(node -> !now.isReportedDown(node))
+                .isEmpty()) {
+            return true;
+        } else if (now.topology().has(Capability.BUS)) {
+            // a cluster flags its failed nodes. Without that, only replicas that had lost the master prove more than
+            // late answers
+            return unlinked.contains(master)
+                    && unserved.entrySet().stream()
+                            .anyMatch(one -> one.getKey().id().equals(master)
+                                    && one.getValue().isCertain());
+        }
         Symptom silence = Objects.requireNonNull(lost.get(master));
-        return silence.isCertain()
-                || now.topology()
-                        .node(master)
-                        .filter(node -> !now.isReportedDown(node))
-                        .isEmpty()
-                || now.timeMicros() - silence.sinceMicros() >= Symptom.CERTAIN_MICROS;
+        return silence.isCertain() || now.timeMicros() - silence.sinceMicros() >= Symptom.CERTAIN_MICROS;
     }
 
     private void reportTakeover(NodeId replica, NodeId master, PollResult now, long changeMicros) {

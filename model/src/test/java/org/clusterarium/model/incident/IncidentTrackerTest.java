@@ -246,7 +246,8 @@ class IncidentTrackerTest {
         dead = Set.of(R2);
         poll(1);
         dead = Set.of();
-        topology = Sample.returned();
+        topology = Sample.failedOver();
+        flag(M2);
         long promoted = poll(1);
 
         assertThat(only().facts()).contains(new IncidentFact.TookOver(promoted, R2, M2));
@@ -750,5 +751,18 @@ class IncidentTrackerTest {
         poll(10);
 
         assertThat(only().hasLostKeys()).isFalse();
+    }
+
+    @Test
+    void aPlannedFailoverIsNoOutageAlthoughTheAnswersOfTheOldMasterAreLate() {
+        poll(30);
+        hanging = Set.of(M2);
+        poll(4);
+        topology = Sample.returned();
+        poll(1);
+        hanging = Set.of();
+        poll(10);
+
+        assertThat(tracker.incidents()).noneMatch(incident -> incident.worst() == HealthState.OUTAGE);
     }
 }

@@ -25,7 +25,15 @@ final class FindingButtons {
         plans.setOnPlan(window.staged()::stage);
     }
 
-    void perform(FindingAction action) {
+    /** Gives the findings their buttons, except those of wizards that these servers do not offer. */
+    void install() {
+        window.health().setOnAction(this::perform);
+        window.health()
+                .offerOnly(action -> !(action instanceof FindingAction.Wizard wizard)
+                        || wizards.gate().notOffered(wizard.kind()).isEmpty());
+    }
+
+    private void perform(FindingAction action) {
         switch (action) {
             case FindingAction.Wizard it -> wizards.open(it.kind(), it.node(), Optional.empty());
             case FindingAction.Page it -> window.navigation().show(it.id(), it.rows());

@@ -18,7 +18,6 @@ import javafx.util.Subscription;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.doctor.FindingAction;
 import org.clusterarium.views.fleet.FleetView;
 import org.clusterarium.views.lesson.LessonView;
 import org.clusterarium.views.migration.MigrationView;
@@ -74,10 +73,7 @@ final class WindowContent extends StackPane {
                 window.moment(), window.windowThread(), (fault, reason) -> showFaultFailure(faults.of(fault), reason));
         dialogs = new ConnectionDialogs(window, language);
         wizards = new WizardDialogs(window, language);
-        window.health().setOnAction(new FindingButtons(window, wizards, lab, language)::perform);
-        window.health()
-                .offerOnly(action -> !(action instanceof FindingAction.Wizard wizard)
-                        || wizards.gate().notOffered(wizard.kind()).isEmpty());
+        new FindingButtons(window, wizards, lab, language).install();
         Messages operationTexts = Messages.of(OperationStrip.class, "Operation", language);
         ghost = new DragGhost(window.operations().drag(), window.moment(), operationTexts);
         ghost.follow(this);
