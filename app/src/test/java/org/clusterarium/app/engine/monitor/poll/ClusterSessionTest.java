@@ -40,9 +40,11 @@ class ClusterSessionTest {
             try (ClusterSession session = observe(servers.server(1).address())) {
                 Await.until("the cluster is whole", () -> isWhole(session.latest()));
                 assertThat(session.latest().topology().masters()).hasSize(3);
-                assertThat(session.timeline()
-                                .snapshots(0, Long.MAX_VALUE)
-                                .getFirst()
+                // the first poll knows no node if the seed answers late
+                assertThat(session.timeline().snapshots(0, Long.MAX_VALUE).stream()
+                                .filter(poll -> !poll.nodes().isEmpty())
+                                .findFirst()
+                                .orElseThrow()
                                 .nodes()
                                 .values())
                         .as("nobody is told to be silent who was not asked yet")
