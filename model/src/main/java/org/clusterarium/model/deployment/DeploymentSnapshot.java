@@ -99,7 +99,7 @@ public record DeploymentSnapshot(
         return all;
     }
 
-    /** The masters that have restarted since an earlier poll, although they answered both. Only then does the replication offset of a master fall. */
+    /** The masters that have restarted since an earlier poll, although they answered both. */
     public List<NodeId> restartedSince(DeploymentSnapshot earlier) {
         return earlier.topology().masters().stream()
                 .filter(master -> earlier.topology().isServing(master)
@@ -112,8 +112,7 @@ public record DeploymentSnapshot(
                             && now != null
                             && before.reachable()
                             && now.reachable()
-                            && now.hasKeyCount()
-                            && now.replicationOffset() < before.replicationOffset()
+                            && now.hasRestartedSince(before)
                             && topology.node(id).filter(ClusterNode::isMaster).isPresent();
                 })
                 .toList();

@@ -20,6 +20,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param version server version text, empty if unknown
  * @param copying whether a replica is receiving a full copy of its master; its link counts as down until that is complete
  * @param obstacles why it may refuse writes of clients, if it is a master
+ * @param runId identifies the process that answered; empty if unknown, as in recordings
  */
 public record NodeStatus(
         NodeId id,
@@ -34,7 +35,8 @@ public record NodeStatus(
         boolean masterLinkUp,
         String version,
         boolean copying,
-        Set<WriteObstacle> obstacles) {
+        Set<WriteObstacle> obstacles,
+        String runId) {
     /** Lag that a busy master's replica may show between two INFO replies; redis' replication backlog is 1 MiB by default. */
     public static final long NORMAL_LAG_BYTES = 1 << 20;
 
@@ -69,7 +71,8 @@ public record NodeStatus(
                 masterLinkUp,
                 version,
                 copying,
-                Set.of());
+                Set.of(),
+                "");
     }
 
     /** Whether keys and memory are known. False for a node that never replied or is known only from logs. */
@@ -83,6 +86,13 @@ public record NodeStatus(
                 && hasFigures()
                 && !obstacles.contains(WriteObstacle.LOADING)
                 && !obstacles.contains(WriteObstacle.UNTOLD);
+    }
+
+    /** Whether another process answers than in an earlier poll. Without run ids, only a replication offset that has fallen shows that, and only for a master. */
+    boolean hasRestartedSince(NodeStatus earlier) {
+        return runId.isEmpty() || earlier.runId.isEmpty()
+                ? hasKeyCount() && replicationOffset < earlier.replicationOffset
+                : !runId.equals(earlier.runId);
     }
 
     /** Returns a copy with one more obstacle. */
@@ -102,13 +112,27 @@ public record NodeStatus(
                 masterLinkUp,
                 version,
                 copying,
-                all);
+                all,
+                runId);
     }
 
     /** Returns a copy without the figures that change between polls, such as times, counts and offsets. */
     public NodeStatus withoutFigures() {
         return new NodeStatus(
-                id, process, reachable, 0, 0, 0, 0, 0, OptionalLong.empty(), masterLinkUp, version, copying, obstacles);
+                id,
+                process,
+                reachable,
+                0,
+                0,
+                0,
+                0,
+                0,
+                OptionalLong.empty(),
+                masterLinkUp,
+                version,
+                copying,
+                obstacles,
+                runId);
     }
 
     /** Whether a replica is further behind than a busy one may be. */

@@ -16,6 +16,9 @@ public final class StatusLog {
     /** A state is backdated to its incident by at most this time: twice the default node timeout. */
     private static final long MAX_VERDICT_DELAY_MICROS = 30_000_000;
 
+    /** The verdict after an outage can wait this long for a survey of the servers. */
+    private static final long MAX_RECOVERY_DELAY_MICROS = 10_000_000;
+
     /** A finding follows the first answer within this time. */
     private static final long POLLS_MICROS = 3_000_000;
 
@@ -27,6 +30,9 @@ public final class StatusLog {
 
     /** Whether a failure may have caused the state. It is then dated by its incident, but after {@link #earliestMicros}. */
     private boolean beginsTrouble;
+
+    /** Whether the state is the risk that an outage has left. It is then dated by the end of that outage. */
+    private boolean endsOutage;
 
     /** The last state before the present one that was not unknown, and when it began. */
     private Optional<HealthState> lastKnown = Optional.empty();
@@ -85,6 +91,11 @@ public final class StatusLog {
                 .mapToLong(incident -> next == HealthState.OUTAGE ? outageMicros(incident) : incident.startMicros())
                 .filter(start -> start > earliestMicros && stateChangeMicros - start <= MAX_VERDICT_DELAY_MICROS)
                 .reduce(sinceMicros, Math::min);
+        if (endsOutage) {
+            incidents.stream().flatMapToLong(incident -> incident.servedAgainMicros().stream()).max().stream()
+                    .filter(end -> end > earliestMicros && stateChangeMicros - end <= MAX_RECOVERY_DELAY_MICROS)
+                    .forEach(end -> sinceMicros = Math.min(stateChangeMicros, end));
+        }
         return new DeploymentStatus(name, verdict, sinceMicros, now, figures, day.slices(), incidents, recorded, parts);
     }
 
@@ -117,6 +128,7 @@ public final class StatusLog {
                 && !resumesRisk
                 && state.isPresent()
                 && !lastKnown.equals(Optional.of(HealthState.OUTAGE));
+        endsOutage = next == HealthState.AT_RISK && lastKnown.equals(Optional.of(HealthState.OUTAGE));
         stateChangeMicros = nowMicros;
         sinceMicros = resumesRisk ? earliestMicros : nowMicros;
         state = Optional.of(next);

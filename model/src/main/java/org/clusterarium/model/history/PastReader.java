@@ -155,7 +155,8 @@ public final class PastReader {
                 status.masterLinkUp(),
                 status.version(),
                 status.copying(),
-                status.obstacles());
+                status.obstacles(),
+                status.runId());
     }
 
     private Optional<Point> figure(Metric metric, NodeId node, long time) {

@@ -12,6 +12,7 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
@@ -25,6 +26,9 @@ final class FindingSymptoms {
     private static final long WARM_UP_MICROS = 20_000_000;
     /** A reshard counts as running for this long after a slot has moved. A survey that saw it is as old. */
     private static final long RESHARD_MICROS = 10_000_000;
+    /** Two masters that were seen for a shorter time can be a mix of answers from before and after a planned failover. */
+    private static final long SPLIT_BRAIN_MICROS = 3_000_000;
+
     /** Kinds of findings that {@link NodeSymptoms} reports better. */
     private static final Set<Class<?>> NODE_FINDINGS = Set.of(
             SlotFinding.SlotsOfFailedOwner.class,
@@ -125,6 +129,11 @@ final class FindingSymptoms {
         symptoms.forEach((kind, symptom) -> {
             if (!found.containsKey(kind) && symptom.lasts()) {
                 symptom.end(changeMicros);
+                // Sentinels demote a returned master before its split brain can outlast a planned failover
+                if (kind.type() == ReplicationFinding.SplitMasters.class
+                        && changeMicros - symptom.sinceMicros() >= SPLIT_BRAIN_MICROS) {
+                    symptom.confirm();
+                }
             }
         });
         // short sightings must not add up: each can be a mix of answers from different moments

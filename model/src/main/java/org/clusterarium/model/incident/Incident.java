@@ -88,9 +88,7 @@ public record Incident(
     public boolean hadUnseenOutage() {
         return facts.stream().anyMatch(IncidentFact.Gap.class::isInstance)
                 && facts.stream().anyMatch(IncidentFact.TookOver.class::isInstance)
-                && facts.stream()
-                        .noneMatch(fact -> fact instanceof IncidentFact.NewFinding found
-                                && found.finding().state() == HealthState.OUTAGE)
+                && facts.stream().noneMatch(Incident::isOutageFinding)
                 && refusals().findAny().isEmpty();
     }
 
@@ -160,9 +158,20 @@ public record Incident(
         return outages().stream().max(Comparator.comparingLong(Outage::micros)).map(Outage::first);
     }
 
-    /** In how many separate periods writes were refused. */
-    public int outageCount() {
-        return outages().size();
+    /** When the last of its outages ended, also a split brain or a silence of all servers. Empty if it had none, or if one still lasts. */
+    public OptionalLong servedAgainMicros() {
+        return hasOngoingOutage() || silence().isPresent()
+                ? OptionalLong.empty()
+                : Stream.concat(
+                                refusals(),
+                                facts.stream()
+                                        .filter(fact -> fact instanceof IncidentFact.NoAnswer || isOutageFinding(fact)))
+                        .mapToLong(fact -> fact.timeMicros() + closedMicros(fact))
+                        .max();
+    }
+
+    private static boolean isOutageFinding(IncidentFact fact) {
+        return fact instanceof IncidentFact.NewFinding found && found.finding().state() == HealthState.OUTAGE;
     }
 
     /** The moment by which people know the incident: the start of a {@linkplain #longerSilenceMicros longer silence}, of its {@link #outage}, or else its own. */
@@ -170,13 +179,20 @@ public record Incident(
         return longerSilence().or(this::outage).map(IncidentFact::timeMicros).orElse(startMicros);
     }
 
-    /** The moments that charts mark: {@link #headlineMicros}, and the start of each further outage. */
+    /** The moments that charts mark: {@link #headlineMicros}, and the start of each further outage, hang and split brain. */
     public List<Long> markMicros() {
-        return Stream.concat(
-                        Stream.of(headlineMicros()),
-                        outages().stream().map(outage -> outage.first().timeMicros()))
+        Stream<IncidentFact> starts = Stream.concat(
+                outages().stream().map(Outage::first), facts.stream().filter(this::isHangOrSplitBrain));
+        return Stream.concat(Stream.of(headlineMicros()), starts.map(IncidentFact::timeMicros))
                 .distinct()
                 .toList();
+    }
+
+    /** Whether a fact is a {@linkplain #hangMicros hang} or a split brain. Both hurt clients, although no write was seen to be refused. */
+    public boolean isHangOrSplitBrain(IncidentFact fact) {
+        return hangMicros(fact).isPresent()
+                || fact instanceof IncidentFact.NewFinding found
+                        && found.finding() instanceof ReplicationFinding.SplitMasters;
     }
 
     /** Whether its {@linkplain #headlineMicros main outage} began while the program did not watch, so that it was longer than measured. */
@@ -203,15 +219,59 @@ public record Incident(
                                 && lasting.untilMicros().isEmpty());
     }
 
-    /** @param untilMicros {@link Long#MAX_VALUE} if its end was not seen */
-    private record Outage(IncidentFact first, long untilMicros) {
-        long micros() {
+    /**
+     * For how many microseconds a master did not answer, if it came back and nothing else proved an outage. No replica or peer need notice a short hang.
+     * Empty for other facts, and if the program did not see both ends of the silence.
+     */
+    public OptionalLong hangMicros(IncidentFact fact) {
+        if (!(fact instanceof IncidentFact.MasterFailed failed)
+                || facts.stream()
+                        .anyMatch(other -> other.timeMicros() == failed.timeMicros()
+                                && (other instanceof IncidentFact.WritesRefused
+                                        || other instanceof IncidentFact.Gap))) {
+            return OptionalLong.empty();
+        }
+        long start = failed.timeMicros();
+        return facts.stream()
+                .filter(other -> other instanceof IncidentFact.Returned back
+                        && back.node().equals(failed.master()))
+                .mapToLong(IncidentFact::timeMicros)
+                .filter(end -> end > start)
+                .limit(1)
+                .filter(end -> facts.stream().noneMatch(other -> hidesSilence(other, start, end)))
+                .map(end -> end - start)
+                .findFirst();
+    }
+
+    /** Whether a fact shows that more has happened in a period than the silence of one master. */
+    private static boolean hidesSilence(IncidentFact fact, long fromMicros, long toMicros) {
+        boolean overlaps = fact.timeMicros() <= toMicros && fact.timeMicros() + closedMicros(fact) >= fromMicros;
+        return overlaps
+                && (fact instanceof IncidentFact.NoAnswer
+                        || fact instanceof IncidentFact.TookOver
+                        || fact instanceof IncidentFact.KeysLost);
+    }
+
+    /**
+     * A period in which writes were refused.
+     *
+     * @param first the fact with which it began
+     * @param untilMicros {@link Long#MAX_VALUE} if its end was not seen
+     */
+    public record Outage(IncidentFact first, long untilMicros) {
+        /** Whether its end was seen. */
+        public boolean isOver() {
+            return untilMicros != Long.MAX_VALUE;
+        }
+
+        /** Its length in microseconds, if it {@link #isOver}. */
+        public long micros() {
             return untilMicros - first.timeMicros();
         }
     }
 
     /** The periods in which writes were refused. Facts that overlap make one period: a master is back, but the cluster is still down. */
-    private List<Outage> outages() {
+    public List<Outage> outages() {
         List<Outage> periods = new ArrayList<>();
         refusals().forEach(fact -> {
             long until = fact.untilMicros().orElse(Long.MAX_VALUE);

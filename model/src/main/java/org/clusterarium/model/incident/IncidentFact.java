@@ -54,6 +54,10 @@ public sealed interface IncidentFact {
     @WireName("Returned")
     record Returned(long timeMicros, NodeId node) implements IncidentFact {}
 
+    /** A master restarted so quickly that it missed no poll. */
+    @WireName("Restarted")
+    record Restarted(long timeMicros, NodeId master) implements IncidentFact {}
+
     /** Other servers or Sentinels reported a server as down that still answered this program. The time is that of their report. */
     @WireName("CutOff")
     record CutOff(long timeMicros, NodeId node) implements IncidentFact {}

@@ -119,12 +119,7 @@ final class NodeSymptoms {
     /** Reports a restart that was over before a poll could miss the master. */
     private void reportRestart(NodeId master, PollResult before, long changeMicros) {
         keyCounts.remember(master, before);
-        begin(new Symptom(
-                        changeMicros,
-                        HealthState.HEALTHY,
-                        until -> Stream.of(
-                                new IncidentFact.MasterFailed(changeMicros, master),
-                                new IncidentFact.Returned(changeMicros, master))))
+        begin(Symptom.of(changeMicros, HealthState.HEALTHY, until -> new IncidentFact.Restarted(changeMicros, master)))
                 .confirm()
                 .end(changeMicros);
     }

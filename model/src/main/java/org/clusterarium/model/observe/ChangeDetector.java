@@ -71,8 +71,7 @@ public final class ChangeDetector {
 
     private void addAnswerEvents(Map<NodeId, Long> sinceMicros) {
         for (NodeId master : now.restartedSince(before)) {
-            events.add(new TraceEvent.Answering(now.timeMicros() - 1, master, false));
-            events.add(new TraceEvent.Answering(now.timeMicros(), master, true));
+            events.add(new TraceEvent.Restarted(now.timeMicros(), master));
         }
         for (NodeStatus status : now.nodes().values()) {
             NodeStatus earlier = before.nodes().get(status.id());

@@ -50,16 +50,11 @@ public record NodeObservation(
 
     /** The observation of a server outside a cluster. */
     static NodeObservation ofServer(
-            NodeAddress address,
-            long timeMicros,
-            ReplicationView view,
-            NodeInfo info,
-            double opsPerSecond,
-            String runId) {
+            NodeAddress address, long timeMicros, ReplicationView view, NodeInfo info, double opsPerSecond) {
         ClusterTopology topology = view.topology();
         ClusterInfo health = ReplicationView.health(info);
         return new NodeObservation(
-                address, timeMicros, topology, info, health, opsPerSecond, runId, timeMicros, topology.myself());
+                address, timeMicros, topology, info, health, opsPerSecond, info.runId(), timeMicros, topology.myself());
     }
 
     /** Returns the answers whose views are current, compared with the newest view. */

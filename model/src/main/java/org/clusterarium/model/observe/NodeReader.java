@@ -112,6 +112,7 @@ public final class NodeReader {
         }
         NodeInfo info = NodeInfo.of(wanted.addTo(InfoReply.parse(text.utf8()), address));
         boolean hasRestartedOrChangedRole = info.master() != before.info().master()
+                || !info.runId().equals(before.info().runId())
                 || info.commandsProcessed() < before.info().commandsProcessed();
         return hasRestartedOrChangedRole
                 ? read(address, Optional.of(before))
@@ -190,8 +191,7 @@ public final class NodeReader {
         ReplicationView view = new ReplicationView(context.announced(address), info, figures);
         long now = nowMicros.getAsLong();
         double ops = opsPerSecond(address, info, now, before, QUESTIONS.size());
-        return NodeObservation.ofServer(
-                address, now, view, info, ops, figures.text("run_id").orElse(""));
+        return NodeObservation.ofServer(address, now, view, info, ops);
     }
 
     private static boolean isDenied(NodeReply reply) {

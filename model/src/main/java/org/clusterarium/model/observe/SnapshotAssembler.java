@@ -127,6 +127,11 @@ public final class SnapshotAssembler {
             return silent(node.id(), process, previous.nodes().get(node.id()));
         }
         NodeInfo info = observation.info();
+        // reuse an equal run id to save memory: thousands of snapshots are kept
+        String runId = Optional.ofNullable(previous.nodes().get(node.id()))
+                .map(NodeStatus::runId)
+                .filter(info.runId()::equals)
+                .orElse(info.runId());
         return new NodeStatus(
                 node.id(),
                 process,
@@ -140,7 +145,8 @@ public final class SnapshotAssembler {
                 info.masterLinkUp(),
                 info.version(),
                 info.synchronising(),
-                info.obstacles());
+                info.obstacles(),
+                runId);
     }
 
     private static NodeStatus silent(NodeId id, ProcessState process, @Nullable NodeStatus before) {

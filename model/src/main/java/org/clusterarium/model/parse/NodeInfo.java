@@ -31,6 +31,7 @@ import org.clusterarium.model.topology.NodeAddress;
  * @param histories its current replication id, and the one before the last failover ({@code master_replid}, {@code master_replid2})
  * @param copies statistics of full syncs, from its master or to its replicas
  * @param clients connected now, without replicas and links of the cluster bus
+ * @param runId {@code run_id}, which is new after each start of the process; empty if unknown
  */
 public record NodeInfo(
         String version,
@@ -52,7 +53,8 @@ public record NodeInfo(
         Set<String> histories,
         SyncStatistics copies,
         long clients,
-        Platform platform) {
+        Platform platform,
+        String runId) {
     /** INFO lacks this setting. A reader that knows it adds it as a field. */
     public static final String WANTED_REPLICAS = "min-replicas-to-write";
 
@@ -103,7 +105,8 @@ public record NodeInfo(
                         .collect(Collectors.toSet()),
                 SyncStatistics.of(info),
                 info.number("connected_clients").orElse(0),
-                Platform.of(info));
+                Platform.of(info),
+                info.text("run_id").orElse(""));
     }
 
     /**

@@ -125,6 +125,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
                     || event instanceof TraceEvent.Refusing refusing
                             && refusing.reason().isPresent()
                     || event instanceof TraceEvent.CoverageChanged change && losesSlots(timeline, change)
+                    || event instanceof TraceEvent.Restarted
                     || event instanceof TraceEvent.Promoted;
             boolean isEarlyWarning = event instanceof TraceEvent.Suspected suspected && suspected.suspected()
                     || event instanceof TraceEvent.ElectionScheduled

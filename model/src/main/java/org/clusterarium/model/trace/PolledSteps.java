@@ -19,7 +19,7 @@ final class PolledSteps {
 
     /** Returns the completed steps, in order of time. */
     static List<StoryStep> complete(List<StoryStep> steps, Timeline timeline, long startMicros, long nowMicros) {
-        if (steps.stream().noneMatch(step -> step.kind() == StoryKind.SILENT)) {
+        if (steps.stream().noneMatch(PolledSteps::isLoss)) {
             return steps;
         }
         List<StoryStep> all = new ArrayList<>(forgotten(steps, timeline, startMicros, nowMicros));
@@ -28,7 +28,7 @@ final class PolledSteps {
             if (step.kind() == StoryKind.ALL_RETURNED) {
                 long untilMicros = steps.stream()
                         .skip(i)
-                        .filter(later -> later.kind() == StoryKind.SILENT)
+                        .filter(PolledSteps::isLoss)
                         .mapToLong(StoryStep::timeMicros)
                         .findFirst()
                         .orElse(nowMicros);
@@ -42,6 +42,10 @@ final class PolledSteps {
         }
         all.sort(Comparator.comparingLong(StoryStep::timeMicros));
         return all;
+    }
+
+    private static boolean isLoss(StoryStep step) {
+        return step.kind() == StoryKind.SILENT || step.kind() == StoryKind.RESTARTED;
     }
 
     /** When all replicas had their link to the master, after all nodes had answered again. Empty if that was not before the given end. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.BusMessageType;
 
@@ -18,8 +19,10 @@ import org.clusterarium.model.topology.BusMessageType;
  */
 public final class RecordedTimeline implements Timeline {
     private final int maxNodes;
+    private final int maxSnapshots;
     private final TimeRing<TraceEvent.BusTraffic> traffic;
     private final TimeRing<DeploymentSnapshot> snapshots;
+    private final TurningPoints turningPoints = new TurningPoints();
     private final TimeRing<TraceEvent> events;
     private final TrafficCounter counter;
     private long endMicros;
@@ -34,6 +37,7 @@ public final class RecordedTimeline implements Timeline {
 
     public RecordedTimeline(TimelineBudget budget) {
         maxNodes = budget.nodes();
+        maxSnapshots = budget.snapshots();
         traffic = new TimeRing<>(budget.trafficMessages(), TraceEvent.BusTraffic::timeMicros);
         snapshots = new TimeRing<>(budget.snapshots(), DeploymentSnapshot::timeMicros);
         events = new TimeRing<>(budget.events(), TraceEvent::timeMicros);
@@ -52,17 +56,27 @@ public final class RecordedTimeline implements Timeline {
     /** Appends a snapshot; a late one is put in its place in time. Fewer snapshots are kept for large deployments. */
     public synchronized void append(DeploymentSnapshot snapshot) {
         long nodes = snapshot.topology().nodes().size();
-        while (snapshots.size() > 1 && (snapshots.size() + 1) * nodes > maxNodes) {
-            snapshots.removeOldest();
+        while (snapshots.size() > 1
+                && (snapshots.size() >= maxSnapshots || (snapshots.size() + 1) * nodes > maxNodes)) {
+            dropOldestSnapshot();
         }
         snapshots.add(snapshot);
         changed(snapshot.timeMicros());
     }
 
-    /** Drops all but the newest snapshots and bus messages, and the message counts from before these snapshots. Other events stay. */
-    public synchronized void shrink(int maxSnapshots, int maxMessages) {
-        while (snapshots.size() > maxSnapshots) {
-            snapshots.removeOldest();
+    private void dropOldestSnapshot() {
+        turningPoints.offer(snapshots.get(0), snapshots.get(1));
+        snapshots.removeOldest();
+    }
+
+    /**
+     * Drops all but the newest snapshots and bus messages, and the message counts from before these snapshots. Other events stay.
+     *
+     * @param keptSnapshots at least 1
+     */
+    public synchronized void shrink(int keptSnapshots, int maxMessages) {
+        while (snapshots.size() > keptSnapshots) {
+            dropOldestSnapshot();
         }
         while (traffic.size() > maxMessages) {
             traffic.removeOldest();
@@ -152,12 +166,18 @@ public final class RecordedTimeline implements Timeline {
             return DeploymentSnapshot.EMPTY;
         }
         int younger = timeMicros == Long.MAX_VALUE ? snapshots.size() : snapshots.firstAtOrAfter(timeMicros + 1);
-        return snapshots.get(Math.max(0, younger - 1));
+        return younger > 0
+                ? snapshots.get(younger - 1)
+                : turningPoints.at(timeMicros).orElse(snapshots.get(0));
     }
 
     @Override
     public synchronized List<DeploymentSnapshot> snapshots(long fromMicros, long toMicros) {
-        return snapshots.between(fromMicros, toMicros);
+        List<DeploymentSnapshot> old = turningPoints.between(fromMicros, toMicros);
+        List<DeploymentSnapshot> recent = snapshots.between(fromMicros, toMicros);
+        return old.isEmpty()
+                ? recent
+                : Stream.concat(old.stream(), recent.stream()).toList();
     }
 
     @Override

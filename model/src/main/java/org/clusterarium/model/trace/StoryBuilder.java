@@ -22,20 +22,16 @@ import org.clusterarium.model.trace.TraceEvent.Answering;
 import org.clusterarium.model.trace.TraceEvent.BecameReplica;
 import org.clusterarium.model.trace.TraceEvent.ClusterStateChanged;
 import org.clusterarium.model.trace.TraceEvent.CoverageChanged;
-import org.clusterarium.model.trace.TraceEvent.ElectionScheduled;
-import org.clusterarium.model.trace.TraceEvent.ElectionStarted;
 import org.clusterarium.model.trace.TraceEvent.Failed;
 import org.clusterarium.model.trace.TraceEvent.FaultInjected;
 import org.clusterarium.model.trace.TraceEvent.ProcessChanged;
 import org.clusterarium.model.trace.TraceEvent.Promoted;
 import org.clusterarium.model.trace.TraceEvent.Suspected;
 import org.clusterarium.model.trace.TraceEvent.Synchronised;
-import org.clusterarium.model.trace.TraceEvent.VoteCounted;
-import org.clusterarium.model.trace.TraceEvent.VoteGranted;
 
 /** Builds a {@link FailoverStory} from events in time order, leaving out duplicate steps. */
 final class StoryBuilder {
-    private static final int MILLI_MICROS = 1_000;
+
     private static final long NEXT_POLL_MICROS = 3_000_000;
 
     /** After all nodes are back, a new replica this long after the last step is no part of the story. */
@@ -59,9 +55,7 @@ final class StoryBuilder {
     /** Identifies the steps that appear only once; see {@link #addOnce}. */
     private final Set<Object> addedKeys = new HashSet<>();
 
-    private final Set<VoteGranted> countedVotes = new HashSet<>();
-    private final Map<NodeId, VoteCounted> lastVoteByCandidate = new LinkedHashMap<>();
-    private final Map<NodeId, Integer> grantedVotesByCandidate = new LinkedHashMap<>();
+    private final ElectionStory elections = new ElectionStory();
     private final Set<NodeId> failed = new LinkedHashSet<>();
     private final Set<NodeId> reportingClusterDown = new LinkedHashSet<>();
     private final AbsentNodes absent = new AbsentNodes();
@@ -94,13 +88,9 @@ final class StoryBuilder {
         }
     }
 
-    /** Looks ahead for counted votes, which appear in the story when they were counted, not when they were granted. */
+    /** Looks ahead at all events, before the first is accepted. */
     void prepare(List<TraceEvent> events) {
-        for (TraceEvent event : events) {
-            if (event instanceof VoteCounted vote) {
-                countedVotes.add(new VoteGranted(0, vote.voter(), vote.candidate(), vote.epoch()));
-            }
-        }
+        elections.prepare(events);
     }
 
     void accept(TraceEvent event) {
@@ -111,6 +101,7 @@ final class StoryBuilder {
             case FaultInjected fault -> onFault(fault);
             case ProcessChanged change -> onProcessChanged(change);
             case Answering change -> onAnswering(change);
+            case TraceEvent.Restarted restart -> onRestarted(restart);
             case Suspected suspicion -> onSuspected(suspicion);
             case Failed verdict -> onFailed(verdict);
             case ClusterStateChanged change -> onClusterStateChanged(change);
@@ -119,7 +110,8 @@ final class StoryBuilder {
             case Synchronised synchronised -> onSynchronised(synchronised);
             case TraceEvent.SentinelPublished published -> onSentinelEvent(published);
             case TraceEvent.Refusing change -> refusals.of(change).ifPresent(this::add);
-            default -> onElectionEvent(event);
+            case Promoted promoted -> onPromoted(promoted);
+            default -> elections.accept(event, this::addOnce);
         }
         if (event instanceof FaultInjected || event instanceof ProcessChanged || event instanceof Answering) {
             addFailoverBlockers(event);
@@ -185,6 +177,12 @@ final class StoryBuilder {
         } else {
             markAbsent(event.node(), false);
         }
+    }
+
+    private void onRestarted(TraceEvent.Restarted event) {
+        add(new StoryStepBuilder(StoryKind.RESTARTED, event).subject(event.node()));
+        markAbsent(event.node(), false);
+        onNodeBack(event.node(), event);
     }
 
     /** Handles a node that is back. Checks for split brain only outside clusters: a cluster node learns of its successor before it accepts writes. */
@@ -366,50 +364,17 @@ final class StoryBuilder {
                 .isPresent();
     }
 
-    private void onElectionEvent(TraceEvent event) {
-        if (event instanceof ElectionScheduled scheduled) {
-            add(new StoryStepBuilder(StoryKind.ELECTION_SCHEDULED, event)
-                    .actor(scheduled.candidate())
-                    .count(scheduled.rank(), 0)
-                    .duration(scheduled.delayMillis() * MILLI_MICROS));
-        } else if (event instanceof ElectionStarted started) {
-            addOnce(
-                    List.of(StoryKind.ELECTION_STARTED, started.candidate(), started.epoch()),
-                    new StoryStepBuilder(StoryKind.ELECTION_STARTED, event)
-                            .actor(started.candidate())
-                            .epoch(started.epoch()));
-        } else if (event instanceof VoteCounted vote) {
-            lastVoteByCandidate.put(vote.candidate(), vote);
-            addVote(event, vote.candidate(), vote.voter(), vote.votes(), vote.needed(), vote.epoch());
-        } else if (event instanceof VoteGranted vote && !countedVotes.contains(timeless(vote))) {
-            int count = grantedVotesByCandidate.merge(vote.candidate(), 1, Integer::sum);
-            addVote(event, vote.candidate(), vote.voter(), count, 0, vote.epoch());
-        } else if (event instanceof Promoted promoted) {
-            // without Sentinels or a cluster, a second master is a split brain and not a promotion
-            if (!SplitBrain.isUnwatched(timeline.snapshotAt(event.timeMicros()))) {
-                addPromotion(promoted);
-                addSplitBrain(promoted.formerMaster(), promoted.node(), event);
-            } else if (!addSplitBrain(promoted.formerMaster(), promoted.node(), event)) {
-                addPromotion(promoted);
-            }
+    private void onPromoted(Promoted event) {
+        // without Sentinels or a cluster, a second master is a split brain and not a promotion
+        if (!SplitBrain.isUnwatched(timeline.snapshotAt(event.timeMicros()))) {
+            addPromotion(event);
+            addSplitBrain(event.formerMaster(), event.node(), event);
+        } else if (!addSplitBrain(event.formerMaster(), event.node(), event)) {
+            addPromotion(event);
         }
     }
 
-    private void addVote(TraceEvent event, NodeId candidate, NodeId voter, int count, int needed, long epoch) {
-        addOnce(
-                List.of(StoryKind.VOTE, candidate, voter, epoch),
-                new StoryStepBuilder(StoryKind.VOTE, event)
-                        .subject(voter)
-                        .actor(candidate)
-                        .count(count, needed)
-                        .epoch(epoch));
-    }
-
     private void addPromotion(Promoted event) {
-        // the votes of a lost election do not belong to a later promotion
-        VoteCounted last = Optional.ofNullable(lastVoteByCandidate.get(event.node()))
-                .filter(vote -> vote.votes() >= vote.needed())
-                .orElse(null);
         if (!absent.knows(event.node())) {
             // the successor was there all the time, so no poll had shown it as this master's replica yet
             steps.removeIf(step ->
@@ -418,13 +383,7 @@ final class StoryBuilder {
         absent.replaced(event.formerMaster());
         NodeId shard = shardOf.getOrDefault(event.formerMaster(), event.formerMaster());
         successorByShard.put(shard, Optional.of(event.node()));
-        addOnce(
-                List.of(StoryKind.PROMOTED, event.node(), event.epoch()),
-                new StoryStepBuilder(StoryKind.PROMOTED, event)
-                        .subject(event.formerMaster())
-                        .actor(event.node())
-                        .count(last == null ? 0 : last.votes(), last == null ? 0 : last.needed())
-                        .epoch(event.epoch()));
+        addOnce(List.of(StoryKind.PROMOTED, event.node(), event.epoch()), elections.promotion(event));
         shardOf.put(event.node(), shard);
     }
 
@@ -484,9 +443,5 @@ final class StoryBuilder {
 
     private void add(StoryStepBuilder line) {
         steps.add(line.since(start));
-    }
-
-    private static VoteGranted timeless(VoteGranted vote) {
-        return new VoteGranted(0, vote.voter(), vote.candidate(), vote.epoch());
     }
 }

@@ -10,6 +10,8 @@ public enum StoryKind {
     SILENT,
     /** {@code subject} answers us again. */
     ANSWERS,
+    /** {@code subject} has restarted so quickly that it missed no poll. */
+    RESTARTED,
     /** The other nodes no longer list the silent {@code subject}. {@code count} other nodes are still silent. */
     FORGOTTEN,
     /** The process of {@code subject} ended by itself while its disk was full. */

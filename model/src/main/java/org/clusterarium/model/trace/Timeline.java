@@ -8,7 +8,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
  * immutable copy. Bounded: the oldest bus traffic, then the oldest snapshots, are forgotten first.
  */
 public interface Timeline {
-    /** Time of the oldest snapshot, or 0 when nothing was recorded. */
+    /** Time from which on all snapshots are kept, or 0 when nothing was recorded. Of the time before it, only snapshots beside a failure or a change of roles remain. */
     long startMicros();
 
     /** Time of the newest snapshot or event, or 0 when nothing was recorded. */

@@ -133,6 +133,10 @@ public sealed interface TraceEvent {
     @WireName("Answering")
     record Answering(long timeMicros, NodeId node, boolean answers) implements TraceEvent {}
 
+    /** An external master has restarted between two polls, both of which it answered. */
+    @WireName("Restarted")
+    record Restarted(long timeMicros, NodeId node) implements TraceEvent {}
+
     /**
      * A master began to refuse writes, or ended that.
      *

@@ -77,4 +77,22 @@ class StatusLogTest {
 
         assertThat(since(18, HealthState.OUTAGE)).isEqualTo(10);
     }
+
+    @Test
+    void theRiskAfterAnOutageBeginsWhenWritesAreAcceptedAgain() {
+        since(1, HealthState.HEALTHY);
+        since(12, HealthState.OUTAGE);
+        facts = List.of(new IncidentFact.WritesRefused(10 * SECOND, 0, OptionalLong.of(17 * SECOND)));
+
+        assertThat(since(21, HealthState.AT_RISK)).isEqualTo(17);
+    }
+
+    @Test
+    void aRiskIsNotDatedByAnOutageThatEndedLongBeforeTheVerdictChanged() {
+        since(1, HealthState.HEALTHY);
+        since(12, HealthState.OUTAGE);
+        facts = List.of(new IncidentFact.WritesRefused(10 * SECOND, 0, OptionalLong.of(17 * SECOND)));
+
+        assertThat(since(40, HealthState.AT_RISK)).isEqualTo(40);
+    }
 }

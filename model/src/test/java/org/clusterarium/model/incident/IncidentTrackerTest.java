@@ -60,6 +60,7 @@ class IncidentTrackerTest {
     private SentinelReports sentinels = SentinelReports.EMPTY;
     private long offset;
     private final Map<NodeId, Long> offsets = new HashMap<>();
+    private final Map<NodeId, String> runIds = new HashMap<>();
     private boolean isClusterOk = true;
     private long now = 100 * SECOND;
 
@@ -101,7 +102,9 @@ class IncidentTrackerTest {
                 OptionalLong.empty(),
                 lives && !unlinked.contains(id),
                 "",
-                false);
+                false,
+                Set.of(),
+                runIds.getOrDefault(id, ""));
     }
 
     private void flag(NodeId id) {
@@ -764,5 +767,68 @@ class IncidentTrackerTest {
         poll(10);
 
         assertThat(tracker.incidents()).noneMatch(incident -> incident.worst() == HealthState.OUTAGE);
+    }
+
+    @Test
+    void aNewRunIdShowsTheRestartOfAMasterThatHasNoReplicationOffset() {
+        keys.put(M1, 300L);
+        runIds.put(M1, "first");
+        poll(30);
+        keys.put(M1, 0L);
+        runIds.put(M1, "second");
+        long restart = poll(10);
+
+        assertThat(only().facts())
+                .containsExactly(
+                        new IncidentFact.Restarted(restart, M1), new IncidentFact.KeysLost(restart, M1, 0, 300));
+    }
+
+    @Test
+    void aFallingOffsetIsNoRestartIfTheRunIdStays() {
+        runIds.put(M1, "first");
+        offsets.put(M1, 9_000L);
+        poll(30);
+        offsets.put(M1, 40L);
+        poll(10);
+
+        assertThat(tracker.incidents()).isEmpty();
+    }
+
+    @Test
+    void aHangThatNoPeerHasNoticedHasItsOwnStartAndLengthAfterAnOutage() {
+        poll(30);
+        dead = Set.of(M2);
+        long first = poll(6);
+        flag(M2);
+        poll(2);
+        topology = Sample.healthy();
+        dead = Set.of();
+        poll(3);
+        dead = Set.of(M2);
+        long second = poll(4);
+        dead = Set.of();
+        poll(10);
+
+        assertThat(only().refusalMicros()).hasValue(8 * SECOND);
+        assertThat(only().hangMicros(new IncidentFact.MasterFailed(first, M2))).isEmpty();
+        assertThat(only().hangMicros(new IncidentFact.MasterFailed(second, M2))).hasValue(4 * SECOND);
+        assertThat(only().markMicros()).containsExactly(first, second);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, false", "6, true"})
+    void aSplitBrainInAnOpenIncidentIsRecordedWhenItEnds(int seconds, boolean isRecorded) {
+        poll(30);
+        dead = Set.of(R3);
+        poll(20);
+        Finding split = new ReplicationFinding.SplitMasters(List.of(M1, R1));
+        findings = List.of(split);
+        long began = poll(seconds);
+        assertThat(only().hasOngoingOutage()).isFalse();
+        findings = List.of();
+        long ended = poll(10);
+
+        assertThat(only().facts().contains(new IncidentFact.NewFinding(began, split, OptionalLong.of(ended))))
+                .isEqualTo(isRecorded);
     }
 }

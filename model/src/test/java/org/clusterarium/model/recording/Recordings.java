@@ -165,7 +165,7 @@ final class Recordings {
     }
 
     private TraceEvent event() {
-        return switch (random.nextInt(18)) {
+        return switch (random.nextInt(19)) {
             case 0 -> new TraceEvent.FaultInjected(time(), fault());
             case 1 -> new TraceEvent.ProcessChanged(time(), node(), process());
             case 2 -> new TraceEvent.Suspected(time(), node(), node(), random.nextBoolean());
@@ -180,6 +180,7 @@ final class Recordings {
             case 11 -> new TraceEvent.ClusterStateChanged(time(), node(), random.nextBoolean());
             case 12 -> new TraceEvent.SentinelPublished(time(), node(), text(), text());
             case 13 -> new TraceEvent.Answering(time(), node(), random.nextBoolean());
+            case 18 -> new TraceEvent.Restarted(time(), node());
             case 15 ->
                 new TraceEvent.KeyCommand(
                         time(), node(), List.of("SET", text(), text()), TraceEvent.KeyReply.MOVED, text());

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
+import org.clusterarium.model.Sample;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -194,5 +195,19 @@ class RecordedTimelineTest {
         DeploymentSnapshot empty = DeploymentSnapshot.EMPTY;
         return new DeploymentSnapshot(
                 time, empty.topology(), empty.hosts(), empty.nodes(), empty.health(), empty.probe());
+    }
+
+    @Test
+    void theSnapshotsBesideAFailoverOutliveTheBudget() {
+        for (int time = 1; time <= 30; time++) {
+            timeline.append(Sample.snapshot(time, time <= 10 ? Sample.healthy() : Sample.returned()));
+        }
+
+        assertThat(timeline.startMicros()).isEqualTo(28);
+        assertThat(timeline.snapshots(0, 100))
+                .extracting(DeploymentSnapshot::timeMicros)
+                .containsExactly(10L, 11L, 28L, 29L, 30L);
+        assertThat(timeline.snapshotAt(5).topology()).isEqualTo(Sample.healthy());
+        assertThat(timeline.snapshotAt(20).topology()).isEqualTo(Sample.returned());
     }
 }

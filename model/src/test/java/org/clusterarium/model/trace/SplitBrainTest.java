@@ -45,7 +45,8 @@ class SplitBrainTest {
                     true,
                     "",
                     false,
-                    Set.of());
+                    Set.of(),
+                    "");
             timeline.append(new DeploymentSnapshot(
                     micros,
                     Sample.healthy(),

@@ -185,8 +185,8 @@ public final class HistoryWords {
                     "incident.silent",
                     incidents.lengthOf(incident, incident.longerSilenceMicros().getAsLong()),
                     end);
-        } else if (refused.isPresent() && incident.outageCount() > 1) {
-            end = text("incident.several", incident.outageCount(), duration(refused.getAsLong()), end);
+        } else if (refused.isPresent() && incident.outages().size() > 1) {
+            end = text("incident.several", incident.outages().size(), duration(refused.getAsLong()), end);
         } else if (refused.isPresent()) {
             boolean isOutageWholeIncident = incident.isResolved()
                     && incident.endMicros().orElseThrow() - incident.startMicros()

@@ -72,7 +72,7 @@ public record Moment(
         Timeline past = deployment.timeline();
         DeploymentSnapshot snapshot = past.snapshotAt(nowMicros);
         // from the start of the record, so that the picture is the same whenever the user opens it
-        Set<NodeId> first = serving(past.snapshotAt(past.startMicros()));
+        Set<NodeId> first = serving(past.snapshotAt(Long.MIN_VALUE));
         return new Moment(
                 snapshot,
                 nowMicros,

@@ -51,6 +51,8 @@ public record Mark(long timeMicros, MarkKind kind, NodeId lane, Optional<NodeId>
                         it.node(),
                         Optional.empty(),
                         0));
+            case TraceEvent.Restarted it ->
+                Optional.of(new Mark(it.timeMicros(), MarkKind.RUNNING, it.node(), Optional.empty(), 0));
             case TraceEvent.Suspected it ->
                 Optional.of(new Mark(
                         it.timeMicros(),

@@ -49,6 +49,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         REPAIRED(Token.LINE_STRONG),
         ANSWERS(Token.LINE_STRONG),
         FORGOTTEN(Token.LINE_STRONG),
+        RESTARTED(Token.WARN),
         EMPTIED(Token.DANGER),
         BACK(Token.OK),
         STUCK(Token.DANGER),
@@ -259,7 +260,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         return phases.stream().map(Phase::kind).noneMatch(earlier -> switch (kind) {
             case FAULT, SILENT -> earlier.isFailoverPhase();
             case ANSWERS -> earlier.compareTo(Kind.REPAIRED) >= 0 && earlier != Kind.STUCK;
-            case REPAIRED, FORGOTTEN, EMPTIED, BACK, STUCK -> earlier == kind;
+            case REPAIRED, FORGOTTEN, RESTARTED, EMPTIED, BACK, STUCK -> earlier == kind;
             default -> earlier.isFailoverPhase() && earlier.compareTo(kind) >= 0;
         });
     }
@@ -271,6 +272,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         return switch (step.kind()) {
             case FAULT -> Optional.of(kills ? Kind.OFF : Kind.FAULT);
             case SILENT -> Optional.of(Kind.SILENT);
+            case RESTARTED -> Optional.of(Kind.RESTARTED);
             case PFAIL -> Optional.of(Kind.SUSPECTED);
             case FAIL_AGREED -> Optional.of(Kind.FAILED);
             case ELECTION_SCHEDULED -> Optional.of(Kind.WAITING);

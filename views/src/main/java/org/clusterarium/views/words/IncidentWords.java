@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -58,7 +59,7 @@ public final class IncidentWords {
                 .toList();
     }
 
-    /** The first sentences, such as "Master X failed. 5,461 slots refused writes for 7.9 s. Y took over." They always tell of lost keys, of a silence of all servers, and of further outages. */
+    /** The first sentences, such as "Master X failed. 5,461 slots refused writes for 7.9 s. Y took over." They always tell of lost keys, of a silence of all servers, and of further outages, hangs and split brains. */
     public String summary(Incident incident) {
         long refusals = incident.facts().stream()
                 .filter(IncidentFact.WritesRefused.class::isInstance)
@@ -96,13 +97,45 @@ public final class IncidentWords {
                         || incident.ongoingOutageFinding()
                                 .filter(any -> refusals == 0)
                                 .equals(Optional.of(fact)));
-        boolean hasEarlierOutage =
-                incident.silence().isPresent() && incident.refusalMicros().isPresent();
-        int outages = incident.outageCount() + (hasEarlierOutage ? 1 : 0);
+        Stream<IncidentFact> further =
+                incident.facts().stream().filter(incident::isHangOrSplitBrain).limit(MAX_LISTED);
         return Stream.concat(
-                        Stream.concat(first, always).distinct().map(fact -> sentence(incident, fact)),
-                        Stream.of(texts.get("outages", outages)).filter(any -> outages > 1))
+                        Stream.of(first, always, further)
+                                .flatMap(Function.identity())
+                                .distinct()
+                                .map(fact -> sentence(incident, fact)),
+                        outages(incident).stream())
                 .collect(Collectors.joining(texts.get("between")));
+    }
+
+    /** The sentence that gives the start and length of each outage, if there are several. Of many, it names the longest. */
+    private Optional<String> outages(Incident incident) {
+        List<Incident.Outage> all = incident.outages();
+        boolean isSilentAfterwards =
+                incident.silence().isPresent() && incident.refusalMicros().isPresent();
+        if (all.size() + (isSilentAfterwards ? 1 : 0) < 2) {
+            return Optional.empty();
+        }
+        Stream<String> longest = all.stream()
+                .sorted(Comparator.comparingLong(Incident.Outage::micros).reversed())
+                .limit(MAX_LISTED)
+                .sorted(Comparator.comparingLong(outage -> outage.first().timeMicros()))
+                .map(outage -> outage.isOver()
+                        ? texts.get("outage.over", time(outage.first().timeMicros()), lengthOf(incident, outage))
+                        : texts.get("outage.open", time(outage.first().timeMicros())));
+        Stream<String> silence = incident.silence().filter(any -> isSilentAfterwards).stream()
+                .map(fact -> texts.get("outage.open", time(fact.timeMicros())));
+        return Optional.of(texts.get(
+                all.size() > MAX_LISTED ? "outages.many" : "outages",
+                all.size() + (isSilentAfterwards ? 1 : 0),
+                Stream.concat(longest, silence).collect(Collectors.joining(texts.get("outages.between")))));
+    }
+
+    private String lengthOf(Incident incident, Incident.Outage outage) {
+        boolean beganUnseen = incident.facts().stream()
+                .anyMatch(fact -> fact instanceof IncidentFact.Gap
+                        && fact.timeMicros() == outage.first().timeMicros());
+        return beganUnseen ? texts.get("atLeast", duration(outage.micros())) : duration(outage.micros());
     }
 
     /** Whether a fact leads up to the outage. It must not take the place of the outage in a summary. */
@@ -211,6 +244,13 @@ public final class IncidentWords {
                         .map(NodeAddress::hostAndPort)
                         .orElseGet(id::shortForm);
         return switch (fact) {
+            case IncidentFact.MasterFailed f
+            when incident.hangMicros(f).isPresent() ->
+                texts.get(
+                        "masterHung",
+                        name.apply(f.master()),
+                        duration(incident.hangMicros(f).orElseThrow()),
+                        time(f.timeMicros()));
             case IncidentFact.MasterFailed f ->
                 texts.get(
                         incident.worst() == HealthState.OUTAGE ? "masterFailed" : "masterSilent",
@@ -219,6 +259,7 @@ public final class IncidentWords {
             case IncidentFact.CutOff f -> texts.get("cutOff", name.apply(f.node()));
             case IncidentFact.TookOver f -> texts.get("tookOver", name.apply(f.replica()));
             case IncidentFact.KeysLost f -> texts.get("keysLost", name.apply(f.master()), f.keys(), f.formerKeys());
+            case IncidentFact.Restarted f -> texts.get("restarted", name.apply(f.master()));
             case IncidentFact.Returned f -> texts.get("returned", name.apply(f.node()));
             case IncidentFact.OwnChange f
             when incident.startMicros() - f.timeMicros() > RECENT_MICROS ->

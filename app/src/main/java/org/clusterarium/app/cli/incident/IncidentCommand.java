@@ -112,8 +112,8 @@ public abstract class IncidentCommand extends BaseCommand {
                     + words.lengthOf(incident, incident.longerSilenceMicros().getAsLong()) + "; the whole incident: "
                     + end;
         } else if (incident.refusalMicros().isPresent()) {
-            end = (incident.outageCount() > 1
-                            ? "writes refused " + incident.outageCount() + " times, at most for "
+            end = (incident.outages().size() > 1
+                            ? "writes refused " + incident.outages().size() + " times, at most for "
                             : "writes refused for ")
                     + words.lengthOf(incident, incident.refusalMicros().getAsLong()) + "; the whole incident: " + end;
         } else if (incident.hadUnseenOutage()) {

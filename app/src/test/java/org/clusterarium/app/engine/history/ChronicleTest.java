@@ -222,7 +222,8 @@ class ChronicleTest {
                                 true,
                                 "",
                                 false,
-                                obstacles)));
+                                obstacles,
+                                "")));
         return new DeploymentSnapshot(micros, topology, List.of(), nodes, ClusterHealth.UNKNOWN, ProbeReport.NONE);
     }
 
@@ -265,6 +266,23 @@ class ChronicleTest {
                 .contains("over after 38 s", "risk: from 08:00:00, over after 20 min");
         assertThat(new IncidentWords(Locale.ENGLISH, ZoneOffset.UTC).summary(incident))
                 .isEqualTo("You began a change: Change an option (maxmemory 1mb). Clients could not write for 38 s.");
+    }
+
+    @Test
+    void theSummaryGivesEachOutageAndHangItsStartAndLength() {
+        long second = 1_000_000;
+        NodeId master = new NodeId("a".repeat(40));
+        Incident incident = incident(
+                START + 60 * second,
+                HealthState.OUTAGE,
+                new IncidentFact.WritesRefused(START, 0, OptionalLong.of(START + 22 * second)),
+                new IncidentFact.WritesRefused(START + 30 * second, 0, OptionalLong.of(START + 42 * second)),
+                new IncidentFact.MasterFailed(START + 45 * second, master),
+                new IncidentFact.Returned(START + 60 * second, master));
+
+        assertThat(new IncidentWords(Locale.ENGLISH, ZoneOffset.UTC).summary(incident))
+                .contains("From 08:00:45, master " + master.shortForm() + " did not answer for 15 s.")
+                .endsWith("This incident has 2 outages: 22 s from 08:00:00, 12 s from 08:00:30.");
     }
 
     @Test
