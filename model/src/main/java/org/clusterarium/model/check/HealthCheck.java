@@ -109,7 +109,12 @@ public final class HealthCheck {
                 .map(Map.Entry::getKey)
                 .filter(node -> !idle.contains(node))
                 .toList();
-        return down.isEmpty() ? List.of() : List.of(new SlotFinding.ClusterDown(down));
+        // a replica that has just returned says fail for some seconds, but clients use the masters
+        boolean areMastersUp = !merged.owners().isEmpty()
+                && merged.owners().stream()
+                        .map(ClusterNode::id)
+                        .allMatch(owner -> observation.facts().containsKey(owner) && !down.contains(owner));
+        return down.isEmpty() || areMastersUp ? List.of() : List.of(new SlotFinding.ClusterDown(down));
     }
 
     /**

@@ -5,11 +5,13 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -26,9 +28,11 @@ import org.clusterarium.model.topology.SlotSet;
 public final class SnapshotCheck {
     private final DeploymentSnapshot now;
     private final ClusterTopology topology;
+    private final Map<NodeId, ServerState> facts;
     private final Set<Finding> findings;
 
-    private SnapshotCheck(DeploymentSnapshot now, Collection<Finding> known) {
+    private SnapshotCheck(DeploymentSnapshot now, Map<NodeId, ServerState> facts, Collection<Finding> known) {
+        this.facts = facts;
         this.now = now;
         topology = now.topology();
         findings = new LinkedHashSet<>(known);
@@ -36,7 +40,10 @@ public final class SnapshotCheck {
 
     /** @param servers what the servers said, by {@link ClusterObservation}; empty if none answers */
     public static List<Finding> check(DeploymentSnapshot now, Optional<ClusterObservation> servers) {
-        SnapshotCheck check = new SnapshotCheck(now, HealthCheck.check(servers, now.sentinels()));
+        SnapshotCheck check = new SnapshotCheck(
+                now,
+                servers.map(ClusterObservation::facts).orElse(Map.of()),
+                HealthCheck.check(servers, now.sentinels()));
         check.addSilentNodes();
         if (check.topology.has(Capability.SLOTS)) {
             check.addRefusingMasters();
@@ -101,8 +108,9 @@ public final class SnapshotCheck {
             }
             ClusterTopology view = now.views().getOrDefault(other.id(), ClusterTopology.EMPTY);
             boolean isLostReplica = silent.masterId().filter(other.id()::equals).isPresent()
-                    && view.node(other.id()).isPresent()
-                    && view.node(silent.id()).isEmpty();
+                    && (view.node(other.id()).isPresent()
+                                    && view.node(silent.id()).isEmpty()
+                            || hasDropped(other.id(), silent));
             if (isLostReplica || now.hasLostLink(other.id(), silent.id())) {
                 witnesses.add(other.id());
             }
@@ -116,6 +124,15 @@ public final class SnapshotCheck {
             now.sentinels().withoutLinkToReplica(silent.address()).forEach(sentinel -> witnesses.add(sentinel.key()));
         }
         return witnesses;
+    }
+
+    /** Whether the INFO of a master no longer lists a replica. Its view cannot show that, because views keep the servers that were known before. */
+    private boolean hasDropped(NodeId master, ClusterNode replica) {
+        return facts.getOrDefault(master, ServerState.UNKNOWN)
+                .info()
+                .filter(info -> info.master() && !info.obstacles().contains(WriteObstacle.UNTOLD))
+                .filter(info -> info.replicas().stream().map(AddressId::of).noneMatch(replica.id()::equals))
+                .isPresent();
     }
 
     /** Finds masters that reply but do not serve their slots, because they consider the cluster down. */

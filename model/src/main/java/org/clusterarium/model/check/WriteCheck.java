@@ -171,13 +171,20 @@ public final class WriteCheck {
         Set<WriteObstacle> all = EnumSet.noneOf(WriteObstacle.class);
         all.addAll(facts.obstacles());
         all.removeAll(NO_REFUSALS);
-        if ("no".equals(settings.get(ON_SNAPSHOT_ERROR)) || "".equals(settings.get(ConfigurationCheck.SAVE))) {
+        // these settings decide it anew
+        all.remove(WriteObstacle.MISCONF);
+        if (!stopsWritesOnSnapshotError(settings)) {
             all.remove(WriteObstacle.SNAPSHOT);
         }
         if (facts.lacksReplicas(wantedReplicas(settings))) {
             all.add(WriteObstacle.REPLICAS);
         }
         return all;
+    }
+
+    /** Whether a master with these settings refuses writes after a failed snapshot. True where they are unknown, as that is the default. */
+    public static boolean stopsWritesOnSnapshotError(Map<String, String> settings) {
+        return !"no".equals(settings.get(ON_SNAPSHOT_ERROR)) && !"".equals(settings.get(ConfigurationCheck.SAVE));
     }
 
     /** How many replicas must be up to date for a master with these settings to take writes; 0 if it takes them without any. */

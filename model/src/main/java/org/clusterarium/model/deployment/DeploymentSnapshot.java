@@ -99,7 +99,7 @@ public record DeploymentSnapshot(
         return all;
     }
 
-    /** The masters that have restarted since an earlier poll, although they answered both. */
+    /** The masters that answer from another process than the last one known at an earlier poll. */
     public List<NodeId> restartedSince(DeploymentSnapshot earlier) {
         return earlier.topology().masters().stream()
                 .filter(master -> earlier.topology().isServing(master)
@@ -110,7 +110,6 @@ public record DeploymentSnapshot(
                     NodeStatus now = nodes.get(id);
                     return before != null
                             && now != null
-                            && before.reachable()
                             && now.reachable()
                             && now.hasRestartedSince(before)
                             && topology.node(id).filter(ClusterNode::isMaster).isPresent();

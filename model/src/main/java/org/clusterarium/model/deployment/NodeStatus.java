@@ -20,7 +20,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param version server version text, empty if unknown
  * @param copying whether a replica is receiving a full copy of its master; its link counts as down until that is complete
  * @param obstacles why it may refuse writes of clients, if it is a master
- * @param runId identifies the process that answered; empty if unknown, as in recordings
+ * @param runId identifies the process that answered last; empty if unknown, as in recordings
  */
 public record NodeStatus(
         NodeId id,
@@ -88,10 +88,15 @@ public record NodeStatus(
                 && !obstacles.contains(WriteObstacle.UNTOLD);
     }
 
+    /** Whether it is known to have less than a tenth of so many keys. Clients write again at once, so a server that came back empty can have a few. */
+    public boolean hasLostKeysOf(long formerKeys) {
+        return hasKeyCount() && keys * 10 < formerKeys;
+    }
+
     /** Whether another process answers than in an earlier poll. Without run ids, only a replication offset that has fallen shows that, and only for a master. */
     boolean hasRestartedSince(NodeStatus earlier) {
         return runId.isEmpty() || earlier.runId.isEmpty()
-                ? hasKeyCount() && replicationOffset < earlier.replicationOffset
+                ? earlier.reachable && hasKeyCount() && replicationOffset < earlier.replicationOffset
                 : !runId.equals(earlier.runId);
     }
 

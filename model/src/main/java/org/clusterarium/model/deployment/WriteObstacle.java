@@ -25,8 +25,11 @@ public enum WriteObstacle {
     /** The last rewrite of the append-only file failed. Writes go on, but the file may be missing. */
     AOF_REWRITE,
     /** The server has keys, and the first rewrite after {@code appendonly yes} has not begun. Writes go on, but there is no file. */
-    AOF_MISSING;
+    AOF_MISSING,
+    /** {@link #SNAPSHOT} at a server whose settings are known to stop writes then. INFO alone cannot show this. */
+    MISCONF;
 
-    /** The obstacles that stop writes with any settings of the server. */
-    public static final List<WriteObstacle> PROVEN = List.of(APPEND_ONLY_FILE, REPLICAS, MEMORY, PAUSED, LOADING);
+    /** The obstacles that are sure to stop writes. */
+    public static final List<WriteObstacle> PROVEN =
+            List.of(APPEND_ONLY_FILE, REPLICAS, MEMORY, PAUSED, LOADING, MISCONF);
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
@@ -27,6 +28,10 @@ public final class StatusLog {
     private Optional<HealthState> state = Optional.empty();
     private long sinceMicros;
     private long stateChangeMicros;
+    /** When the state changed, or when the unknown state just before it began. A failure within that time can be proven much later. */
+    private long doubtMicros;
+    /** Whether the present state has lasted for some polls, and no server has answered. */
+    private boolean wasSilent;
 
     /** Whether a failure may have caused the state. It is then dated by its incident, but after {@link #earliestMicros}. */
     private boolean beginsTrouble;
@@ -84,12 +89,13 @@ public final class StatusLog {
         if (!state.equals(Optional.of(next))) {
             enter(next, now.timeMicros());
         }
+        wasSilent |= SnapshotCheck.isSilent(now) && now.timeMicros() - stateChangeMicros >= POLLS_MICROS;
         // backdate the state to the start of its incident, because the verdict comes seconds after the failure.
         // Do it on every call, because the incident can be reported later still
         sinceMicros = incidents.stream()
                 .filter(incident -> beginsTrouble && incident.endMicros().isEmpty())
                 .mapToLong(incident -> next == HealthState.OUTAGE ? outageMicros(incident) : incident.startMicros())
-                .filter(start -> start > earliestMicros && stateChangeMicros - start <= MAX_VERDICT_DELAY_MICROS)
+                .filter(start -> start > earliestMicros && doubtMicros - start <= MAX_VERDICT_DELAY_MICROS)
                 .reduce(sinceMicros, Math::min);
         if (endsOutage) {
             incidents.stream().flatMapToLong(incident -> incident.servedAgainMicros().stream()).max().stream()
@@ -122,13 +128,17 @@ public final class StatusLog {
         }
         // a risk has not ended just because the state was unknown for some seconds
         boolean resumesRisk = next == HealthState.AT_RISK
+                && !wasSilent
                 && lastKnown.equals(Optional.of(next))
                 && nowMicros - stateChangeMicros <= MAX_VERDICT_DELAY_MICROS;
         beginsTrouble = next != HealthState.HEALTHY
                 && !resumesRisk
+                && !(wasSilent && next == HealthState.AT_RISK)
                 && state.isPresent()
                 && !lastKnown.equals(Optional.of(HealthState.OUTAGE));
         endsOutage = next == HealthState.AT_RISK && lastKnown.equals(Optional.of(HealthState.OUTAGE));
+        doubtMicros = state.equals(Optional.of(HealthState.UNKNOWN)) ? stateChangeMicros : nowMicros;
+        wasSilent = false;
         stateChangeMicros = nowMicros;
         sinceMicros = resumesRisk ? earliestMicros : nowMicros;
         state = Optional.of(next);

@@ -53,12 +53,14 @@ public sealed interface Change {
     }
 
     /**
-     * A shard that had keys in one recorded state, and none in the next. The states do not tell whether the keys were lost, deleted or expired.
+     * A shard that had keys in one recorded state, and less than a tenth of them in the next. The states do not tell whether the keys were lost, deleted or expired.
      *
      * @param keys how many it had
+     * @param keysLeft how many it has now
      */
     @WireName("ShardEmptied")
-    record ShardEmptied(long fromMicros, long toMicros, NodeAddress master, long keys) implements Change {}
+    record ShardEmptied(long fromMicros, long toMicros, NodeAddress master, long keys, long keysLeft)
+            implements Change {}
 
     /** These slots went to other shards, once or several times. */
     @WireName("SlotsMoved")

@@ -3,6 +3,7 @@ package org.clusterarium.model.history;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -13,6 +14,8 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.NodeAddress;
 
 /**
  * All that happened to a deployment in a period: its incidents, the user's own operations, and other changes.
@@ -26,6 +29,9 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
 
     /** Polls see the effects of an operation a little later. */
     private static final long POLL_LAG_MICROS = 10_000_000;
+
+    /** While the program watches, it stores the state just before each change. States that are further apart have a gap between them. */
+    private static final long MIN_GAP_MICROS = 6_000_000;
 
     /** A calm deployment is polled rarely, so the last state before an operation can be this old. */
     private static final long MAX_POLL_GAP_MICROS = 30_000_000;
@@ -79,6 +85,7 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         List<Long> times = history.changes(deployment, fromMicros, toMicros);
         List<Change> changes = new ArrayList<>();
         PendingPromotions promotions = new PendingPromotions();
+        Set<NodeAddress> unproven = new HashSet<>();
         Optional<DeploymentSnapshot> before = Optional.empty();
         for (long time : times.subList(Math.max(0, times.size() - MAX_STATES), times.size())) {
             before = before.isPresent() ? before : history.snapshotAt(deployment, time - 1);
@@ -92,9 +99,10 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                                 now.get().topology(),
                                 time)
                         .stream()
+                        .filter(change -> !isAboutUnprovenMaster(change, now.get(), unproven))
                         .filter(change -> !promotions.holdsBack(change, now.get()))
                         .forEach(changes::add);
-                if (time - before.get().timeMicros() > POLL_LAG_MICROS) {
+                if (time - before.get().timeMicros() > MIN_GAP_MICROS) {
                     // compare with a slightly later state: right after a gap, some servers may not have been polled
                     DeploymentSnapshot settled = history.snapshotAt(deployment, time + POLL_LAG_MICROS)
                             .orElse(now.get());
@@ -104,6 +112,24 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
             before = now.isPresent() ? now : before;
         }
         return changes;
+    }
+
+    /**
+     * Whether a change is about a master that a replica has named, but that has never answered. After a mistyped REPLICAOF, there is no such server.
+     *
+     * @param unproven the addresses of such masters so far; updated
+     */
+    private static boolean isAboutUnprovenMaster(Change change, DeploymentSnapshot now, Set<NodeAddress> unproven) {
+        unproven.removeIf(address -> now.answers(AddressId.of(address)));
+        if (change instanceof Change.NodeAdded added
+                && now.topology()
+                        .node(AddressId.of(added.node()))
+                        .filter(node -> node.isMaster() && !now.answers(node.id()))
+                        .isPresent()) {
+            unproven.add(added.node());
+            return true;
+        }
+        return change instanceof Change.MasterReplaced replaced && unproven.contains(replaced.former());
     }
 
     /** Adds a change. Merges slot moves that are less than a minute apart, so that one reshard becomes one change. */

@@ -50,7 +50,7 @@ final class TopologyChanges {
     }
 
     /**
-     * What the servers' own replies show to have changed: who has stopped answering or answers again, and which shard has no keys any more.
+     * What the servers' own replies show to have changed: who has stopped answering or answers again, and which shard has lost nearly all its keys.
      */
     static List<Change> ofServers(DeploymentSnapshot before, DeploymentSnapshot now) {
         List<Change> changes = new ArrayList<>();
@@ -69,9 +69,14 @@ final class TopologyChanges {
                             .filter(old -> !isStillMaster(old.address(), now))
                             .orElse(master)
                             .id());
-            if (former != null && former.keys() > 0 && servesNoKeys(master, now) && !isReplaced(master, now)) {
+            NodeStatus status = now.nodes().get(master.id());
+            if (former != null
+                    && status != null
+                    && status.hasLostKeysOf(former.keys())
+                    && hasShard(master, before, now)
+                    && !isReplaced(master, status.keys(), now)) {
                 changes.add(new Change.ShardEmptied(
-                        before.timeMicros(), now.timeMicros(), master.address(), former.keys()));
+                        before.timeMicros(), now.timeMicros(), master.address(), former.keys(), status.keys()));
             }
         }
         return changes;
@@ -87,12 +92,12 @@ final class TopologyChanges {
     }
 
     /** Whether a master that came back empty has a successor with the keys. */
-    private static boolean isReplaced(ClusterNode master, DeploymentSnapshot now) {
+    private static boolean isReplaced(ClusterNode master, long keysLeft, DeploymentSnapshot now) {
         return now.sentinels().haveReplaced(master)
                 || !now.topology().has(Capability.SHARDS)
                         && now.topology().masters().stream()
                                 .map(other -> now.nodes().get(other.id()))
-                                .anyMatch(status -> status != null && status.reachable() && status.keys() > 0);
+                                .anyMatch(status -> status != null && status.reachable() && status.keys() > keysLeft);
     }
 
     /**
@@ -107,13 +112,14 @@ final class TopologyChanges {
                                 || now.sentinels().nameOf(server).isPresent());
     }
 
-    /** Whether a master is known to be empty. False if it has given away its slots or is still loading, because it has lost nothing then. */
-    private static boolean servesNoKeys(ClusterNode master, DeploymentSnapshot now) {
-        NodeStatus status = now.nodes().get(master.id());
-        return status != null
-                && status.hasKeyCount()
-                && status.keys() == 0
-                && (!now.topology().has(Capability.SLOTS) || !master.slots().isEmpty());
+    /** Whether a master still has all slots that it had. Keys that have left with their slots are not lost. */
+    private static boolean hasShard(ClusterNode master, DeploymentSnapshot before, DeploymentSnapshot now) {
+        return !now.topology().has(Capability.SLOTS)
+                || !master.slots().isEmpty()
+                        && before.topology()
+                                .slotsOf(master.id())
+                                .minus(master.slots())
+                                .isEmpty();
     }
 
     /** The master whose place a node has taken. A replica that was only detached from its master has taken none. */

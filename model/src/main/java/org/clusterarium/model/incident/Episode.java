@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.NodeAddress;
@@ -60,15 +61,22 @@ final class Episode {
         return nowMicros - lastChangeMicros() <= RELATED_MICROS && symptoms.size() < MAX_SYMPTOMS;
     }
 
-    /** Notes the state of the deployment. */
-    void note(HealthState state) {
+    /** Notes the state of the deployment, and the findings that it rests on. */
+    void note(HealthState state, List<Finding> findings) {
+        if (state == HealthState.OUTAGE && symptoms.stream().anyMatch(Symptom::isCertain)) {
+            confirmCauseOfOutage(findings);
+        }
         // count an unknown state or an unconfirmed outage only as a risk; certain symptoms can make the incident worse
         boolean isUnconfirmedOutage =
-                state == HealthState.OUTAGE && symptoms.stream().noneMatch(Symptom::isCertain);
+                state == HealthState.OUTAGE && symptoms.stream().noneMatch(Episode::explainsOutage);
         worst = worse(worst, state == HealthState.UNKNOWN || isUnconfirmedOutage ? HealthState.AT_RISK : state);
-        if (state == HealthState.OUTAGE && !isUnconfirmedOutage) {
-            confirmCauseOfOutage();
-        }
+    }
+
+    private static boolean explainsOutage(Symptom symptom) {
+        return symptom.isCertain()
+                && symptom.lasts()
+                && (symptom.impliedState() != HealthState.HEALTHY
+                        || symptom.facts().anyMatch(Incident::isOutageFinding));
     }
 
     /** Notes the addresses of servers that may be gone when the report is read. */
@@ -80,14 +88,16 @@ final class Episode {
     }
 
     /** Confirms the ongoing outage symptoms unless one is certain already. A reported incident becomes an outage at once, and must then show the cause. */
-    private void confirmCauseOfOutage() {
+    private void confirmCauseOfOutage(List<Finding> findings) {
         List<Symptom> causes = symptoms.stream()
                 .filter(symptom -> symptom.impliedState() == HealthState.OUTAGE && symptom.lasts())
+                .filter(symptom -> symptom.isCertain() || symptom.isProvenBy(findings))
                 .toList();
         if (causes.stream().noneMatch(Symptom::isCertain)) {
             // the failure of a master begins at the same moment as its refused writes
             symptoms.stream()
                     .filter(symptom -> symptom.impliedState() != HealthState.HEALTHY && symptom.lasts())
+                    .filter(symptom -> symptom.isProvenBy(findings))
                     .filter(symptom -> causes.stream().anyMatch(cause -> cause.sinceMicros() == symptom.sinceMicros()))
                     .forEach(Symptom::confirm);
         }

@@ -29,7 +29,7 @@ final class FindingSymptoms {
     /** Two masters that were seen for a shorter time can be a mix of answers from before and after a planned failover. */
     private static final long SPLIT_BRAIN_MICROS = 3_000_000;
 
-    /** Kinds of findings that {@link NodeSymptoms} reports better. */
+    /** Kinds of findings that {@link NodeSymptoms} or {@link SentinelSymptoms} report better. */
     private static final Set<Class<?>> NODE_FINDINGS = Set.of(
             SlotFinding.SlotsOfFailedOwner.class,
             SlotFinding.ClusterDown.class,
@@ -39,7 +39,9 @@ final class FindingSymptoms {
             MembershipFinding.NotAsked.class,
             PlacementFinding.MasterWithoutReplica.class,
             ServiceFinding.NoMaster.class,
-            SentinelFinding.MasterDown.class);
+            SentinelFinding.MasterDown.class,
+            SentinelFinding.Dead.class,
+            SentinelFinding.Silent.class);
 
     /**
      * What identifies a symptom.
@@ -67,6 +69,7 @@ final class FindingSymptoms {
     private boolean hasBegunInOutage;
 
     private boolean isInIncident;
+    private boolean isWarmedUp;
     private final Consumer<Symptom> report;
     /** Kinds of pre-existing risks, and when each was last seen. */
     private final Map<Kind, Long> baseline = new HashMap<>();
@@ -116,7 +119,7 @@ final class FindingSymptoms {
         hasSeenService |= health.state() != HealthState.OUTAGE && health.state() != HealthState.UNKNOWN;
         hasBegunInOutage |= !hasSeenService && health.state() == HealthState.OUTAGE;
         startMicros = !hasSeenService && hasBegunInOutage ? nowMicros : startMicros;
-        if (nowMicros - startMicros < WARM_UP_MICROS && lastLossMicros < startMicros) {
+        if (!isWarmedUp && nowMicros - startMicros < WARM_UP_MICROS && lastLossMicros < startMicros) {
             found.values().stream()
                     .filter(finding -> finding.state() != HealthState.OUTAGE && !isLossOfHiddenReplica(finding))
                     .filter(finding -> !hasSeenOperation || !mayBeLeftByOperation(finding))
@@ -157,6 +160,11 @@ final class FindingSymptoms {
                 }
             }
         });
+    }
+
+    /** Counts all further risks as new, because a failure was seen that may cause them. */
+    void endWarmUp() {
+        isWarmedUp = true;
     }
 
     void noteSlotMove(long nowMicros) {

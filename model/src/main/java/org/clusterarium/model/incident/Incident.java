@@ -170,7 +170,7 @@ public record Incident(
                         .max();
     }
 
-    private static boolean isOutageFinding(IncidentFact fact) {
+    static boolean isOutageFinding(IncidentFact fact) {
         return fact instanceof IncidentFact.NewFinding found && found.finding().state() == HealthState.OUTAGE;
     }
 

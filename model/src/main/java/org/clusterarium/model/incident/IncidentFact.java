@@ -54,13 +54,17 @@ public sealed interface IncidentFact {
     @WireName("Returned")
     record Returned(long timeMicros, NodeId node) implements IncidentFact {}
 
-    /** A master restarted so quickly that it missed no poll. */
+    /** A master answered from a new process. Its restart may have been too quick for a poll to miss it. */
     @WireName("Restarted")
     record Restarted(long timeMicros, NodeId master) implements IncidentFact {}
 
     /** Other servers or Sentinels reported a server as down that still answered this program. The time is that of their report. */
     @WireName("CutOff")
     record CutOff(long timeMicros, NodeId node) implements IncidentFact {}
+
+    /** A Sentinel did not answer. The period also ends if the other Sentinels forget it. */
+    @WireName("SentinelSilent")
+    record SentinelSilent(long timeMicros, NodeId sentinel, OptionalLong untilMicros) implements Lasting {}
 
     /** Nodes reported {@code cluster_state:fail}. */
     @WireName("ClusterDown")

@@ -42,6 +42,7 @@ public final class IncidentTracker {
     /** Compares each poll with the one before it. */
     private final class Watch {
         private NodeSymptoms nodes = new NodeSymptoms(this::add);
+        private SentinelSymptoms sentinels = new SentinelSymptoms(this::add);
         /** Present during the first poll, and the first after a gap. */
         private Optional<IncidentFact> gap;
 
@@ -68,6 +69,7 @@ public final class IncidentTracker {
 
             if (open.isEmpty()) {
                 nodes = nodes.afterGap();
+                sentinels = new SentinelSymptoms(this::add);
                 noAnswer = Optional.empty();
                 findings.ifPresent(known -> known.restart(now.timeMicros()));
             }
@@ -81,19 +83,26 @@ public final class IncidentTracker {
             if (now.hasNoAnswer()) {
                 long since = now.estimatedStopMicros(earliestMicros);
                 if (noAnswer.isEmpty()) {
-                    nodes.rememberKeys(last);
+                    nodes.noteSilenceOfAll(last);
                     noAnswer = Optional.of(
                             Symptom.of(since, HealthState.UNKNOWN, until -> new IncidentFact.NoAnswer(since, until)));
                     add(noAnswer.get());
                 }
                 noAnswer.get().seen(nowMicros);
             } else {
+                if (!now.snapshot().restartedSince(last.snapshot()).isEmpty()) {
+                    noAnswer.ifPresent(Symptom::confirm);
+                }
                 noAnswer.ifPresent(symptom -> symptom.end(changeMicros));
                 noAnswer = Optional.empty();
                 nodes.note(last, now, changeMicros);
                 // silence before the first answer is no loss, so that the first risks count as pre-existing
                 boolean hasLoss = nodes.hasLoss() || last.hasNoAnswer() && findings.isPresent();
                 findings = findings.or(() -> Optional.of(new FindingSymptoms(nowMicros, this::add)));
+                sentinels.note(last, now, changeMicros);
+                if (sentinels.hasLoss()) {
+                    findings.orElseThrow().endWarmUp();
+                }
                 if (now.hasOtherSlotsThan(last)) {
                     findings.orElseThrow().noteSlotMove(nowMicros);
                 }
@@ -172,7 +181,8 @@ public final class IncidentTracker {
                 && current.findings
                         .filter(known -> known.showsOnlyHandover(health))
                         .isPresent();
-        newest().ifPresent(episode -> episode.note(isHandover ? HealthState.AT_RISK : health.state()));
+        newest().ifPresent(
+                        episode -> episode.note(isHandover ? HealthState.AT_RISK : health.state(), health.findings()));
         open.forEach(episode -> episode.rememberAddresses(snapshot));
         open.forEach(episode -> episode.report(now.timeMicros()).ifPresent(one -> recent.put(one.startMicros(), one)));
         open.removeIf(episode -> episode.isOver(now.timeMicros()));

@@ -11,9 +11,6 @@ import org.clusterarium.model.topology.NodeId;
 
 /** Remembers how many keys each failed master had, and compares that with the count of the master that serves its shard next. */
 final class KeyCounts {
-    /** Clients write again at once, so a shard that came back empty can have a few keys. */
-    private static final int REMAINING_SHARE = 10;
-
     private final Map<NodeId, Long> formerKeys = new HashMap<>();
 
     /** Remembers the count of a master's last answer. */
@@ -37,7 +34,7 @@ final class KeyCounts {
             NodeStatus status = now.snapshot().nodes().get(node.id());
             if (formerKeys.containsKey(node.id()) && status != null && status.hasKeyCount() && !now.isLost(node)) {
                 long former = formerKeys.remove(node.id());
-                if (now.topology().isServing(node) && status.keys() * REMAINING_SHARE < former) {
+                if (now.topology().isServing(node) && status.hasLostKeysOf(former)) {
                     losses.add(new IncidentFact.KeysLost(changeMicros, node.id(), status.keys(), former));
                 }
             }

@@ -9,7 +9,12 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -38,8 +43,19 @@ final class NodeSymptoms {
     /** Servers that were lost before the last gap. They count as lost anew if they still are. */
     private final Set<NodeId> lostBeforeGap = new HashSet<>();
 
+    /** The last failure of each master. */
+    private final Map<NodeId, Failure> failures = new HashMap<>();
+
+    /** The masters that fell silent together with all other servers, and have not answered since. */
+    private final Set<NodeId> silentWithAll = new HashSet<>();
+
     private KeyCounts keyCounts = new KeyCounts();
     private Optional<Symptom> clusterDown = Optional.empty();
+    /** When a replica last took over; far in the past if never. */
+    private long takeoverMicros = Long.MIN_VALUE / 2;
+
+    /** The two symptoms of a lost master. */
+    private record Failure(Symptom silence, Symptom refusal) {}
 
     /** @param report is given each symptom that begins */
     NodeSymptoms(Consumer<Symptom> report) {
@@ -58,8 +74,12 @@ final class NodeSymptoms {
         gapEndMicros = micros;
     }
 
-    /** Remembers the keys of all masters, because none answers any more. */
-    void rememberKeys(PollResult lastAnswered) {
+    /** Remembers the masters and their keys, because no server answers any more. */
+    void noteSilenceOfAll(PollResult lastAnswered) {
+        lastAnswered.topology().masters().stream()
+                .map(ClusterNode::id)
+                .filter(lastAnswered.snapshot()::answers)
+                .forEach(silentWithAll::add);
         lastAnswered.topology().masters().stream()
                 .filter(lastAnswered.topology()::isServing)
                 .forEach(master -> keyCounts.remember(master.id(), lastAnswered));
@@ -79,9 +99,7 @@ final class NodeSymptoms {
         detectLostServers(before, now, changeMicros);
         lostBeforeGap.clear();
         detectTakeovers(now, changeMicros);
-        now.snapshot().restartedSince(before.snapshot()).stream()
-                .filter(id -> !lost.containsKey(id))
-                .forEach(master -> reportRestart(master, before, changeMicros));
+        now.snapshot().restartedSince(before.snapshot()).forEach(master -> reportRestart(master, before, changeMicros));
         keyCounts.losses(now, changeMicros).forEach(this::reportKeysLost);
         updateRefusedWrites(now, changeMicros);
         updateLostServers(now, changeMicros);
@@ -90,6 +108,7 @@ final class NodeSymptoms {
 
     private void detectLostServers(PollResult before, PollResult now, long changeMicros) {
         Map<NodeId, ClusterNode> earlier = before.topology().byId();
+        silentWithAll.removeIf(now.snapshot()::answers);
         for (ClusterNode node : now.topology().nodes()) {
             ClusterNode was = earlier.get(node.id());
             if (was == null || lost.containsKey(node.id())) {
@@ -99,9 +118,14 @@ final class NodeSymptoms {
             boolean isNewlyLost = before.hasNoAnswer()
                     ? now.isReportedDown(node) && !before.isReportedDown(was)
                     : now.isLost(node) && (!before.isLost(was) || lostBeforeGap.contains(node.id()));
-            if (isNewlyLost) {
+            // a replica that is back without its master proves what the silence of all could not
+            boolean isProvenLate =
+                    silentWithAll.contains(node.id()) && now.isSilent(node) && now.hasLostReplicaLinks(node);
+            if (isNewlyLost || isProvenLate) {
+                silentWithAll.remove(node.id());
                 boolean isSilent = now.isSilent(node);
-                long since = isSilent && !before.hasNoAnswer() ? now.stoppedMicros(node.id()) : changeMicros;
+                long since =
+                        isProvenLate || isSilent && !before.hasNoAnswer() ? now.stoppedMicros(node.id()) : changeMicros;
                 reportLostServer(
                         hasHandedOver(was, node, now) ? node.withSlots(SlotSet.EMPTY) : was,
                         before,
@@ -116,8 +140,12 @@ final class NodeSymptoms {
         return !was.slots().isEmpty() && !now.isReportedDown(node) && now.serves(was.slots());
     }
 
-    /** Reports a restart that was over before a poll could miss the master. */
+    /** Reports a restart. It also proves that a silence before it was a failure, however short. */
     private void reportRestart(NodeId master, PollResult before, long changeMicros) {
+        if (lost.containsKey(master) && failures.containsKey(master)) {
+            failures.get(master).silence().confirm();
+            failures.get(master).refusal().confirm();
+        }
         keyCounts.remember(master, before);
         begin(Symptom.of(changeMicros, HealthState.HEALTHY, until -> new IncidentFact.Restarted(changeMicros, master)))
                 .confirm()
@@ -136,29 +164,59 @@ final class NodeSymptoms {
         boolean wasServing = before.topology().isServing(node)
                 && !before.snapshot().sentinels().haveReplaced(node);
         NodeId id = node.id();
+        if (wasServing && resumeFailure(node, before, since)) {
+            return;
+        }
         IncidentFact failure = !isSilent
                 ? new IncidentFact.CutOff(since, id)
                 : node.isMaster()
                         ? new IncidentFact.MasterFailed(since, id)
                         : new IncidentFact.ReplicaFailed(since, id);
         removed.remove(id);
-        lost.put(
-                id,
-                begin(new Symptom(
+        Symptom silence = begin(new Symptom(
                         since,
                         wasServing ? HealthState.UNKNOWN : HealthState.HEALTHY,
                         until -> until.isEmpty() || removed.contains(id)
                                 ? Stream.of(failure)
-                                : Stream.of(failure, new IncidentFact.Returned(until.getAsLong(), id)))));
+                                : Stream.of(failure, new IncidentFact.Returned(until.getAsLong(), id))))
+                .provenBy(finding -> blames(finding, id));
+        lost.put(id, silence);
         if (wasServing) {
             int slots = node.slots().size();
-            keyCounts.remember(id, before);
-            before.topology().replicasOf(id).forEach(replica -> successors.put(replica.id(), id));
-            unserved.put(
-                    node,
-                    begin(Symptom.of(
-                            since, HealthState.OUTAGE, until -> new IncidentFact.WritesRefused(since, slots, until))));
+            Symptom refusal =
+                    Symptom.of(since, HealthState.OUTAGE, until -> new IncidentFact.WritesRefused(since, slots, until));
+            watchFailure(node, before, new Failure(silence, begin(refusal).provenBy(finding -> blames(finding, id))));
         }
+    }
+
+    /** Goes on with a proven failure that seemed to end a moment ago. The last answer of a master can arrive after its death. */
+    private boolean resumeFailure(ClusterNode master, PollResult before, long since) {
+        Failure last = failures.get(master.id());
+        if (last == null || !last.refusal().isCertain() || !last.refusal().hasJustEnded(since)) {
+            return false;
+        }
+        last.silence().resume();
+        last.refusal().resume();
+        lost.put(master.id(), last.silence());
+        watchFailure(master, before, last);
+        return true;
+    }
+
+    private void watchFailure(ClusterNode master, PollResult before, Failure failure) {
+        failures.put(master.id(), failure);
+        unserved.put(master, failure.refusal());
+        keyCounts.remember(master.id(), before);
+        before.topology().replicasOf(master.id()).forEach(replica -> successors.put(replica.id(), master.id()));
+    }
+
+    /** Whether an outage is due to this master. The outage of another one says nothing about a master whose answers are merely late. */
+    private static boolean blames(Finding finding, NodeId master) {
+        return switch (finding) {
+            case SlotFinding.SlotsOfFailedOwner slots -> slots.owner().equals(master);
+            case MembershipFinding.MasterSilent silent -> silent.master().equals(master);
+            case SentinelFinding.MasterDown down -> down.server().equals(master);
+            default -> finding instanceof ServiceFinding.NoMaster;
+        };
     }
 
     /** Records the replicas that have replaced a lost master. A planned failover is no incident, and is left out. */
@@ -197,6 +255,8 @@ final class NodeSymptoms {
 
     private void reportTakeover(NodeId replica, NodeId master, PollResult now, long changeMicros) {
         Objects.requireNonNull(lost.get(master)).confirm();
+        takeoverMicros = changeMicros;
+        failures.remove(master);
 
         unserved.forEach((node, symptom) -> {
             if (node.id().equals(master)) {
@@ -255,13 +315,20 @@ final class NodeSymptoms {
     }
 
     private void updateClusterDown(PollResult now, long changeMicros) {
-        if (now.isClusterDown() && clusterDown.isEmpty()) {
-            clusterDown = Optional.of(begin(Symptom.of(
+        if (now.isClusterDown()) {
+            Symptom down = clusterDown.orElseGet(() -> begin(Symptom.of(
                             changeMicros,
                             HealthState.OUTAGE,
                             until -> new IncidentFact.ClusterDown(changeMicros, until)))
-                    .confirm());
-        } else if (!now.isClusterDown()) {
+                    .provenBy(none -> false));
+            clusterDown = Optional.of(down);
+            // after a takeover, late answers still tell of the outage that it has ended
+            if (down.sinceMicros() > takeoverMicros && down.sinceMicros() - takeoverMicros <= Symptom.CERTAIN_MICROS) {
+                down.seen(now.timeMicros());
+            } else {
+                down.confirm();
+            }
+        } else {
             clusterDown.ifPresent(symptom -> symptom.end(changeMicros));
             clusterDown = Optional.empty();
         }

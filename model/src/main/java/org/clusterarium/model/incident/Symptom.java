@@ -1,8 +1,11 @@
 package org.clusterarium.model.incident;
 
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 
 /** A problem observed over a period, from its first to its last sighting. Incidents include it only once it is certain. */
@@ -15,6 +18,7 @@ final class Symptom {
     private final Function<OptionalLong, Stream<IncidentFact>> facts;
     private OptionalLong untilMicros = OptionalLong.empty();
     private boolean isCertain;
+    private Predicate<Finding> proof = any -> true;
 
     /**
      * @param impliedState the incident's state is at least as bad as this
@@ -54,6 +58,23 @@ final class Symptom {
 
     Stream<IncidentFact> facts() {
         return facts.apply(untilMicros);
+    }
+
+    /** Limits the findings of an outage that count as evidence for this symptom. By default, all do. */
+    Symptom provenBy(Predicate<Finding> isProof) {
+        proof = isProof;
+        return this;
+    }
+
+    boolean isProvenBy(List<Finding> findings) {
+        return findings.stream()
+                .filter(finding -> finding.state() == HealthState.OUTAGE)
+                .anyMatch(proof);
+    }
+
+    /** Whether it ended at most {@link #CERTAIN_MICROS} before this moment. */
+    boolean hasJustEnded(long micros) {
+        return untilMicros.stream().anyMatch(end -> micros - end <= CERTAIN_MICROS);
     }
 
     Symptom confirm() {

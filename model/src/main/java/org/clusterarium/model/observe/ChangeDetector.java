@@ -70,9 +70,9 @@ public final class ChangeDetector {
     }
 
     private void addAnswerEvents(Map<NodeId, Long> sinceMicros) {
-        for (NodeId master : now.restartedSince(before)) {
-            events.add(new TraceEvent.Restarted(now.timeMicros(), master));
-        }
+        now.restartedSince(before).stream()
+                .filter(before::answers)
+                .forEach(master -> events.add(new TraceEvent.Restarted(now.timeMicros(), master)));
         for (NodeStatus status : now.nodes().values()) {
             NodeStatus earlier = before.nodes().get(status.id());
             if (earlier != null && answers(before, status.id()) != answers(now, status.id())) {

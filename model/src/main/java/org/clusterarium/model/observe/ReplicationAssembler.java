@@ -25,6 +25,9 @@ public final class ReplicationAssembler {
     /** Maps the id of each further address of a server to its canonical id. */
     private final Map<NodeId, NodeId> aliases = new LinkedHashMap<>();
 
+    /** The servers that are known only as the master of a replica, and have never answered. */
+    private final Set<NodeId> hearsay = new HashSet<>();
+
     private boolean hasAssembled;
 
     public ReplicationAssembler() {
@@ -65,6 +68,7 @@ public final class ReplicationAssembler {
         learnAliases(own);
         own.forEach(answer -> answer.view().nodes().forEach(this::rememberPeer));
         own.forEach(answer -> answer.self().ifPresent(this::remember));
+        forgetHearsay(own);
         remembered.keySet().removeIf(aliases::containsKey);
         removed.forEach(address -> remembered.remove(AddressId.of(address)));
         List<NodeObservation> seen = new ArrayList<>();
@@ -102,8 +106,22 @@ public final class ReplicationAssembler {
 
     private void rememberPeer(ClusterNode node) {
         if (!node.has(NodeFlag.MYSELF) && remembered.size() < MAX_REMEMBERED) {
+            if (!node.isMaster()) {
+                hearsay.remove(node.id());
+            } else if (!remembered.containsKey(node.id())) {
+                hearsay.add(node.id());
+            }
             remember(node);
         }
+    }
+
+    /** Forgets a master that has never answered once no server follows it any more. A mistyped REPLICAOF names such a master. */
+    private void forgetHearsay(List<NodeObservation> answers) {
+        answers.forEach(answer -> answer.id().ifPresent(hearsay::remove));
+        Set<NodeId> unfollowed = new HashSet<>(hearsay);
+        remembered.values().forEach(node -> node.masterId().ifPresent(unfollowed::remove));
+        remembered.keySet().removeAll(unfollowed);
+        hearsay.removeAll(unfollowed);
     }
 
     private void remember(ClusterNode node) {

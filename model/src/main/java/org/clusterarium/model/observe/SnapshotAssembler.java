@@ -21,6 +21,7 @@ import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
@@ -165,7 +166,9 @@ public final class SnapshotAssembler {
                 before.lagBytes(),
                 false,
                 before.version(),
-                false);
+                false,
+                Set.of(),
+                before.runId());
     }
 
     private static OptionalLong lag(ClusterNode node, NodeInfo info, Map<NodeId, NodeObservation> byId) {
@@ -211,10 +214,12 @@ public final class SnapshotAssembler {
                                 .filter(observation ->
                                         observation.id().filter(idle::contains).isEmpty())
                                 .allMatch(observation -> observation.cluster().ok());
+        // a replica that has just returned says fail for some seconds, but clients use the masters
+        boolean areMastersUp = topology.has(Capability.SLOTS) && covered.size() == HashSlot.COUNT;
         long epoch = recent.stream()
                 .mapToLong(observation -> observation.cluster().currentEpoch())
                 .reduce(before.currentEpoch(), Math::max);
-        return new ClusterHealth(ok, covered, epoch);
+        return new ClusterHealth(ok || areMastersUp && !recent.isEmpty(), covered, epoch);
     }
 
     /** Whether at least half of the recent answers suspect the node. A few prove nothing, because a node that is cut off suspects all others. */

@@ -174,7 +174,7 @@ public enum PlanObstacle {
     NOT_LEFT("This cluster has no such unfinished operation: {0}"),
     ANOTHER_NODE("Another node answers at {0} now. Make a new plan"),
     NO_LOGIN("The servers do not accept the login. Check the user and the password"),
-    NO_NODE_ANSWERS("No node of the cluster answers. Check the nodes and the network"),
+    NO_NODE_ANSWERS("No server answers. Check the servers and the network"),
     NO_CLUSTER("These servers are not a cluster: they run without cluster-enabled"),
     FITS_NO_MORE("The plan no longer fits the cluster: {0}. Make a new plan"),
     MASTER_HANGS(

@@ -34,7 +34,22 @@ final class AbsenceFinder {
             finder.readAboutWriter(entry);
             finder.readAboutOthers(entry);
         }
-        return finder.found.stream().filter(absence -> !isFalseAlarm(absence)).toList();
+        return finder.found.stream()
+                .filter(absence -> !isFalseAlarm(absence) && !finder.isFirstStart(absence))
+                .toList();
+    }
+
+    /** Whether a replica that had just started was refused by a master that was only starting too, and whose log has nothing from before. */
+    private boolean isFirstStart(Absence absence) {
+        Entry refusal = absence.refusal;
+        return refusal != null
+                && absence.exit == null
+                && absence.lostLink == null
+                && absence.report == null
+                && absence.endMicros() - refusal.micros() < ECHO_MICROS
+                && !entries.hasLineBefore(absence.server, refusal.micros() - ECHO_MICROS)
+                && entries.of(refusal.by(), refusal.micros() - ECHO_MICROS, refusal.micros())
+                        .anyMatch(entry -> entry.is(RemarkKind.STARTING));
     }
 
     /** Whether only one Sentinel reported a replica as down, for less than a second. That happens when a failover closes the connections of Sentinels. */

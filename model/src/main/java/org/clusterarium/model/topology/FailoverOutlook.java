@@ -46,7 +46,7 @@ public record FailoverOutlook(
         NO_QUORUM,
         /** Fewer Sentinels reach each other than are needed to elect a leader. */
         NO_MAJORITY,
-        /** Every Sentinel that could lead is in TILT mode and decides nothing. */
+        /** Every Sentinel that could lead is in TILT mode and decides nothing, or so many are that the others miss the quorum. */
         TILT,
         NO_REPLICA,
         /** No replica may take over. */
@@ -89,8 +89,9 @@ public record FailoverOutlook(
                 unfit.put(replica.instance().address(), fitness);
             }
         }
-        Obstacle obstacle =
-                isUnderWay || areReplicasBeingReconfigured(master) ? Obstacle.UNDER_WAY : obstacle(best.get(), reports);
+        Obstacle obstacle = isUnderWay || areReplicasBeingReconfigured(master)
+                ? Obstacle.UNDER_WAY
+                : obstacle(best.get(), opinions, reports);
         return new FailoverOutlook(
                 obstacle,
                 master.usableSentinels(),
@@ -129,13 +130,17 @@ public record FailoverOutlook(
         return losses;
     }
 
-    private static Obstacle obstacle(SentinelReports.Opinion best, SentinelReports reports) {
+    private static Obstacle obstacle(
+            SentinelReports.Opinion best, List<SentinelReports.Opinion> all, SentinelReports reports) {
         MasterReport master = best.master();
+        // a Sentinel in TILT mode tells the others that no master is down (sentinel.c, is-master-down-by-addr)
+        long inTilt = all.stream().filter(one -> one.sentinel().inTilt()).count();
         if (master.usableSentinels() < master.settings().quorum()) {
             return Obstacle.NO_QUORUM;
         } else if (master.usableSentinels() < master.majority()) {
             return Obstacle.NO_MAJORITY;
-        } else if (best.sentinel().inTilt()) {
+        } else if (best.sentinel().inTilt()
+                || master.usableSentinels() - inTilt < master.settings().quorum()) {
             return Obstacle.TILT;
         } else if (master.replicas().isEmpty()) {
             return Obstacle.NO_REPLICA;

@@ -95,4 +95,12 @@ class StatusLogTest {
 
         assertThat(since(40, HealthState.AT_RISK)).isEqualTo(40);
     }
+
+    @Test
+    void anOutageThatIsProvenLongAfterAllFellSilentBeganWithThatSilence() {
+        since(1, HealthState.HEALTHY);
+        since(11, HealthState.UNKNOWN);
+
+        assertThat(since(300, HealthState.OUTAGE)).isEqualTo(10);
+    }
 }

@@ -22,6 +22,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
@@ -830,5 +831,111 @@ class IncidentTrackerTest {
 
         assertThat(only().facts().contains(new IncidentFact.NewFinding(began, split, OptionalLong.of(ended))))
                 .isEqualTo(isRecorded);
+    }
+
+    @Test
+    void theOutageOfOneMasterIsNotBlamedOnAnotherThatAnswersLate() {
+        poll(30);
+        dead = Set.of(R3);
+        poll(5);
+        dead = Set.of(R3, M1);
+        findings = List.of(new MembershipFinding.MasterSilent(M2, List.of(R2), 0, 0));
+        poll(1);
+        dead = Set.of(R3);
+        findings = List.of();
+        poll(3);
+
+        assertThat(only().outages()).isEmpty();
+        assertThat(only().worst()).isEqualTo(HealthState.AT_RISK);
+    }
+
+    @Test
+    void theLateLastAnswerOfADeadMasterDoesNotSplitItsOutage() {
+        poll(30);
+        dead = Set.of(M2);
+        unlinked = Set.of(R2);
+        long failed = poll(3);
+        dead = Set.of();
+        poll(1);
+        dead = Set.of(M2);
+        poll(3);
+        topology = Sample.failedOver();
+        long promoted = poll(1);
+
+        assertThat(only().outages()).hasSize(1);
+        assertThat(only().refusalMicros()).hasValue(promoted - failed);
+        assertThat(only().facts()).noneMatch(IncidentFact.Returned.class::isInstance);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "4, 2"})
+    void clusterDownRightAfterATakeoverMustLastToCountAsAnotherOutage(int seconds, int outages) {
+        poll(30);
+        dead = Set.of(M2);
+        poll(5);
+        topology = Sample.failedOver();
+        poll(1);
+        isClusterOk = false;
+        findings = List.of(new SlotFinding.ClusterDown(List.of(M1)));
+        poll(seconds);
+        isClusterOk = true;
+        findings = List.of();
+        poll(3);
+
+        assertThat(only().outages()).hasSize(outages);
+    }
+
+    @Test
+    void sentinelsThatDieSoonAfterTheStartAreReportedWithTheirEffect() {
+        sentinels = new Sentinels(3).reports();
+        poll(5);
+        sentinels = new Sentinels(3).dead(2, 3).reports();
+        Finding noQuorum = new SentinelFinding.QuorumLost(Sentinels.NAME, 1, 2);
+        findings = List.of(noQuorum);
+        long died = poll(8);
+        sentinels = new Sentinels(3).reports();
+        findings = List.of();
+        OptionalLong back = OptionalLong.of(poll(10));
+
+        assertThat(only().facts())
+                .hasSize(3)
+                .contains(new IncidentFact.NewFinding(died, noQuorum, back))
+                .filteredOn(IncidentFact.SentinelSilent.class::isInstance)
+                .allMatch(fact -> fact.timeMicros() == died
+                        && ((IncidentFact.Lasting) fact).untilMicros().equals(back));
+    }
+
+    @Test
+    void aReplicaThatReturnsWithoutItsMasterDatesTheOutageToTheSilenceOfAll() {
+        ClusterNode master = server(1, Optional.empty());
+        ClusterNode replica = server(2, Optional.of(master.id()));
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, replica));
+        poll(30);
+        dead = Set.of(master.id(), replica.id());
+        long failed = poll(14);
+        dead = Set.of(master.id());
+        unlinked = Set.of(replica.id());
+        poll(2);
+
+        assertThat(only().isRefusing()).isTrue();
+        assertThat(only().headlineMicros()).isEqualTo(failed);
+    }
+
+    @Test
+    void aNewRunIdProvesThatAShortSilenceOfAllWasARestart() {
+        ClusterNode alone = server(1, Optional.empty());
+        topology = new ClusterTopology(Shape.STANDALONE, List.of(alone));
+        runIds.put(alone.id(), "first");
+        poll(30);
+        dead = Set.of(alone.id());
+        long failed = poll(1);
+        dead = Set.of();
+        runIds.put(alone.id(), "second");
+        long back = poll(10);
+
+        assertThat(only().facts())
+                .containsExactly(
+                        new IncidentFact.NoAnswer(failed, OptionalLong.of(back)),
+                        new IncidentFact.Restarted(back, alone.id()));
     }
 }

@@ -353,4 +353,14 @@ class LogIncidentsTest {
         }
         return LogReading.read("logs", files);
     }
+
+    @Test
+    void aReplicaThatStartsJustBeforeItsMasterIsNoIncident() {
+        String replica =
+                "1 S * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n1 S * Connecting to MASTER 10.0.0.1:7000\n"
+                        + "1 S # Error condition on socket for SYNC: Connection refused\n"
+                        + "2 S * Connecting to MASTER 10.0.0.1:7000\n2 S * Master replied to PING, replication can continue...";
+
+        assertThat(read(List.of(replica)).incidents()).isEmpty();
+    }
 }

@@ -131,4 +131,10 @@ class FailoverOutlookTest {
         SentinelReports alone = without.after(address -> address.host().equals("10.0.0.3"));
         assertThat(FailoverOutlook.of(alone, Sentinels.NAME).hindrance()).isEqualTo(Obstacle.NO_QUORUM);
     }
+
+    @Test
+    void sentinelsInTiltModeDoNotCountForTheQuorum() {
+        assertThat(outlook(new Sentinels(3).inTilt(3)).hindrance()).isEqualTo(Obstacle.NONE);
+        assertThat(outlook(new Sentinels(3).inTilt(2, 3)).hindrance()).isEqualTo(Obstacle.TILT);
+    }
 }

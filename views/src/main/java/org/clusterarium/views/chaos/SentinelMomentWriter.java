@@ -22,6 +22,12 @@ import org.clusterarium.views.words.NodeNames;
 
 /** Describes the current moment of a deployment without cluster mode: the latest Sentinel event, and whether the Sentinels can fail over. */
 final class SentinelMomentWriter {
+    /** Sentinels that have voted for each other know the winner within this time. */
+    private static final long ELECTION_MICROS = 2_000_000;
+
+    private static final Set<String> OF_ELECTION =
+            Set.of("+try-failover", "+elected-leader", "+switch-master", "-odown");
+
     private final Messages messages;
     private final StoryFormatter formatter;
     private final OutlookWords outlooks;
@@ -124,7 +130,11 @@ final class SentinelMomentWriter {
         String silent = messages.get("moment.silent", names.of(master.id()), 1);
         SentinelReports reports = shown.sentinels();
         Optional<String> watched = reports.nameOf(master.address());
-        if (watched.isEmpty()) {
+        if (watched.isEmpty()
+                && shown.topology().replicasOf(master.id()).stream()
+                        .noneMatch(replica -> shown.answers(replica.id()))) {
+            return new MomentSentence(silent, "");
+        } else if (watched.isEmpty()) {
             boolean areSentinelsSilent =
                     !reports.isEmpty() && reports.answering().isEmpty();
             return new MomentSentence(
@@ -138,7 +148,26 @@ final class SentinelMomentWriter {
         boolean isUnnoticed = reports.leading(watched.get()).stream()
                 .allMatch(opinion -> opinion.master().instance().state() == DownState.UP);
         return lastSentinelSentence(timeline, shown, nowMicros)
-                .map(now -> new MomentSentence(now, ""))
+                .map(now -> new MomentSentence(now, afterSplitVote(timeline, reports, watched.get(), nowMicros)))
                 .orElseGet(() -> new MomentSentence(silent, isUnnoticed ? messages.get("moment.group.waiting") : ""));
+    }
+
+    /** What follows an election that no Sentinel has won; empty unless the latest is one. */
+    private String afterSplitVote(Timeline timeline, SentinelReports reports, String name, long nowMicros) {
+        boolean isUndecided = FailoverStory.latest(timeline, nowMicros).stream()
+                .flatMap(story -> story.steps().stream())
+                .filter(step -> step.news()
+                        .filter(news -> OF_ELECTION.contains(news.event()))
+                        .isPresent())
+                .reduce((earlier, later) -> later)
+                .filter(last -> last.news().orElseThrow().event().equals("+try-failover")
+                        && nowMicros - last.timeMicros() > ELECTION_MICROS)
+                .isPresent();
+        return reports.leading(name)
+                .filter(any -> isUndecided)
+                .map(opinion -> messages.get(
+                        "moment.group.splitVote",
+                        2 * opinion.master().settings().failoverTimeoutMillis() / 1_000))
+                .orElse("");
     }
 }

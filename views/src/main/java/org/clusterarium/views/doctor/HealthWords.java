@@ -53,7 +53,9 @@ public final class HealthWords {
 
     /** The reason for a verdict in one line; empty if there is nothing to report. */
     public String reason(HealthVerdict verdict, NodeNames names) {
-        if (verdict.silentSince().orElse(0) > 0) {
+        boolean answersWithError =
+                verdict.health().findings().stream().anyMatch(ServiceFinding.RefusesCommands.class::isInstance);
+        if (verdict.silentSince().orElse(0) > 0 && !answersWithError) {
             return texts.get("health.silent", time(verdict.silentSince().getAsLong()));
         }
         String found = verdict.health().findings().stream()

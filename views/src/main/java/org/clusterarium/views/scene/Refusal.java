@@ -44,7 +44,7 @@ enum Refusal {
         return switch (proven) {
             case MEMORY -> MEMORY;
             case REPLICAS -> REPLICAS;
-            case APPEND_ONLY_FILE -> DISK;
+            case APPEND_ONLY_FILE, MISCONF -> DISK;
             case PAUSED -> PAUSED;
             default -> COMMANDS;
         };

@@ -84,6 +84,9 @@ final class SideColumn extends VBox {
                 .and(strip.finished().subscribe(isFinished -> {
                     finishedOn = navigation.tab().get();
                     isFailing = false;
+                    if (isFinished && crowdsFindings()) {
+                        strip.folded().set(true);
+                    }
                     arrange();
                 }))
                 .and(Changes.follow(this::foldSteps, strip.operating(), navigation.chaos()))
@@ -100,6 +103,10 @@ final class SideColumn extends VBox {
                 && navigation.isShown("chaos")
                 && navigation.chaos().get()
                 && isShort();
+    }
+
+    private boolean crowdsFindings() {
+        return navigation.tab().get() == Place.LIVE && navigation.isShown("state") && isShort();
     }
 
     private boolean isShort() {
@@ -136,8 +143,8 @@ final class SideColumn extends VBox {
 
     private void placeStrip(VBox holder, boolean stripFillsColumn) {
         Place tab = navigation.tab().get();
-        boolean crowdsFindings = tab == Place.LIVE && navigation.isShown("state") && isShort();
-        boolean yieldsToStory = isFailing && strip.finished().get() && (isCrowded() || crowdsFindings);
+
+        boolean yieldsToStory = isFailing && strip.finished().get() && (isCrowded() || crowdsFindings());
         boolean isNeeded = strip.needed().get()
                 && !yieldsToStory
                 && (!strip.finished().get() || tab == Place.LIVE || tab == finishedOn);

@@ -21,6 +21,7 @@ import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.theme.Token;
 
 /**
@@ -30,6 +31,9 @@ import org.clusterarium.views.theme.Token;
  * @param toMicros its end, not before its start
  */
 public record Phase(Kind kind, long fromMicros, long toMicros) {
+    /** The first polls can lack the answers of some masters. */
+    private static final long FIRST_POLLS_MICROS = 3_000_000;
+
     private static final Set<StoryKind> FAILURES = Set.of(StoryKind.SILENT, StoryKind.PFAIL, StoryKind.FAIL_AGREED);
 
     /** The kinds of phases. Those from {@link #OFF} to {@link #PROMOTED} are declared in the order of a failover. */
@@ -91,7 +95,8 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             // slots may have been missing since the first poll
             return lacksSlots(last) && !last.topology().assignedSlots().isEmpty()
                     ? List.of(new Phase(Kind.UNSERVED, begin, endMicros))
-                    : ClientOutages.withoutIncident(interruptions, begin, endMicros);
+                    : sinceRepair(timeline, begin, endMicros)
+                            .orElseGet(() -> ClientOutages.withoutIncident(interruptions, begin, endMicros));
         }
         long start = story.get().startMicros();
         List<StoryStep> steps = withoutReplicaFailures(story.get().steps(), timeline).stream()
@@ -105,6 +110,23 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 keepsFirstStep && wasHealthy(timeline, start) && !ClientOutages.isAnyBefore(interruptions, start);
         Phase whole = new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros);
         return ClientOutages.overlay(of(whole, steps), interruptions);
+    }
+
+    /** The phases of real servers whose slots were not all served from the first poll until a repair. A lab passes through that state when it starts. */
+    private static Optional<List<Phase>> sinceRepair(Timeline timeline, long beginMicros, long endMicros) {
+        DeploymentSnapshot first = timeline.snapshotAt(beginMicros);
+        boolean isReal = first.hosts().stream().allMatch(host -> host.state() == ProcessState.UNKNOWN);
+        if (!isReal || !lacksSlots(first) || first.topology().assignedSlots().isEmpty()) {
+            return Optional.empty();
+        }
+        return timeline.events(beginMicros, endMicros).stream()
+                .filter(event ->
+                        event instanceof TraceEvent.CoverageChanged change && change.coveredSlots() == HashSlot.COUNT)
+                .map(TraceEvent::timeMicros)
+                .findFirst()
+                .filter(served -> served - beginMicros > FIRST_POLLS_MICROS)
+                .map(served -> List.of(
+                        new Phase(Kind.UNSERVED, beginMicros, served), new Phase(Kind.SERVED, served, endMicros)));
     }
 
     /** Merges the oldest phases of the incident into one of the kind {@link Kind#EARLIER} until the labels fit side by side. The widths may have any one unit. */

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.incident.Incident;
@@ -80,6 +81,8 @@ public final class IncidentWords {
                 .findFirst();
         Stream<IncidentFact> first = incident.facts().stream()
                 .filter(fact -> !(fact instanceof IncidentFact.KeysLost))
+                // a return just before the outage belongs to an earlier failure
+                .filter(fact -> !(fact instanceof IncidentFact.Returned && isJustBeforeOutage(fact, incident)))
                 // skip the facts from before the outage, and keep only the user's last change before it
                 .filter(fact -> fact instanceof IncidentFact.OwnChange
                         ? change.equals(Optional.of(fact))
@@ -89,11 +92,14 @@ public final class IncidentWords {
                 .limit(sentences
                         + change.stream().count()
                         + incident.facts().stream()
-                                .filter(fact -> fact instanceof IncidentFact.Gap || isJustBeforeOutage(fact, incident))
+                                .filter(fact -> fact instanceof IncidentFact.Gap
+                                        || isJustBeforeOutage(fact, incident)
+                                                && !(fact instanceof IncidentFact.Returned))
                                 .count());
         Stream<IncidentFact> always = incident.facts().stream()
                 .filter(fact -> fact instanceof IncidentFact.KeysLost
                         || fact instanceof IncidentFact.NoAnswer
+                        || hindersFailover(fact, incident) && from < incident.headlineMicros()
                         || incident.ongoingOutageFinding()
                                 .filter(any -> refusals == 0)
                                 .equals(Optional.of(fact)));
@@ -138,6 +144,17 @@ public final class IncidentWords {
         return beganUnseen ? texts.get("atLeast", duration(outage.micros())) : duration(outage.micros());
     }
 
+    /** Whether a fact tells that Sentinels were missing when the outage began. That can be why it lasted so long. */
+    private static boolean hindersFailover(IncidentFact fact, Incident incident) {
+        boolean isOfSentinels = fact instanceof IncidentFact.SentinelSilent
+                || fact instanceof IncidentFact.NewFinding found
+                        && (found.finding() instanceof SentinelFinding.QuorumLost
+                                || found.finding() instanceof SentinelFinding.MajorityLost);
+        return isOfSentinels
+                && fact.timeMicros() <= incident.headlineMicros()
+                && ((IncidentFact.Lasting) fact).untilMicros().orElse(Long.MAX_VALUE) > incident.headlineMicros();
+    }
+
     /** Whether a fact leads up to the outage. It must not take the place of the outage in a summary. */
     private static boolean isJustBeforeOutage(IncidentFact fact, Incident incident) {
         long before = incident.headlineMicros() - fact.timeMicros();
@@ -163,7 +180,7 @@ public final class IncidentWords {
                 texts.get(
                         "change.silent",
                         c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
-            case Change.ShardEmptied c -> texts.get("change.emptied", c.master().hostAndPort(), c.keys());
+            case Change.ShardEmptied c -> texts.get("change.emptied", c.master().hostAndPort(), c.keys(), c.keysLeft());
             case Change.SlotsMoved c -> texts.get("change.slots", c.slots().size());
         };
         boolean isExact = change instanceof Change.Operated || change.toMicros() - change.fromMicros() <= EXACT_MICROS;
@@ -274,6 +291,7 @@ public final class IncidentWords {
             case IncidentFact.WritesRefused f ->
                 span(f.slots() == 0 ? "writes" : "slots", incident, f, quantities.count(f.slots()));
             case IncidentFact.WithoutReplica f -> span("alone", incident, f, name.apply(f.master()));
+            case IncidentFact.SentinelSilent f -> span("sentinel", incident, f, name.apply(f.sentinel()));
             case IncidentFact.ClusterDown f -> span("clusterDown", incident, f, "");
             case IncidentFact.NoAnswer f -> span("noAnswer", incident, f, "");
             case IncidentFact.NewFinding f ->

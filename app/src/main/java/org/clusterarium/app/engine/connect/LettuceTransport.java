@@ -93,7 +93,9 @@ final class LettuceTransport implements Transport {
     @Override
     public CompletionStage<List<NodeReply>> send(NodeAddress node, List<NodeCommand> commands) {
         NodeLink link = links.computeIfAbsent(
-                node.hostAndPort(), address -> new NodeLink(() -> connect(node), options.limits(), System::nanoTime));
+                node.hostAndPort(),
+                address -> new NodeLink(
+                        () -> connect(node), reached.contains(address), options.limits(), System::nanoTime));
         return link.connection()
                 .thenCompose(connection -> dispatch(connection, commands)
                         .toCompletableFuture()

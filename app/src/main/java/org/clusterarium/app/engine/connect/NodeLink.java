@@ -28,15 +28,17 @@ final class NodeLink {
     private int unanswered;
     private boolean closed;
 
+    /** @param wasConnected whether an earlier link has reached the node. A search for Sentinels replaces the links to the seeds while they are down */
     NodeLink(
             Supplier<CompletionStage<StatefulRedisConnection<byte[], byte[]>>> connector,
+            boolean wasConnected,
             GatewayLimits limits,
             LongSupplier nanoTime) {
         this.connector = connector;
         this.limits = limits;
         this.nanoTime = nanoTime;
         this.pause = limits.shortestRetry();
-        this.longestPause = limits.longestRetry();
+        this.longestPause = wasConnected ? shorter(limits.longestRetry(), MAX_RECONNECT_DELAY) : limits.longestRetry();
     }
 
     /** Returns the connection, and opens it if needed. During the backoff, the stage fails with the reason of the last attempt. */

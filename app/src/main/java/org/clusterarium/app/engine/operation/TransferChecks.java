@@ -85,7 +85,7 @@ final class TransferChecks {
         refusals.stream().findFirst().ifPresent(why -> {
             throw new RefusedException(
                     switch (why) {
-                        case SNAPSHOT, APPEND_ONLY_FILE -> PlanObstacle.CANNOT_SAVE;
+                        case SNAPSHOT, APPEND_ONLY_FILE, MISCONF -> PlanObstacle.CANNOT_SAVE;
                         case REPLICAS -> PlanObstacle.LACKS_REPLICAS;
                         case MEMORY -> PlanObstacle.MEMORY_FULL;
                         case PAUSED, CLIENTS_WAIT, CONNECTIONS, LOADING, UNTOLD, AOF_REWRITE, AOF_MISSING ->

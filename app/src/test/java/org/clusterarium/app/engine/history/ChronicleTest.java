@@ -114,7 +114,7 @@ class ChronicleTest {
         assertThat(read().changes())
                 .containsExactly(
                         new Change.NodesReturned(START, firstAnswer, List.of(FIRST, SECOND)),
-                        new Change.ShardEmptied(START, firstAnswer, FIRST, 5_000));
+                        new Change.ShardEmptied(START, firstAnswer, FIRST, 5_000, 0));
         assertThat(read().changes().stream().map(words::title))
                 .satisfiesExactly(
                         title -> assertThat(title).contains("10.0.0.1:6379, 10.0.0.2:6379 answer again."),
@@ -338,5 +338,14 @@ class ChronicleTest {
 
         assertThat(read().changes())
                 .containsExactly(new Change.NodesSilent(START, START + 90 * MINUTE, List.of(FIRST, SECOND)));
+    }
+
+    @Test
+    void aShardThatLostNearlyAllKeysDuringAShortGapIsReported() throws IOException {
+        long restart = START + 8_000_000;
+        store.put("shop", polled(START, true, 1_000, Set.of()));
+        store.put("shop", polled(restart, true, 3, Set.of()));
+
+        assertThat(read().changes()).containsExactly(new Change.ShardEmptied(START, restart, FIRST, 1_000, 3));
     }
 }

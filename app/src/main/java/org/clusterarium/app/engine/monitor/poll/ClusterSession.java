@@ -53,7 +53,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private final SlotRounds slots;
     private final NodePolls polls;
     private final SharedSurveys surveys = new SharedSurveys();
-    private final ProbedPauses pauses = new ProbedPauses(surveys);
+    private final SurveyedRefusals refusals = new SurveyedRefusals(surveys);
     private final NodeGauge vitals;
     private final CompletableFuture<DeploymentSnapshot> first = new CompletableFuture<>();
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
@@ -125,10 +125,12 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         poller.rest(isResting);
     }
 
-    /** While the condition is true, the deployment counts as hidden: it is polled less often, and its timeline keeps fewer snapshots. */
+    /** While the condition is true, the deployment counts as hidden: its timeline keeps fewer snapshots, and it is polled less often while all is calm. */
     public void hideWhile(BooleanSupplier condition) {
         isHidden = condition;
-        poller.hideWhile(condition);
+        poller.hideWhile(() -> condition.getAsBoolean()
+                && !refusals.isAnyPaused()
+                && sentinels.get().all().stream().allMatch(SentinelReports.SentinelReport::answers));
     }
 
     /** Adds the reports of the Sentinels to each further snapshot. */
@@ -289,7 +291,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         } else {
             polls.pollLinks(polled);
         }
-        DeploymentSnapshot linked = pauses.addTo(polled).withLinks(polls.links());
+        DeploymentSnapshot linked = refusals.addTo(polled).withLinks(polls.links());
         DeploymentSnapshot snapshot = SentinelViews.withSentinels(linked, sentinels.get(), latest.topology());
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
                 ? ChangeDetector.between(latest, snapshot, poller.sinceMicros())

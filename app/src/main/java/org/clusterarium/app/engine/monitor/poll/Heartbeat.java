@@ -65,7 +65,9 @@ final class Heartbeat {
                 .join();
         Map<NodeAddress, State> before = last;
         last = Map.copyOf(current);
-        return last.size() == servers.size() && last.equals(before);
+        return last.size() == servers.size()
+                && last.equals(before)
+                && last.values().stream().noneMatch(state -> state.obstacles().contains(WriteObstacle.CLIENTS_WAIT));
     }
 
     /** Call this when a poll has seen a change. Otherwise a return to the state of the last heartbeat would look like no change. */
@@ -92,8 +94,18 @@ final class Heartbeat {
         fields.keySet().removeIf(name -> STEADY_FIELD_PREFIXES.stream().noneMatch(name::startsWith));
         Set<WriteObstacle> obstacles =
                 new HashSet<>(NodeInfo.of(replies.getFirst()).obstacles());
-        // ignore blocked clients: workers that wait for jobs come and go all the time
-        obstacles.remove(WriteObstacle.CLIENTS_WAIT);
+        if (!mayBePaused(replies.getFirst())) {
+            obstacles.remove(WriteObstacle.CLIENTS_WAIT);
+        }
         return new State(fields, obstacles);
+    }
+
+    /**
+     * Whether blocked clients may wait for the end of CLIENT PAUSE WRITE. Workers that wait for jobs come and go all the time. They wait for keys, which servers
+     * count since 7.2, and most of them have a timeout.
+     */
+    private static boolean mayBePaused(InfoReply info) {
+        return info.number("total_blocking_keys").orElse(0) == 0
+                && info.number("clients_in_timeout_table").orElse(1) == 0;
     }
 }

@@ -72,7 +72,7 @@ public final class SentinelWatch implements AutoCloseable {
 
     /**
      * @param events gets what Sentinels publish
-     * @param changed called when the Sentinels were asked because one of them had published something
+     * @param changed called when the Sentinels were asked because one of them had published something, and when one stops or begins to answer
      */
     public SentinelWatch(
             Sources sources,
@@ -143,8 +143,9 @@ public final class SentinelWatch implements AutoCloseable {
     /** Polls once and logs any failure, so that the usual pause also follows a failure. */
     private void tryPoll(boolean hasEvent) {
         try {
+            int answered = latest.answering().size();
             pollSentinels();
-            if (hasEvent) {
+            if (hasEvent || answered != latest.answering().size()) {
                 changed.run();
             }
         } catch (RuntimeException e) {

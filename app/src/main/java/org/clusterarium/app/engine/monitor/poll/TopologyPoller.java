@@ -50,6 +50,9 @@ public final class TopologyPoller implements AutoCloseable {
     /** After a change, polls keep their usual rate for this long, because more changes usually follow. */
     private static final long UNREST_MICROS = 15_000_000;
 
+    /** A longer time between a heartbeat or poll and the next poll means that this program did not run. */
+    private static final long MIN_SLEEP_MICROS = 5_000_000;
+
     /** If a round ends this much later than it should, this program was stalled, and replies may be waiting to be read. */
     private static final long HELD_UP_MICROS = 200_000;
 
@@ -199,7 +202,9 @@ public final class TopologyPoller implements AutoCloseable {
             // a node that was only just found is asked before it counts as silent
             pollNodes(FIRST_ANSWER);
         }
-        if (!SurveyResult.isAlike(before, snapshot) || !inFlight.isEmpty()) {
+        // after a sleep, incidents and alarms need several polls to tell what has changed
+        boolean hasSlept = snapshot.timeMicros() - before.timeMicros() > MIN_SLEEP_MICROS;
+        if (hasSlept || !SurveyResult.isAlike(before, snapshot) || !inFlight.isEmpty()) {
             lastChangeMicros = snapshot.timeMicros();
             heartbeat.forget();
         }

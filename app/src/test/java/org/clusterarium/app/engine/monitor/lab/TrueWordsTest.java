@@ -88,7 +88,7 @@ class TrueWordsTest {
         play(lab, new Fault.KillHost("host02"), 0);
         play(lab, new Fault.KillHost("host03"), 8);
 
-        assertThat(headline(lab)).contains("no replica would take over");
+        assertThat(headline(lab)).contains("The Sentinels cannot fail over");
     }
 
     @Test

@@ -2,6 +2,10 @@ package org.clusterarium.app.engine.monitor.poll;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,6 +22,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Test;
@@ -104,5 +109,20 @@ class HeartbeatTest {
         Matcher calls = Pattern.compile("cmdstat_cluster\\|info:calls=(\\d+)")
                 .matcher(cluster.send(1, "INFO", "commandstats").text().orElse(""));
         return calls.find() ? Long.parseLong(calls.group(1)) : 0;
+    }
+
+    @Test
+    void aHeartbeatNoticesAClientThatWaitsForTheEndOfAPause() {
+        whileOnlyHeartbeatsAreSent(cluster -> {
+            cluster.send(0, "CLIENT", "PAUSE", "600000", "WRITE");
+            NodeAddress master = cluster.server(0).address();
+            try (Socket client = new Socket(master.host(), master.port())) {
+                client.getOutputStream().write("SET b lamp\r\n".getBytes(StandardCharsets.US_ASCII));
+
+                Await.until("the client is seen", () -> isSeen(WriteObstacle.CLIENTS_WAIT));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 }

@@ -19,6 +19,7 @@ import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -30,6 +31,7 @@ import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.SharedSurveys;
 import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
@@ -189,6 +191,58 @@ class WatchedOutagesTest {
 
             assertThat(session.latest().refusals()).containsValue(WriteObstacle.PAUSED);
             master.send("CLIENT", "UNPAUSE");
+        }
+    }
+
+    @Test
+    void aFailedSnapshotReachesTheSnapshotsOnlyWhileItStopsWrites() throws IOException {
+        try (RedisProcess server = RedisProcess.start();
+                RemoteSession session = open(server)) {
+            Path snapshot = server.folder().resolve("dump.rdb");
+            Files.deleteIfExists(snapshot);
+            Files.createDirectory(snapshot);
+            server.send("CONFIG", "SET", "save", "3600 1");
+            server.send("BGSAVE");
+            findings(session);
+            Await.until("a snapshot has it", () -> session.latest().refusals().containsValue(WriteObstacle.MISCONF));
+
+            server.send("CONFIG", "SET", "stop-writes-on-bgsave-error", "no");
+            findings(session);
+
+            Await.until("it is gone", () -> session.latest().refusals().isEmpty());
+        }
+    }
+
+    @Test
+    void theMasterOfAPairProvesTheDeathOfItsReplica() {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                RemoteSession session = open(pair.server(0))) {
+            NodeId replica = AddressId.of(pair.server(1).address());
+            Await.until("the replica is known", () -> session.latest().answers(replica));
+
+            pair.server(1).kill();
+
+            Await.until("it is silent", () -> !session.latest().answers(replica));
+            assertThat(findings(session))
+                    .contains(new MembershipFinding.NodeFailed(
+                            replica, List.of(AddressId.of(pair.server(0).address()))))
+                    .noneMatch(finding -> finding.state() == HealthState.UNKNOWN);
+        }
+    }
+
+    @Test
+    void theMasterOfAMistypedReplicaofIsForgottenAfterTheRepair() {
+        try (RedisProcess server = RedisProcess.start();
+                RemoteSession session = open(server)) {
+            server.send("REPLICAOF", "127.0.0.1", Integer.toString(FreePorts.next(1)));
+            Await.until(
+                    "the master is listed",
+                    () -> session.latest().topology().nodes().size() == 2);
+
+            server.send("REPLICAOF", "NO", "ONE");
+
+            Await.until("it is gone", () -> session.latest().topology().nodes().size() == 1);
+            assertThat(findings(session)).noneMatch(finding -> finding.state() == HealthState.UNKNOWN);
         }
     }
 }

@@ -1,12 +1,15 @@
 package org.clusterarium.app.engine.monitor.poll;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
@@ -15,10 +18,10 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.SharedSurveys;
 
 /**
- * Adds the write pauses that surveys have found to the snapshots. Most servers do not show CLIENT PAUSE WRITE in INFO, so polls alone would leave it out of the
- * timeline and the story. Not thread-safe.
+ * Adds the refusals of writes to the snapshots that only surveys can prove. Most servers do not show CLIENT PAUSE WRITE in INFO, and whether a failed snapshot
+ * stops writes depends on settings. Polls alone would leave both out of the timeline and the story. Not thread-safe.
  */
-final class ProbedPauses {
+final class SurveyedRefusals {
     /** A survey says nothing about a later time than this. During an outage, surveys follow each other much sooner. */
     private static final long VALID_MICROS = 15_000_000;
 
@@ -27,6 +30,8 @@ final class ProbedPauses {
     private long validUntilMicros;
 
     private final Map<NodeId, Pause> paused = new HashMap<>();
+    /** The servers that accept writes after a failed snapshot, by the settings of the last survey. By default, servers do not. */
+    private final Set<NodeId> tolerant = new HashSet<>();
 
     /**
      * What a survey saw at a paused master.
@@ -35,20 +40,32 @@ final class ProbedPauses {
      */
     private record Pause(boolean hadWaitingClients, long offset) {}
 
-    ProbedPauses(SharedSurveys surveys) {
+    SurveyedRefusals(SharedSurveys surveys) {
         this.surveys = surveys;
     }
 
-    /** Returns the snapshot with {@link WriteObstacle#PAUSED} at each master that is still paused. */
+    /** Returns the snapshot with {@link WriteObstacle#PAUSED} at each master that is still paused, and with {@link WriteObstacle#MISCONF} where that applies. */
     DeploymentSnapshot addTo(DeploymentSnapshot polled) {
         readNewSurvey(polled.timeMicros());
         paused.keySet().removeIf(master -> polled.timeMicros() > validUntilMicros || hasEnded(master, polled));
-        if (paused.isEmpty()) {
+        if (paused.isEmpty() && polled.nodes().values().stream().noneMatch(this::isMisconfigured)) {
             return polled;
         }
         Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(polled.nodes());
         nodes.replaceAll((id, status) -> paused.containsKey(id) ? status.with(WriteObstacle.PAUSED) : status);
+        nodes.replaceAll((id, status) -> isMisconfigured(status) ? status.with(WriteObstacle.MISCONF) : status);
         return polled.withNodes(nodes);
+    }
+
+    private boolean isMisconfigured(NodeStatus status) {
+        return lastRun.isPresent()
+                && status.obstacles().contains(WriteObstacle.SNAPSHOT)
+                && !tolerant.contains(status.id());
+    }
+
+    /** Whether the last snapshot had a paused master. Heartbeats cannot see the end of a pause. */
+    boolean isAnyPaused() {
+        return !paused.isEmpty();
     }
 
     /** A pause is over when the clients that were waiting have written. That is known sooner than the next survey. They may also just have given up. */
@@ -72,7 +89,13 @@ final class ProbedPauses {
         lastRun = run;
         validUntilMicros = nowMicros + VALID_MICROS;
         paused.clear();
-        run.get().result().join().observation().facts().forEach((node, state) -> {
+        ClusterObservation seen = run.get().result().join().observation();
+        seen.facts().forEach((node, state) -> {
+            if (WriteCheck.stopsWritesOnSnapshotError(seen.settingsOf(node))) {
+                tolerant.remove(node);
+            } else {
+                tolerant.add(node);
+            }
             Set<WriteObstacle> inInfo = state.info().map(NodeInfo::obstacles).orElse(Set.of());
             if (state.obstacles().contains(WriteObstacle.PAUSED) && !inInfo.contains(WriteObstacle.PAUSED)) {
                 paused.put(

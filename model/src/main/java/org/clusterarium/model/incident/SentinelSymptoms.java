@@ -1,0 +1,55 @@
+package org.clusterarium.model.incident;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/** Finds the Sentinels that stop answering while servers still do. */
+final class SentinelSymptoms {
+    private final Consumer<Symptom> report;
+    private final Map<NodeAddress, Symptom> silent = new HashMap<>();
+
+    /** @param report is given each symptom that begins */
+    SentinelSymptoms(Consumer<Symptom> report) {
+        this.report = report;
+    }
+
+    /** Whether a Sentinel is silent that was seen to stop. */
+    boolean hasLoss() {
+        return !silent.isEmpty();
+    }
+
+    /**
+     * Compares two polls.
+     *
+     * @param changeMicros when a change between them probably happened
+     */
+    void note(PollResult before, PollResult now, long changeMicros) {
+        Map<NodeAddress, NodeId> missing = new HashMap<>();
+        now.snapshot().sentinels().all().stream()
+                .filter(sentinel -> !sentinel.answers())
+                .forEach(sentinel -> missing.put(sentinel.address(), sentinel.key()));
+        for (NodeAddress answered : before.snapshot().sentinels().answering()) {
+            NodeId id = missing.get(answered);
+            if (id != null) {
+                Symptom symptom = Symptom.of(
+                        changeMicros,
+                        HealthState.HEALTHY,
+                        until -> new IncidentFact.SentinelSilent(changeMicros, id, until));
+                silent.put(answered, symptom);
+                report.accept(symptom);
+            }
+        }
+        silent.forEach((address, symptom) -> {
+            if (missing.containsKey(address)) {
+                symptom.seen(now.timeMicros());
+            } else {
+                symptom.end(changeMicros);
+            }
+        });
+        silent.keySet().retainAll(missing.keySet());
+    }
+}
