@@ -43,6 +43,11 @@ public sealed interface MembershipFinding extends Finding {
         }
     }
 
+    /** A node answers again, but others still flag it FAIL. For a master with slots they keep the flag for twice the node timeout. */
+    @Judgement(area = Area.MEMBERS, state = HealthState.AT_RISK, remedy = Remedy.WAIT)
+    @WireName("StillFlagged")
+    record StillFlagged(NodeId node) implements MembershipFinding {}
+
     /** A member that could not be polled. Its own view is missing, so all information about it comes from other nodes. */
     @Judgement(area = Area.MEMBERS, state = HealthState.UNKNOWN, remedy = Remedy.REPAIR)
     @WireName("NotAsked")

@@ -153,6 +153,7 @@ public record Diagnosis(
                 case MembershipFinding.NodeSuspected f -> away.contains(f.node());
                 case MembershipFinding.NotAsked f -> away.contains(f.node());
                 case MembershipFinding.LinkDown f -> away.contains(f.from()) || away.containsAll(f.to());
+                case MembershipFinding.StillFlagged f -> away.contains(f.node());
                 case MembershipFinding.BusPortClosed f -> away.contains(f.node());
                 case ReplicationFinding.ReplicaLinkDown f -> away.contains(f.replica());
                 case ReplicationFinding.ReplicaCopies f -> away.contains(f.replica());

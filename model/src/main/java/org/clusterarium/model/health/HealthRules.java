@@ -25,7 +25,9 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.trace.LastingFaults;
@@ -36,6 +38,9 @@ import org.clusterarium.model.trace.TraceEvent;
 /** Turns evidence into findings. The command line, the window and the collector all call it, and none of them has a rule of its own. Pure. */
 public final class HealthRules {
     private static final long MAX_REPORT_AGE_MICROS = 10_000_000;
+
+    /** A cluster takes back the FAIL of a master with slots after twice the node timeout, which is 15 s by default. */
+    private static final long FAIL_UNDO_MICROS = 30_000_000;
 
     private HealthRules() {}
 
@@ -127,6 +132,8 @@ public final class HealthRules {
         findings.replaceAll(finding -> correctedByPolls(finding, polled, views));
         findings.removeIf(finding -> finding instanceof SlotFinding.SlotsWithoutOwner holes
                 && holes.slots().isEmpty());
+        findings.removeIf(finding -> finding instanceof ReplicationFinding.SeveralMasters several
+                && several.masters().size() < 2);
         findings.removeIf(
                 finding -> finding instanceof SentinelFinding.MasterDown down && hasJustSwitched(down, polled));
         // a node that answers no one has a finding of its own, and no firewall is to blame
@@ -168,6 +175,8 @@ public final class HealthRules {
 
     private static Finding correctedByPolls(Finding finding, HealthEvidence.Polled polled, List<NodeView> views) {
         return switch (finding) {
+            case MembershipFinding.NodeFailed down
+            when hasJustReturned(down.node(), polled) -> new MembershipFinding.StillFlagged(down.node());
             // Name no reporters, because a single topology does not show them.
             case MembershipFinding.NodeFailed down
             when polled.hasSingleView() -> new MembershipFinding.NodeFailed(down.node(), List.of());
@@ -177,6 +186,10 @@ public final class HealthRules {
             when SplitBrain.isAmong(several.masters(), polled.now(), polled.timeline()) ->
                 new ReplicationFinding.SplitMasters(
                         several.masters().stream().filter(polled.now()::answers).toList());
+            // the survey may have asked a master that has died since
+            case ReplicationFinding.SeveralMasters several ->
+                new ReplicationFinding.SeveralMasters(
+                        several.masters().stream().filter(polled.now()::answers).toList());
             case SlotFinding.SlotsWithoutOwner holes ->
                 new SlotFinding.SlotsWithoutOwner(
                         SlotHoles.confirmed(holes.slots(), views, polled.now(), polled.timeline()));
@@ -185,6 +198,23 @@ public final class HealthRules {
                 new MembershipFinding.MasterSilent(silent.master(), silent.replicas(), 0, silent.withinSeconds());
             default -> finding;
         };
+    }
+
+    /** Whether a node was seen to come back a short while ago, and is in touch with the cluster. */
+    private static boolean hasJustReturned(NodeId node, HealthEvidence.Polled polled) {
+        DeploymentSnapshot now = polled.now();
+        return now.answers(node)
+                && now.topology()
+                        .node(node)
+                        .filter(one -> now.topology().has(Capability.BUS) && !now.isCutOff(one))
+                        .isPresent()
+                && polled.timeline().events(now.timeMicros() - FAIL_UNDO_MICROS, now.timeMicros() + 1).stream()
+                        .anyMatch(event -> event instanceof TraceEvent.Answering back
+                                        && back.answers()
+                                        && back.node().equals(node)
+                                || event instanceof TraceEvent.ProcessChanged change
+                                        && change.state() == ProcessState.RUNNING
+                                        && change.node().equals(node));
     }
 
     /** Reports a lab's network partition before its nodes notice it. Drops failure findings about nodes that are merely on the other side. */

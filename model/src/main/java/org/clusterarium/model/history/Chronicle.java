@@ -166,9 +166,15 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     }
 
     private static boolean reportsTakeover(Incident incident, Change change) {
-        return change instanceof Change.MasterReplaced
+        return change instanceof Change.MasterReplaced replaced
                 && incident.facts().stream()
-                        .anyMatch(fact -> fact instanceof IncidentFact.TookOver
+                        .anyMatch(fact -> fact instanceof IncidentFact.TookOver takeover
+                                && replaced.successor()
+                                        .withoutBus()
+                                        .equals(incident.addresses()
+                                                .getOrDefault(
+                                                        takeover.replica(),
+                                                        replaced.successor().withoutBus()))
                                 && Math.abs(fact.timeMicros() - change.toMicros()) < POLL_LAG_MICROS);
     }
 

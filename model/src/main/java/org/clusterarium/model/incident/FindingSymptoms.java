@@ -34,6 +34,7 @@ final class FindingSymptoms {
             SlotFinding.SlotsOfFailedOwner.class,
             SlotFinding.ClusterDown.class,
             MembershipFinding.NodeFailed.class,
+            MembershipFinding.StillFlagged.class,
             MembershipFinding.NodeSuspected.class,
             MembershipFinding.MasterSilent.class,
             MembershipFinding.NotAsked.class,
@@ -82,6 +83,8 @@ final class FindingSymptoms {
 
     /** When a slot was last seen to move; far in the past if never. */
     private long lastMoveMicros = Long.MIN_VALUE / 2;
+    /** When a replica was last seen to become a master; far in the past if never. */
+    private long lastPromotionMicros = Long.MIN_VALUE / 2;
     /** Whether an operation has run since the start. What it leaves behind is new, even during the warm-up. */
     private boolean hasSeenOperation;
 
@@ -152,14 +155,23 @@ final class FindingSymptoms {
                 boolean isOutage = finding.state() == HealthState.OUTAGE;
                 boolean isOwnKind = !NODE_FINDINGS.contains(finding.getClass()) || isLossOfHiddenReplica(finding);
                 boolean mayBecomeCertain = isOutage ? hasNoRecentLoss || isOwnKind : hasNoRecentLoss && isOwnKind;
-                boolean mayStillBeHandover = (isInIncident || finding instanceof SlotFinding.SlotsClaimedTwice)
-                        && Incident.mayBeHandover(finding)
-                        && nowMicros - symptom.sinceMicros() < Incident.MAX_HANDOVER_MICROS;
-                if (mayBecomeCertain && !mayStillBeHandover) {
+                if (mayBecomeCertain && !mayStillBeHandover(finding, symptom, nowMicros)) {
                     symptom.seen(nowMicros);
                 }
             }
         });
+    }
+
+    /** Whether a planned failover, seen through answers of different moments, can still explain a finding. */
+    private boolean mayStillBeHandover(Finding finding, Symptom symptom, long nowMicros) {
+        boolean isStepOfHandover = finding instanceof ReplicationFinding.ReplicaLinkDown
+                ? symptom.sinceMicros() - lastPromotionMicros < Incident.MAX_HANDOVER_MICROS
+                : (isInIncident || finding instanceof SlotFinding.SlotsClaimedTwice) && Incident.mayBeHandover(finding);
+        return isStepOfHandover && nowMicros - symptom.sinceMicros() < Incident.MAX_HANDOVER_MICROS;
+    }
+
+    void notePromotion(long nowMicros) {
+        lastPromotionMicros = nowMicros;
     }
 
     /** Counts all further risks as new, because a failure was seen that may cause them. */
@@ -239,7 +251,8 @@ final class FindingSymptoms {
         };
         Symptom symptom =
                 Symptom.of(sinceMicros, implied, until -> new IncidentFact.NewFinding(sinceMicros, finding, until));
-        report.accept(symptom);
+        // every planned failover pauses writes for a moment, so a pause must last
+        report.accept(symptom.provenBy(any -> !(finding instanceof ServiceFinding.ClientsPaused)));
         return symptom;
     }
 

@@ -270,6 +270,17 @@ public record Incident(
         }
     }
 
+    /** Returns the outage from the start of the silence of all servers that it continues, as when a whole cluster restarts; else the outage itself. */
+    public Outage withSilenceBefore(Outage outage) {
+        return facts.stream()
+                .filter(fact -> fact instanceof IncidentFact.NoAnswer none
+                        && none.untilMicros()
+                                .equals(OptionalLong.of(outage.first().timeMicros())))
+                .findFirst()
+                .map(silence -> new Outage(silence, outage.untilMicros()))
+                .orElse(outage);
+    }
+
     /** The periods in which writes were refused. Facts that overlap make one period: a master is back, but the cluster is still down. */
     public List<Outage> outages() {
         List<Outage> periods = new ArrayList<>();

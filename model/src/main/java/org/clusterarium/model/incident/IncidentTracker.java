@@ -103,6 +103,9 @@ public final class IncidentTracker {
                 if (sentinels.hasLoss()) {
                     findings.orElseThrow().endWarmUp();
                 }
+                if (now.hasPromotionSince(last)) {
+                    findings.orElseThrow().notePromotion(nowMicros);
+                }
                 if (now.hasOtherSlotsThan(last)) {
                     findings.orElseThrow().noteSlotMove(nowMicros);
                 }

@@ -18,6 +18,7 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -37,13 +38,13 @@ final class NodeSymptoms {
     private final Map<ClusterNode, Symptom> unserved = new HashMap<>();
 
     private final Map<NodeId, Symptom> withoutReplica = new HashMap<>();
-    /** The silent masters whose replicas have lost them, too. */
+    /** The silent masters that their replicas or the cluster have lost, too. */
     private final Set<NodeId> unlinked = new HashSet<>();
 
     /** Servers that were lost before the last gap. They count as lost anew if they still are. */
     private final Set<NodeId> lostBeforeGap = new HashSet<>();
 
-    /** The last failure of each master. */
+    /** The last failure of each master that no replica has replaced. */
     private final Map<NodeId, Failure> failures = new HashMap<>();
 
     /** The masters that fell silent together with all other servers, and have not answered since. */
@@ -167,6 +168,7 @@ final class NodeSymptoms {
         if (wasServing && resumeFailure(node, before, since)) {
             return;
         }
+        failures.remove(id);
         IncidentFact failure = !isSilent
                 ? new IncidentFact.CutOff(since, id)
                 : node.isMaster()
@@ -222,10 +224,16 @@ final class NodeSymptoms {
     /** Records the replicas that have replaced a lost master. A planned failover is no incident, and is left out. */
     private void detectTakeovers(PollResult now, long changeMicros) {
         successors.values().removeIf(master -> !lost.containsKey(master));
+        // a replica can also return while its master is away
+        failures.keySet().stream()
+                .filter(lost::containsKey)
+                .forEach(master ->
+                        now.topology().replicasOf(master).forEach(replica -> successors.put(replica.id(), master)));
         for (ClusterNode node : now.topology().masters()) {
             NodeId master = successors.get(node.id());
             if (master != null && now.topology().isServing(node) && !now.isStillAnnounced(master)) {
                 successors.values().removeIf(master::equals);
+                failures.remove(master);
                 keyCounts.passOn(master, node.id());
                 if (hasFailed(master, now)) {
                     reportTakeover(node.id(), master, now, changeMicros);
@@ -256,7 +264,6 @@ final class NodeSymptoms {
     private void reportTakeover(NodeId replica, NodeId master, PollResult now, long changeMicros) {
         Objects.requireNonNull(lost.get(master)).confirm();
         takeoverMicros = changeMicros;
-        failures.remove(master);
 
         unserved.forEach((node, symptom) -> {
             if (node.id().equals(master)) {
@@ -283,7 +290,7 @@ final class NodeSymptoms {
         unserved.forEach((master, symptom) -> {
             // confirm only with evidence from peers or replicas: a master that is silent to us may still serve clients
             ClusterNode node = nodes.get(master.id());
-            if (node != null && now.isSilent(node) && now.hasLostReplicaLinks(node)) {
+            if (node != null && now.isSilent(node) && (now.hasLostReplicaLinks(node) || node.has(NodeFlag.FAIL))) {
                 unlinked.add(node.id());
             }
             if (node != null

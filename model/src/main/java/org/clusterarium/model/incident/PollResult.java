@@ -98,6 +98,15 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
                         .isPresent());
     }
 
+    /** Whether a replica has become a master. */
+    boolean hasPromotionSince(PollResult before) {
+        return topology().masters().stream()
+                .anyMatch(master -> before.topology()
+                        .node(master.id())
+                        .filter(ClusterNode::isReplica)
+                        .isPresent());
+    }
+
     /** Whether all these slots have a master that is not lost. */
     boolean serves(SlotSet slots) {
         SlotSet left = slots;

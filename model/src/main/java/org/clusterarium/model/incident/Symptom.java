@@ -60,7 +60,7 @@ final class Symptom {
         return facts.apply(untilMicros);
     }
 
-    /** Limits the findings of an outage that count as evidence for this symptom. By default, all do. */
+    /** Names the findings of an outage that make this symptom certain at once, if its incident is reported already. By default, all do. */
     Symptom provenBy(Predicate<Finding> isProof) {
         proof = isProof;
         return this;

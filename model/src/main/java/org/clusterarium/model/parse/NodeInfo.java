@@ -174,10 +174,11 @@ public record NodeInfo(
                 all.add(WriteObstacle.CONNECTIONS);
             }
             // since Valkey 9.1
-            // A handover of slots pauses writes for milliseconds. Its waiting clients make a survey test whether it
+            // A handover of slots or roles pauses writes briefly. Its waiting clients make a survey test whether it
             // lasts.
             if (info.text("paused_actions").filter(what -> !what.equals("none")).isPresent()
-                    && !is(info, "paused_reason", "slot_migration_in_progress")) {
+                    && !is(info, "paused_reason", "slot_migration_in_progress")
+                    && !is(info, "paused_reason", "failover_in_progress")) {
                 all.add(WriteObstacle.PAUSED);
             } else if (info.number("blocked_clients").orElse(0) > 0) {
                 all.add(WriteObstacle.CLIENTS_WAIT);

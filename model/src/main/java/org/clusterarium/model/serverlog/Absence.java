@@ -27,6 +27,9 @@ final class Absence {
     @Nullable
     Entry lostLink;
 
+    /** Whether the writer of {@link #lostLink} was away itself until then, so that the link may have closed much earlier. */
+    boolean isLostLinkLate;
+
     /** Another server found that no process listened, or that the process was a new one. */
     @Nullable
     Entry refusal;
@@ -69,7 +72,7 @@ final class Absence {
     OptionalLong processEndMicros() {
         if (exit != null) {
             return OptionalLong.of(exit.micros());
-        } else if (lostLink == null) {
+        } else if (lostLink == null || isLostLinkLate) {
             return OptionalLong.empty();
         }
         long lost = lostLink.micros();

@@ -261,7 +261,12 @@ final class AbsenceFinder {
         return absence;
     }
 
-    private static void takeLostLink(Absence absence, Entry lost) {
+    private void takeLostLink(Absence absence, Entry lost) {
+        Absence ofWriter = latestAbsences.get(lost.by());
+        absence.isLostLinkLate = ofWriter != null
+                && !ofWriter.hasProcessEnded()
+                && ofWriter.startMicros() < lost.micros()
+                && ofWriter.endMicros() > lost.micros() - Entries.SECOND;
         absence.lostLink = lost;
         absence.isOfMaster |= lost.is(RemarkKind.MASTER_LOST);
         absence.evidence.add(lost);

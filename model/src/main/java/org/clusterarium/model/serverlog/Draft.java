@@ -50,6 +50,9 @@ final class Draft {
                 .sorted(Comparator.comparing(cause -> cause.kind() == Claim.Kind.UNKNOWN))
                 .toList();
         return new LogIncident.Outcome(
-                result, known.isEmpty() ? List.of(new Claim(Claim.Kind.UNKNOWN, "", "", 0)) : known, notes);
+                result,
+                startMicros,
+                known.isEmpty() ? List.of(new Claim(Claim.Kind.UNKNOWN, "", "", 0)) : known,
+                notes);
     }
 }

@@ -43,6 +43,11 @@ final class IncidentFinder {
         for (Absence absence : absences) {
             if (!failovers.isReplaced(absence)) {
                 drafts.add(losses.after(absence).orElseGet(() -> explain(absence)));
+            } else {
+                // a replica can copy its emptied master first, and then still win the election
+                losses.after(absence)
+                        .filter(loss -> loss.result.kind() == Kind.DATA_DROPPED)
+                        .ifPresent(drafts::add);
             }
         }
         ClusterOutages.find(entries).forEach(outage -> drafts.add(explain(outage)));

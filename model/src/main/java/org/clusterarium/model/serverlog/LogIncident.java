@@ -18,10 +18,11 @@ public record LogIncident(long startMicros, List<Outcome> outcomes, List<Evidenc
     /**
      * One result with its causes.
      *
+     * @param startMicros its first sign, in microseconds since 1970
      * @param causes the most direct first; never empty, but the only one may be {@link Claim.Kind#UNKNOWN}
      * @param notes durations, and what followed
      */
-    public record Outcome(Claim result, List<Claim> causes, List<Claim> notes) {
+    public record Outcome(Claim result, long startMicros, List<Claim> causes, List<Claim> notes) {
         public Outcome {
             causes = List.copyOf(causes);
             notes = List.copyOf(notes);

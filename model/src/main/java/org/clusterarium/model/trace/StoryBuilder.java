@@ -32,6 +32,9 @@ import org.clusterarium.model.trace.TraceEvent.Synchronised;
 /** Builds a {@link FailoverStory} from events in time order, leaving out duplicate steps. */
 final class StoryBuilder {
 
+    /** The questions of one poll are sent within this time. */
+    private static final long ONE_POLL_MICROS = 100_000;
+
     private static final long NEXT_POLL_MICROS = 3_000_000;
 
     /** After all nodes are back, a new replica this long after the last step is no part of the story. */
@@ -237,7 +240,7 @@ final class StoryBuilder {
         if (all > 1 && !voters.hasMajority()) {
             // keep only the last count of this moment: one poll may find several masters down
             steps.removeIf(step -> step.kind() == StoryKind.NO_MAJORITY
-                    && step.timeMicros() == event.timeMicros()
+                    && event.timeMicros() - step.timeMicros() <= ONE_POLL_MICROS
                     && step.count() != voters.living());
             addOnce(
                     List.of(StoryKind.NO_MAJORITY, living),

@@ -938,4 +938,51 @@ class IncidentTrackerTest {
                         new IncidentFact.NoAnswer(failed, OptionalLong.of(back)),
                         new IncidentFact.Restarted(back, alone.id()));
     }
+
+    @Test
+    void aReplicaThatReturnsAndTakesOverFromItsEmptiedMasterHasLostTheKeys() {
+        keys.put(M2, 1_000L);
+        topology = Sample.healthy()
+                .with(Sample.healthy().nodes().stream()
+                        .filter(node -> !node.id().equals(R2))
+                        .toList());
+        poll(3);
+        dead = Set.of(M2);
+        poll(5);
+        topology = Sample.healthy();
+        flag(M2);
+        poll(3);
+        topology = Sample.returned();
+        dead = Set.of();
+        keys.put(M2, 0L);
+        long promoted = poll(1);
+
+        assertThat(only().facts())
+                .contains(
+                        new IncidentFact.TookOver(promoted, R2, M2), new IncidentFact.KeysLost(promoted, R2, 0, 1_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 0", "12, 1"})
+    void aLinkThatSeemsDownAfterAPlannedFailoverMustOutlastIt(int seconds, int incidents) {
+        poll(30);
+        topology = Sample.returned();
+        findings = List.of(new ReplicationFinding.ReplicaLinkDown(M2, R2));
+        poll(seconds);
+
+        assertThat(tracker.incidents()).hasSize(incidents);
+    }
+
+    @Test
+    void thePauseOfAPlannedFailoverDoesNotTurnAnOpenRiskIntoAnOutage() {
+        poll(30);
+        dead = Set.of(R3);
+        poll(5);
+        findings = List.of(new ServiceFinding.ClientsPaused(M1));
+        poll(1);
+        findings = List.of();
+        poll(3);
+
+        assertThat(only().worst()).isEqualTo(HealthState.AT_RISK);
+    }
 }

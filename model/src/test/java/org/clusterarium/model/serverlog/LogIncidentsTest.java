@@ -47,6 +47,25 @@ class LogIncidentsTest {
                         START + "9 M # User requested shutdown...\n9 M # Redis is now ready to exit, bye bye..."),
                 of("MASTER_LOST CRASHED", START + "9 M # Redis 7.0.15 crashed by signal: 11, si_code: 1"),
                 of("MASTER_LOST VANISHED", START, FAIL),
+                of(
+                        "FAILOVER KILLED",
+                        START
+                                + "40 M * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n40 M * Ready to accept connections",
+                        "0 S * Node configuration loaded, I'm " + B + "\n0 S * Connecting to MASTER 10.0.0.1:7000\n"
+                                + "24 S # Connection with master lost.\n24 S * Connecting to MASTER 10.0.0.1:7000\n"
+                                + "24 S # Error condition on socket for SYNC: Connection refused\n"
+                                + "25 S # Failover election won: I'm the new master.",
+                        "13 M * Marking node " + B + " as failing (quorum reached).\n" + FAIL
+                                + "24 M * Clear FAIL state for node " + B + ": replica is reachable again."),
+                of(
+                        "DATA_DROPPED KILLED RESTARTED_EMPTY",
+                        START
+                                + "30 M * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n30 M * Ready to accept connections\n"
+                                + "31 M * Synchronization with replica 10.0.0.2:7000 succeeded",
+                        "0 S * Node configuration loaded, I'm " + B + "\n0 S * Connecting to MASTER 10.0.0.1:7000\n"
+                                + "31 S * MASTER <-> REPLICA sync: Finished with success\n"
+                                + "32 S # Failover election won: I'm the new master.",
+                        FAIL),
                 of("SERVER_LOST UNKNOWN", FAIL),
                 of(
                         "STEPPED_DOWN UNKNOWN",

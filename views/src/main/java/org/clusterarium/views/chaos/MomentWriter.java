@@ -2,6 +2,7 @@ package org.clusterarium.views.chaos;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -9,7 +10,10 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -18,6 +22,8 @@ import org.clusterarium.views.words.Quantities;
 /** Says in one or two short sentences what happens at a moment, and what it waits for. Needs no toolkit. */
 public final class MomentWriter {
     private static final int MAX_LISTED = 3;
+    /** For how long the sentence tells that a real server has lost its keys. */
+    private static final long LOSS_MICROS = 300_000_000;
 
     private final Messages messages;
     private final Quantities quantities;
@@ -38,7 +44,7 @@ public final class MomentWriter {
             return MomentSentence.NONE;
         }
         NodeNames names = NodeNames.of(shown);
-        return Situation.at(timeline, nowMicros)
+        MomentSentence state = Situation.at(timeline, nowMicros)
                 .map(situation -> situation instanceof Situation.Abandoned it
                                 && it.masters().stream().allMatch(shown::answers)
                         ? say(
@@ -48,6 +54,29 @@ public final class MomentWriter {
                                 slots(it.slots()))
                         : write(situation, names))
                 .orElseGet(() -> groups.write(timeline, shown, nowMicros, names));
+        return lostKeys(timeline, nowMicros, names)
+                .map(loss -> new MomentSentence(new MomentSentence(loss, state.now()).whole(), state.next()))
+                .orElse(state);
+    }
+
+    /** The sentence about a master that has just come back without its keys. The deployment is healthy again then, so nothing else at the top would tell. */
+    private Optional<String> lostKeys(Timeline timeline, long nowMicros, NodeNames names) {
+        boolean isAnyBack = timeline.events(nowMicros - LOSS_MICROS, nowMicros + 1).stream()
+                .anyMatch(event -> event instanceof TraceEvent.Restarted
+                        || event instanceof TraceEvent.Answering answering && answering.answers());
+        return Optional.of(timeline)
+                .filter(any -> isAnyBack)
+                .flatMap(past -> FailoverStory.latest(past, nowMicros))
+                .stream()
+                .flatMap(story -> story.steps().stream())
+                .filter(step -> step.kind() == StoryKind.RETURNED_EMPTY && nowMicros - step.timeMicros() <= LOSS_MICROS)
+                .reduce((earlier, later) -> later)
+                .map(step -> messages.get(
+                                "step.returned_empty",
+                                step.subject().map(names::of).orElse(""),
+                                quantities.count(step.count()),
+                                quantities.count(step.needed()))
+                        + messages.get("moment.stop"));
     }
 
     MomentSentence write(Situation situation, NodeNames names) {

@@ -198,7 +198,10 @@ public final class HistoryWords {
         } else if (incident.hadUnseenOutage()) {
             end = text("incident.unseen", end);
         } else if (incident.hasLostKeys()) {
-            end = text("incident.keys", end);
+            // a loss has no length of its own
+            end = incident.endMicros().equals(OptionalLong.of(incident.startMicros()))
+                    ? text("incident.keys.only")
+                    : text("incident.keys", end);
         }
         return text("incident.title", second(incident.headlineMicros()), health.name(incident.worst()), end);
     }

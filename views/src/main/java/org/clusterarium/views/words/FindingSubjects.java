@@ -31,6 +31,7 @@ public final class FindingSubjects {
             case SlotFinding.OfOpenSlot f -> List.of(f.node(), f.slot().peer());
             case MembershipFinding.MasterSilent f -> List.of(f.master());
             case MembershipFinding.NodeFailed f -> List.of(f.node());
+            case MembershipFinding.StillFlagged f -> List.of(f.node());
             case MembershipFinding.NodeSuspected f -> List.of(f.node());
             case MembershipFinding.NotKnownToAll f -> List.of(f.node());
             case MembershipFinding.AddressLost f -> List.of(f.node());

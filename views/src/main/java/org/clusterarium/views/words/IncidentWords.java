@@ -79,7 +79,7 @@ public final class IncidentWords {
                 .filter(fact ->
                         fact instanceof IncidentFact.OwnChange && fact.timeMicros() <= incident.headlineMicros())
                 .findFirst();
-        Stream<IncidentFact> first = incident.facts().stream()
+        List<IncidentFact> first = incident.facts().stream()
                 .filter(fact -> !(fact instanceof IncidentFact.KeysLost))
                 // a return just before the outage belongs to an earlier failure
                 .filter(fact -> !(fact instanceof IncidentFact.Returned && isJustBeforeOutage(fact, incident)))
@@ -95,7 +95,8 @@ public final class IncidentWords {
                                 .filter(fact -> fact instanceof IncidentFact.Gap
                                         || isJustBeforeOutage(fact, incident)
                                                 && !(fact instanceof IncidentFact.Returned))
-                                .count());
+                                .count())
+                .toList();
         Stream<IncidentFact> always = incident.facts().stream()
                 .filter(fact -> fact instanceof IncidentFact.KeysLost
                         || fact instanceof IncidentFact.NoAnswer
@@ -105,11 +106,15 @@ public final class IncidentWords {
                                 .equals(Optional.of(fact)));
         Stream<IncidentFact> further =
                 incident.facts().stream().filter(incident::isHangOrSplitBrain).limit(MAX_LISTED);
+        Stream<IncidentFact> takeover = incident.facts().stream()
+                .filter(fact -> fact instanceof IncidentFact.TookOver && fact.timeMicros() >= from)
+                .limit(1);
+        Stream<IncidentFact> rest = Stream.of(takeover, always, further)
+                .flatMap(Function.identity())
+                .distinct()
+                .filter(fact -> !first.contains(fact));
         return Stream.concat(
-                        Stream.of(first, always, further)
-                                .flatMap(Function.identity())
-                                .distinct()
-                                .map(fact -> sentence(incident, fact)),
+                        Stream.concat(first.stream(), rest).map(fact -> sentence(incident, fact)),
                         outages(incident).stream())
                 .collect(Collectors.joining(texts.get("between")));
     }
@@ -123,6 +128,7 @@ public final class IncidentWords {
             return Optional.empty();
         }
         Stream<String> longest = all.stream()
+                .map(incident::withSilenceBefore)
                 .sorted(Comparator.comparingLong(Incident.Outage::micros).reversed())
                 .limit(MAX_LISTED)
                 .sorted(Comparator.comparingLong(outage -> outage.first().timeMicros()))

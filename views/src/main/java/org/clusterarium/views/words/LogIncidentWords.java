@@ -1,5 +1,8 @@
 package org.clusterarium.views.words;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -24,6 +27,8 @@ public final class LogIncidentWords {
     private static final Set<Claim.Kind> OF_CLUSTER =
             EnumSet.of(Claim.Kind.CLUSTER_STAYS_DOWN, Claim.Kind.CLUSTER_WAS_DOWN);
 
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+
     private final Messages messages;
     private final Quantities quantities;
 
@@ -44,8 +49,12 @@ public final class LogIncidentWords {
                 + messages.get("cause", of(worst.causes().getFirst()));
     }
 
-    /** All that the headline leaves out, one paragraph for each outcome. The outage of a cluster shares its causes with other outcomes; they are told once. */
-    public List<String> details(LogIncident incident) {
+    /**
+     * All that the headline leaves out, one paragraph for each outcome. The outage of a cluster shares its causes with other outcomes; they are told once.
+     *
+     * @param zone in which the further outcomes get their time of day
+     */
+    public List<String> details(LogIncident incident, ZoneId zone) {
         Set<Claim> mentioned = new HashSet<>();
         Set<Claim> clusterCauses = incident.outcomes().stream()
                 .filter(outcome -> OF_CLUSTER.contains(outcome.result().kind()))
@@ -64,7 +73,9 @@ public final class LogIncidentWords {
                 // drop the first cause of the worst outcome: the headline has told it
                 sentences.removeFirst();
             } else {
-                sentences.addFirst(messages.get("also", of(outcome.result())));
+                String time = TIME.format(
+                        Instant.ofEpochMilli(outcome.startMicros() / 1_000).atZone(zone));
+                sentences.addFirst(messages.get("also", of(outcome.result()), time));
             }
             outcome.notes().forEach(note -> sentences.add(of(note)));
             paragraphs.add(String.join(" ", sentences));

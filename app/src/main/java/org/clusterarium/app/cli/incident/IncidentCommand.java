@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.clusterarium.app.cli.base.BaseCommand;
@@ -119,7 +120,11 @@ public abstract class IncidentCommand extends BaseCommand {
         } else if (incident.hadUnseenOutage()) {
             end = "over, of unknown length; the whole incident: " + end;
         } else if (incident.hasLostKeys()) {
-            end = "keys are missing; the whole incident: " + end;
+            // a loss has no length of its own
+            end = "keys are missing"
+                    + (incident.endMicros().equals(OptionalLong.of(incident.startMicros()))
+                            ? ""
+                            : "; the whole incident: " + end);
         }
         return "%s  %s  %s, %s  (id %s)"
                 .formatted(

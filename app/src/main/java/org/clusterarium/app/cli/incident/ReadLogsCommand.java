@@ -81,7 +81,9 @@ public final class ReadLogsCommand extends BaseCommand {
         console.printResult(
                 () -> new Document(
                         report.servers(),
-                        report.incidents().stream().map(this::story).toList(),
+                        report.incidents().stream()
+                                .map(incident -> story(incident, zone))
+                                .toList(),
                         gaps),
                 () -> {
                     printIncidents(report.incidents(), zone);
@@ -107,7 +109,7 @@ public final class ReadLogsCommand extends BaseCommand {
             // events that overlap are one incident, and the headline is about the worst of them
             String subject = incident.outcomes().size() == 1 ? "It" : "The first of these events";
             boolean isInFull = i < MAX_INCIDENTS_IN_FULL;
-            printAtMost(isInFull ? words.details(incident) : List.of());
+            printAtMost(isInFull ? words.details(incident, zone) : List.of());
             console.println(place + subject + " began at " + time(incident.startMicros(), zone)
                     + (isInFull ? ". The evidence:" : "."));
             printAtMost(incident.evidence().stream()
@@ -143,14 +145,14 @@ public final class ReadLogsCommand extends BaseCommand {
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 
-    private Story story(LogIncident incident) {
+    private Story story(LogIncident incident, ZoneId zone) {
         LogIncident.Outcome worst = incident.outcomes().getFirst();
         return new Story(
                 instant(incident.startMicros()),
                 worst.result().kind(),
                 worst.causes().getFirst().kind(),
                 words.headline(incident),
-                words.details(incident),
+                words.details(incident, zone),
                 incident.evidence().stream()
                         .map(line -> new Line(
                                 instant(line.micros()),

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -29,10 +30,12 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
+import org.jspecify.annotations.Nullable;
 
 /** Discovers the Sentinels of a deployment: asks some, then those that they know, until no new one is named. Blocks. */
 public final class SentinelSurvey {
     private static final int MAX_SENTINELS = 100;
+    private static final long PROMPT_MILLIS = 500;
 
     /** A login that was refused is not tried again for so long: servers log each attempt, and some lock the user out. */
     private static final long REFUSED_MICROS = TimeUnit.MINUTES.toMicros(5);
@@ -47,6 +50,9 @@ public final class SentinelSurvey {
     private final Set<String> confirmedSentinels = Collections.synchronizedSet(new LinkedHashSet<>());
     /** The time at which each address last refused the login. */
     private final Map<String, Long> refused = new ConcurrentHashMap<>();
+
+    /** The last question to each silent Sentinel. */
+    private final Map<String, CompletableFuture<Optional<SentinelReport>>> pending = new ConcurrentHashMap<>();
 
     private final LongSupplier nowMicros;
 
@@ -82,14 +88,19 @@ public final class SentinelSurvey {
             List<NodeAddress> asked =
                     next.values().stream().limit(MAX_SENTINELS - reports.size()).toList();
             next.clear();
-            NodeQueries.each(asked, this::read).forEach((address, answer) -> {
-                Optional<SentinelReport> report = answer.or(
-                                () -> Optional.ofNullable(earlier.get(address.hostAndPort()))
-                                        .map(SentinelReport::asUnreachable))
-                        .or(() -> Optional.ofNullable(listedIds.get(address.hostAndPort()))
-                                .map(id -> SentinelReport.silent(address, id)));
-                report.ifPresent(one -> reports.put(address.hostAndPort(), one));
-            });
+            NodeQueries.each(
+                            asked,
+                            address -> wasSilent(earlier.get(address.hostAndPort()))
+                                    ? readIfPrompt(address)
+                                    : read(address))
+                    .forEach((address, answer) -> {
+                        Optional<SentinelReport> report = answer.or(
+                                        () -> Optional.ofNullable(earlier.get(address.hostAndPort()))
+                                                .map(SentinelReport::asUnreachable))
+                                .or(() -> Optional.ofNullable(listedIds.get(address.hostAndPort()))
+                                        .map(id -> SentinelReport.silent(address, id)));
+                        report.ifPresent(one -> reports.put(address.hostAndPort(), one));
+                    });
             for (SentinelReport one : List.copyOf(reports.values())) {
                 for (InstanceReport other : others(one)) {
                     String address = other.address().hostAndPort();
@@ -139,6 +150,24 @@ public final class SentinelSurvey {
                         .filter(server ->
                                 connected.getOrDefault(server, 0) > known.all().size())
                         .toList());
+    }
+
+    private static boolean wasSilent(@Nullable SentinelReport before) {
+        return before != null && !before.answers();
+    }
+
+    /** Asks a silent Sentinel without waiting for its timeout, during which the reports of the others would grow old. If it answers late, the next survey waits for it. */
+    private CompletionStage<Optional<SentinelReport>> readIfPrompt(NodeAddress address) {
+        CompletableFuture<Optional<SentinelReport>> earlier = pending.remove(address.hostAndPort());
+        if (earlier != null
+                && earlier.state() == Future.State.SUCCESS
+                && earlier.join().isPresent()) {
+            return read(address);
+        }
+        CompletableFuture<Optional<SentinelReport>> question =
+                earlier == null || earlier.isDone() ? read(address).toCompletableFuture() : earlier;
+        pending.put(address.hostAndPort(), question);
+        return question.copy().completeOnTimeout(Optional.empty(), PROMPT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Removes the dead Sentinels that the living ones have listed before and list no longer, as after SENTINEL RESET. */

@@ -11,6 +11,7 @@ import java.util.Set;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -103,6 +104,17 @@ class TrueWordsTest {
                 .anyMatch(line -> line.startsWith("A is back with 0 of its"))
                 .noneMatch(line -> line.startsWith("All nodes"));
         assertThat(phase(lab)).isEqualTo(Phase.Kind.EMPTIED);
+    }
+
+    @Test
+    void aMasterThatIsBackButStillFlaggedIsNotCalledDown() {
+        VirtualLab lab = form(new LabOptions(3, 3, 0, 7000, 5_000));
+        play(lab, new Fault.KillHost("host01"), 9);
+        play(lab, new Fault.BootHost("host01"), 3);
+
+        assertThat(headline(lab)).isEqualTo("Master A is back, but the cluster still counts it as failed");
+        assertThat(standing(lab).health().findings()).noneMatch(MembershipFinding.NodeFailed.class::isInstance);
+        assertThat(Situation.at(lab.timeline(), lab.nowMicros())).containsInstanceOf(Situation.Returned.class);
     }
 
     @Test

@@ -7,13 +7,18 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.monitor.survey.SentinelSurvey;
 import org.clusterarium.app.engine.operation.run.OperationService;
 import org.clusterarium.app.engine.session.Sessions;
 import org.clusterarium.app.engine.storage.Audits;
@@ -21,6 +26,7 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.WriteObstacle;
@@ -29,12 +35,14 @@ import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.watch.SharedSurveys;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
+import org.clusterarium.views.chaos.MomentWriter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -243,6 +251,52 @@ class WatchedOutagesTest {
 
             Await.until("it is gone", () -> session.latest().topology().nodes().size() == 1);
             assertThat(findings(session)).noneMatch(finding -> finding.state() == HealthState.UNKNOWN);
+        }
+    }
+
+    @Test
+    void aQuickRestartWithoutDataIsToldInTheStoryAndAboveThePicture() {
+        try (RedisProcess server = RedisProcess.start("--save", "");
+                RemoteSession session = open(server)) {
+            NodeId id = AddressId.of(server.address());
+            server.send("MSET", "cart", "lamp", "user", "ada");
+            Await.until(
+                    "the keys are seen", () -> session.latest().nodes().get(id).keys() == 2);
+
+            server.kill();
+            server.startAgain();
+
+            Await.until(
+                    "the loss is told",
+                    () -> new MomentWriter(Locale.ENGLISH)
+                            .write(session.timeline(), session.nowMicros())
+                            .now()
+                            .contains("is back with 0 of its 2 keys."));
+        }
+    }
+
+    @Test
+    void aHangingSentinelDoesNotHoldUpTheReportsOfTheOthers() {
+        try (TestDeployment group =
+                        TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 2);
+                ServerGateway gateway = new ServerGateway(
+                        ConnectionMode.OBSERVE,
+                        SecretSupplier.NONE,
+                        GatewayLimits.DEFAULT.withCommandTimeout(Duration.ofMinutes(10)))) {
+            SentinelSurvey survey = new SentinelSurvey(gateway, gateway::routes, Optional.empty(), () -> 0L);
+            RedisProcess hanging = group.sentinels().getLast();
+            SentinelReports before = new SentinelReports(
+                    List.of(SentinelReports.SentinelReport.silent(hanging.address(), Optional.empty())));
+            hanging.pause();
+
+            SentinelReports during =
+                    survey.of(List.of(group.sentinels().getFirst().address()), before);
+            hanging.resume();
+
+            assertThat(during.answering()).hasSize(1);
+            Await.until(
+                    "it answers again",
+                    () -> survey.of(List.of(), during).answering().size() == 2);
         }
     }
 }
