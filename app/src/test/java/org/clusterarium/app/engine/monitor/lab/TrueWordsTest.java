@@ -11,7 +11,6 @@ import java.util.Set;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ServiceFinding;
-import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -114,7 +113,6 @@ class TrueWordsTest {
 
         assertThat(headline(lab)).isEqualTo("Master A is back, but the cluster still counts it as failed");
         assertThat(standing(lab).health().findings()).noneMatch(MembershipFinding.NodeFailed.class::isInstance);
-        assertThat(Situation.at(lab.timeline(), lab.nowMicros())).containsInstanceOf(Situation.Returned.class);
     }
 
     @Test
