@@ -3,6 +3,7 @@ package org.clusterarium.model.deployment;
 import java.util.HashSet;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -36,7 +37,7 @@ public record NodeStatus(
         String version,
         boolean copying,
         Set<WriteObstacle> obstacles,
-        String runId) {
+        @RecordCodec.Unsaved String runId) {
     /** Lag that a busy master's replica may show between two INFO replies; redis' replication backlog is 1 MiB by default. */
     public static final long NORMAL_LAG_BYTES = 1 << 20;
 

@@ -20,6 +20,9 @@ public final class NotificationPolicy {
     /** An unknown state is announced after this time. With the usual timeouts, a cluster or its Sentinels have decided by then whether a master has failed. */
     private static final long UNKNOWN_DELAY_MICROS = 35_000_000;
 
+    /** If no server answers, none will decide anything. A network that returns after a sleep takes less than this. */
+    private static final long SILENCE_DELAY_MICROS = 15_000_000;
+
     /** After a sleep, the all-clear waits this long. The first verdicts lack the settings of servers that have returned, and can miss a risk. */
     private static final long CALM_DELAY_MICROS = Monitor.MIN_PAUSE_MICROS + 1_000_000;
 
@@ -119,14 +122,17 @@ public final class NotificationPolicy {
             return Optional.of(HealthState.OUTAGE);
         }
         return incident.silence()
-                .filter(silence -> time - silence.timeMicros() >= UNKNOWN_DELAY_MICROS)
+                .filter(silence -> time - silence.timeMicros() >= SILENCE_DELAY_MICROS)
                 .map(any -> HealthState.UNKNOWN);
     }
 
     /** Returns the state to announce for an ongoing incident. The short gap in a planned failover does not count as an outage. */
     private static HealthState stateToAnnounce(Incident incident, DeploymentStatus now) {
         // only the incident knows whether an outage of this moment has outlasted a planned failover
-        HealthState belowOutage = now.state() == HealthState.OUTAGE ? HealthState.AT_RISK : now.state();
+        // a replica that hangs leaves the state unknown, but its incident is no more than a risk
+        boolean isRisk = now.state() == HealthState.OUTAGE
+                || now.state() == HealthState.UNKNOWN && incident.worst() == HealthState.AT_RISK;
+        HealthState belowOutage = isRisk ? HealthState.AT_RISK : now.state();
         if (!incident.isHandover(now.snapshot().timeMicros())) {
             return incident.worst() == HealthState.OUTAGE ? HealthState.OUTAGE : belowOutage;
         }
@@ -159,7 +165,11 @@ public final class NotificationPolicy {
         }
         return switch (state) {
             case OUTAGE -> true;
-            case UNKNOWN -> age >= UNKNOWN_DELAY_MICROS;
+            case UNKNOWN ->
+                age >= UNKNOWN_DELAY_MICROS
+                        || incident.silence()
+                                .filter(silence -> time - silence.timeMicros() >= SILENCE_DELAY_MICROS)
+                                .isPresent();
             case AT_RISK -> age >= RISK_DELAY_MICROS && !isOnlySettling(incident);
             case MAINTENANCE, HEALTHY -> false;
         };

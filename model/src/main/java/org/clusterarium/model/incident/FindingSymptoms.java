@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
@@ -91,6 +92,14 @@ final class FindingSymptoms {
     /** Whether the servers were seen to belong to a managed service. Its replicas may be no nodes here, so only a finding shows their loss. */
     private boolean wasProvided;
 
+    /** When each kind of finding that still lasts was first seen. */
+    private final Map<Kind, Long> firstSeenMicros = new HashMap<>();
+    /** All answers of the present poll were given after this moment. */
+    private long answersSinceMicros;
+
+    /** The kinds that answers have confirmed which were all given after their first sighting. */
+    private Set<Kind> settled = Set.of();
+
     private Map<Kind, Finding> lastFound = Map.of();
 
     /**
@@ -132,18 +141,12 @@ final class FindingSymptoms {
         baseline.values().removeIf(seen -> nowMicros - seen > BASELINE_EXPIRY_MICROS);
         symptoms.values()
                 .removeIf(symptom -> nowMicros - symptom.untilMicros().orElse(nowMicros) >= Episode.SETTLE_MICROS);
-        symptoms.forEach((kind, symptom) -> {
-            if (!found.containsKey(kind) && symptom.lasts()) {
-                symptom.end(changeMicros);
-                // Sentinels demote a returned master before its split brain can outlast a planned failover
-                if (kind.type() == ReplicationFinding.SplitMasters.class
-                        && changeMicros - symptom.sinceMicros() >= SPLIT_BRAIN_MICROS) {
-                    symptom.confirm();
-                }
-            }
-        });
-        // short sightings must not add up: each can be a mix of answers from different moments
-        symptoms.values().removeIf(symptom -> !symptom.lasts() && !symptom.isCertain());
+        endWhereGone(found, changeMicros);
+        firstSeenMicros.keySet().retainAll(found.keySet());
+        found.keySet().forEach(kind -> firstSeenMicros.putIfAbsent(kind, nowMicros));
+        settled = found.keySet().stream()
+                .filter(kind -> firstSeenMicros.getOrDefault(kind, nowMicros) <= answersSinceMicros)
+                .collect(Collectors.toSet());
         endWhereSeverityChanged(found, changeMicros);
         boolean hasNoRecentLoss = nowMicros - lastLossMicros >= Episode.SETTLE_MICROS;
         found.forEach((kind, finding) -> {
@@ -162,12 +165,40 @@ final class FindingSymptoms {
         });
     }
 
+    private void endWhereGone(Map<Kind, Finding> found, long changeMicros) {
+        symptoms.forEach((kind, symptom) -> {
+            if (!found.containsKey(kind) && symptom.lasts()) {
+                symptom.end(changeMicros);
+                // Sentinels demote a returned master before its split brain can outlast a planned failover
+                if (kind.type() == ReplicationFinding.SplitMasters.class
+                        && settled.contains(kind)
+                        && changeMicros - symptom.sinceMicros() >= SPLIT_BRAIN_MICROS) {
+                    symptom.confirm();
+                }
+            }
+        });
+        // short sightings must not add up: each can be a mix of answers from different moments
+        symptoms.values().removeIf(symptom -> !symptom.lasts() && !symptom.isCertain());
+    }
+
+    /** @param micros no answer of the next poll was given before this moment */
+    void noteAnswersSince(long micros) {
+        answersSinceMicros = micros;
+    }
+
+    /** Whether a finding may be nothing but a mix of answers from before and after a failover. */
+    private boolean mayBeMixOfMoments(Finding finding) {
+        return (Incident.mayBeHandover(finding) || finding instanceof ReplicationFinding.ReplicaLinkDown)
+                && !settled.contains(Kind.of(finding));
+    }
+
     /** Whether a planned failover, seen through answers of different moments, can still explain a finding. */
     private boolean mayStillBeHandover(Finding finding, Symptom symptom, long nowMicros) {
         boolean isStepOfHandover = finding instanceof ReplicationFinding.ReplicaLinkDown
                 ? symptom.sinceMicros() - lastPromotionMicros < Incident.MAX_HANDOVER_MICROS
                 : (isInIncident || finding instanceof SlotFinding.SlotsClaimedTwice) && Incident.mayBeHandover(finding);
-        return isStepOfHandover && nowMicros - symptom.sinceMicros() < Incident.MAX_HANDOVER_MICROS;
+        return (isStepOfHandover || mayBeMixOfMoments(finding))
+                && nowMicros - symptom.sinceMicros() < Incident.MAX_HANDOVER_MICROS;
     }
 
     void notePromotion(long nowMicros) {
@@ -252,7 +283,8 @@ final class FindingSymptoms {
         Symptom symptom =
                 Symptom.of(sinceMicros, implied, until -> new IncidentFact.NewFinding(sinceMicros, finding, until));
         // every planned failover pauses writes for a moment, so a pause must last
-        report.accept(symptom.provenBy(any -> !(finding instanceof ServiceFinding.ClientsPaused)));
+        report.accept(symptom.provenBy(
+                any -> !(finding instanceof ServiceFinding.ClientsPaused) && !mayBeMixOfMoments(finding)));
         return symptom;
     }
 

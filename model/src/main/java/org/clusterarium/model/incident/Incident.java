@@ -79,7 +79,7 @@ public record Incident(
                                                 < MAX_HANDOVER_MICROS));
     }
 
-    /** Whether a shard came back with less than a tenth of its keys. */
+    /** Whether a shard came back with {@linkplain IncidentFact.KeysLost far fewer keys}. */
     public boolean hasLostKeys() {
         return facts.stream().anyMatch(IncidentFact.KeysLost.class::isInstance);
     }

@@ -43,6 +43,7 @@ public final class IncidentTracker {
     private final class Watch {
         private NodeSymptoms nodes = new NodeSymptoms(this::add);
         private SentinelSymptoms sentinels = new SentinelSymptoms(this::add);
+        private final AnswerTimes answers = new AnswerTimes();
         /** Present during the first poll, and the first after a gap. */
         private Optional<IncidentFact> gap;
 
@@ -78,6 +79,7 @@ public final class IncidentTracker {
 
         void note(PollResult now, Health health) {
             nowMicros = now.timeMicros();
+            answers.note(now);
             long earliestMicros = gap.isPresent() ? nowMicros : last.timeMicros();
             long changeMicros = (earliestMicros + nowMicros) / 2;
             if (now.hasNoAnswer()) {
@@ -109,6 +111,7 @@ public final class IncidentTracker {
                 if (now.hasOtherSlotsThan(last)) {
                     findings.orElseThrow().noteSlotMove(nowMicros);
                 }
+                findings.orElseThrow().noteAnswersSince(answers.earliestMicros());
                 findings.orElseThrow().note(health, hasLoss, isOperating, nowMicros, changeMicros);
             }
             last = now;

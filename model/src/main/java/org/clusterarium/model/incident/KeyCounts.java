@@ -2,16 +2,22 @@ package org.clusterarium.model.incident;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
 /** Remembers how many keys each failed master had, and compares that with the count of the master that serves its shard next. */
 final class KeyCounts {
+    /** A restarted master with at least this share of its keys has lost none: some expire while it is down. */
+    private static final double KEPT_SHARE = 0.9;
+
     private final Map<NodeId, Long> formerKeys = new HashMap<>();
+    private final Set<NodeId> restarted = new HashSet<>();
 
     /** Remembers the count of a master's last answer. */
     void remember(NodeId master, PollResult before) {
@@ -19,6 +25,11 @@ final class KeyCounts {
         if (status != null && status.keys() > 0) {
             formerKeys.putIfAbsent(master, status.keys());
         }
+    }
+
+    /** Notes that a master has restarted. It may have loaded an old snapshot, so a smaller loss counts too. */
+    void noteRestart(NodeId master) {
+        restarted.add(master);
     }
 
     /** Expects the keys of a master on the replica that has replaced it. */
@@ -34,11 +45,13 @@ final class KeyCounts {
             NodeStatus status = now.snapshot().nodes().get(node.id());
             if (formerKeys.containsKey(node.id()) && status != null && status.hasKeyCount() && !now.isLost(node)) {
                 long former = formerKeys.remove(node.id());
-                if (now.topology().isServing(node) && status.hasLostKeysOf(former)) {
+                boolean isRolledBack = restarted.contains(node.id()) && status.keys() < KEPT_SHARE * former;
+                if (now.topology().isServing(node) && (isRolledBack || status.hasLostKeysOf(former))) {
                     losses.add(new IncidentFact.KeysLost(changeMicros, node.id(), status.keys(), former));
                 }
             }
         }
+        restarted.retainAll(formerKeys.keySet());
         return losses;
     }
 }

@@ -2,6 +2,7 @@ package org.clusterarium.model.incident;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +48,9 @@ final class NodeSymptoms {
     /** The last failure of each master that no replica has replaced. */
     private final Map<NodeId, Failure> failures = new HashMap<>();
 
+    /** The takeovers that may have been planned, by their silent master. */
+    private final Map<NodeId, Takeover> doubted = new HashMap<>();
+
     /** The masters that fell silent together with all other servers, and have not answered since. */
     private final Set<NodeId> silentWithAll = new HashSet<>();
 
@@ -57,6 +61,8 @@ final class NodeSymptoms {
 
     /** The two symptoms of a lost master. */
     private record Failure(Symptom silence, Symptom refusal) {}
+
+    private record Takeover(IncidentFact.TookOver fact, Failure failure) {}
 
     /** @param report is given each symptom that begins */
     NodeSymptoms(Consumer<Symptom> report) {
@@ -100,6 +106,7 @@ final class NodeSymptoms {
         detectLostServers(before, now, changeMicros);
         lostBeforeGap.clear();
         detectTakeovers(now, changeMicros);
+        confirmDoubtedTakeovers(now);
         now.snapshot().restartedSince(before.snapshot()).forEach(master -> reportRestart(master, before, changeMicros));
         keyCounts.losses(now, changeMicros).forEach(this::reportKeysLost);
         updateRefusedWrites(now, changeMicros);
@@ -147,7 +154,11 @@ final class NodeSymptoms {
             failures.get(master).silence().confirm();
             failures.get(master).refusal().confirm();
         }
-        keyCounts.remember(master, before);
+        // the keys of a lost master are remembered already, and may have passed to its successor
+        if (!lost.containsKey(master)) {
+            keyCounts.remember(master, before);
+        }
+        keyCounts.noteRestart(master);
         begin(Symptom.of(changeMicros, HealthState.HEALTHY, until -> new IncidentFact.Restarted(changeMicros, master)))
                 .confirm()
                 .end(changeMicros);
@@ -233,11 +244,29 @@ final class NodeSymptoms {
             NodeId master = successors.get(node.id());
             if (master != null && now.topology().isServing(node) && !now.isStillAnnounced(master)) {
                 successors.values().removeIf(master::equals);
-                failures.remove(master);
+                Failure failure = failures.remove(master);
                 keyCounts.passOn(master, node.id());
                 if (hasFailed(master, now)) {
                     reportTakeover(node.id(), master, now, changeMicros);
+                } else if (failure != null) {
+                    doubted.put(
+                            master, new Takeover(new IncidentFact.TookOver(changeMicros, node.id(), master), failure));
                 }
+            }
+        }
+    }
+
+    /** Reports the takeovers that looked planned, but whose master has stayed silent until others reported it down, as after CLUSTER FAILOVER FORCE. */
+    private void confirmDoubtedTakeovers(PollResult now) {
+        doubted.values().removeIf(takeover -> !takeover.failure().silence().lasts());
+        for (Takeover takeover : List.copyOf(doubted.values())) {
+            IncidentFact.TookOver fact = takeover.fact();
+            if (now.topology().node(fact.master()).filter(now::isReportedDown).isPresent()) {
+                doubted.remove(fact.master());
+                takeover.failure().refusal().confirm();
+                begin(Symptom.of(fact.timeMicros(), HealthState.OUTAGE, until -> fact))
+                        .confirm()
+                        .end(fact.timeMicros());
             }
         }
     }
@@ -375,7 +404,11 @@ final class NodeSymptoms {
         }
         endWhere(withoutReplica, (id, symptom) -> !serving.contains(id) || now.hasLinkedReplica(id), changeMicros);
         if (lost.values().stream().allMatch(Symptom::isCertain)) {
-            withoutReplica.values().forEach(symptom -> symptom.seen(now.timeMicros()));
+            // without a lost server, late answers can show both sides of a planned failover as masters
+            withoutReplica.values().stream()
+                    .filter(symptom ->
+                            hasLoss() || now.timeMicros() - symptom.sinceMicros() >= Incident.MAX_HANDOVER_MICROS)
+                    .forEach(symptom -> symptom.seen(now.timeMicros()));
         }
     }
 

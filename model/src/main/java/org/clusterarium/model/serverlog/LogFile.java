@@ -161,7 +161,9 @@ public final class LogFile {
     private static boolean mayBeChild(LogLine line, Optional<Remark> remark) {
         return (line.role() == 'C' || line.role() == LogLine.NO_ROLE)
                 && remark.map(Remark::kind)
-                        .filter(kind -> kind != RemarkKind.DISK_FULL && kind != RemarkKind.NOT_UNDERSTOOD)
+                        .filter(kind -> kind != RemarkKind.DISK_FULL
+                                && kind != RemarkKind.SAVE_FAILED
+                                && kind != RemarkKind.NOT_UNDERSTOOD)
                         .isEmpty();
     }
 

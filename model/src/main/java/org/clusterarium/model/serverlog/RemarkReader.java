@@ -77,7 +77,10 @@ final class RemarkReader {
         if (!line.isWarning() || isRoutineWarning(message)) {
             return Optional.empty();
         }
-        boolean isDiskFull = message.contains("No space left on device") || message.contains("Disk quota exceeded");
+        // the server itself takes a short write for a full disk (aof.c, flushAppendOnlyFile)
+        boolean isDiskFull = message.startsWith("Short write while writing to the AOF")
+                || message.contains("No space left on device")
+                || message.contains("Disk quota exceeded");
         RemarkKind kind = isDiskFull ? RemarkKind.DISK_FULL : RemarkKind.NOT_UNDERSTOOD;
         return Optional.of(
                 new Remark(line.role(), line.micros(), kind, "", "", 0, new LogQuote(file, number, message)));

@@ -107,7 +107,20 @@ final class ServerTroubles {
         found.add(draft);
     }
 
-    private void addSyncs(List<Entry> series) {
+    /** Whether the first sync of a series succeeded, and the link then held for much longer than between the next two. It is no part of the trouble then. */
+    private boolean beginsWithHealthySync(List<Entry> series) {
+        if (series.size() < MIN_REPEATED_SYNCS) {
+            return false;
+        }
+        Entry first = series.getFirst();
+        long second = series.get(1).micros();
+        return entries.of(first.by(), first.micros(), second)
+                .filter(entry -> entry.is(RemarkKind.SYNCED_FULLY))
+                .anyMatch(done -> second - done.micros() > 2 * (series.get(2).micros() - second));
+    }
+
+    private void addSyncs(List<Entry> all) {
+        List<Entry> series = beginsWithHealthySync(all) ? all.subList(1, all.size()) : all;
         if (series.size() < MIN_REPEATED_SYNCS) {
             return;
         }

@@ -25,7 +25,8 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** The text encoding of one type. A value is written as words in its owner's line; the records of a list follow on their own lines. */
 abstract class Form {
-    static final Form UNSAVED = new Word<List<?>>((out, list) -> {}, in -> List.of());
+    static final Form UNSAVED_LIST = new Word<List<?>>((out, list) -> {}, in -> List.of());
+    static final Form UNSAVED_TEXT = new Word<String>((out, text) -> {}, in -> "");
 
     private static final Form TEXT = new Word<>(LineWriter::text, LineReader::text);
     private static final Form EXACT_TEXT = new Word<>(LineWriter::text, LineReader::exactText);

@@ -29,7 +29,7 @@ final class RecordForm extends Form {
         boolean anyLines = false;
         for (int i = 0; i < forms.length; i++) {
             forms[i] = components[i].isAnnotationPresent(RecordCodec.Unsaved.class)
-                    ? UNSAVED
+                    ? components[i].getType() == String.class ? UNSAVED_TEXT : UNSAVED_LIST
                     : Form.of(
                             components[i].getGenericType(),
                             this,

@@ -174,4 +174,22 @@ class NotificationPolicyTest {
                         new Incident(0, OptionalLong.empty(), HealthState.AT_RISK, facts, Map.of())))
                 .isEmpty();
     }
+
+    @Test
+    void aRiskIsAnnouncedInTimeAlthoughItLeavesTheStateUnknown() {
+        assertThat(at(12, HealthState.UNKNOWN, open(HealthState.AT_RISK))).containsExactly("WORSE AT_RISK");
+    }
+
+    @Test
+    void aSilenceOfAllServersIsAnnouncedAfterFifteenSeconds() {
+        Incident silent = new Incident(
+                0,
+                OptionalLong.empty(),
+                HealthState.UNKNOWN,
+                List.of(new IncidentFact.NoAnswer(0, OptionalLong.empty())),
+                Map.of());
+
+        assertThat(at(14, HealthState.UNKNOWN, silent)).isEmpty();
+        assertThat(at(15, HealthState.UNKNOWN, silent)).containsExactly("WORSE UNKNOWN");
+    }
 }

@@ -985,4 +985,78 @@ class IncidentTrackerTest {
 
         assertThat(only().worst()).isEqualTo(HealthState.AT_RISK);
     }
+
+    @Test
+    void aMasterThatReturnsEmptyAfterItsReplicaHasTakenOverHasLostNothing() {
+        ClusterNode master = server(1, Optional.empty());
+        ClusterNode replica = server(2, Optional.of(master.id()));
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, replica));
+        keys.putAll(Map.of(master.id(), 1_000L, replica.id(), 1_000L));
+        runIds.put(master.id(), "first");
+        poll(3);
+        dead = Set.of(master.id());
+        poll(4);
+        topology = topology.with(List.of(master, server(2, Optional.empty())));
+        poll(4);
+        dead = Set.of();
+        keys.put(master.id(), 0L);
+        runIds.put(master.id(), "second");
+        poll(3);
+
+        assertThat(only().hasLostKeys()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"700, true", "950, false"})
+    void aRestartFromAnOldSnapshotIsALoss(long keysLeft, boolean isLoss) {
+        keys.put(M1, 1_000L);
+        runIds.put(M1, "first");
+        poll(30);
+        keys.put(M1, keysLeft);
+        runIds.put(M1, "second");
+        poll(10);
+
+        assertThat(only().hasLostKeys()).isEqualTo(isLoss);
+    }
+
+    @Test
+    void aForcedFailoverRightAfterACrashIsATakeoverOnceTheClusterFlagsTheMaster() {
+        poll(30);
+        dead = Set.of(M2);
+        long failed = poll(1);
+        topology = Sample.returned();
+        long promoted = poll(3);
+        flag(M2);
+        poll(1);
+
+        assertThat(only().facts()).contains(new IncidentFact.TookOver(promoted, R2, M2));
+        assertThat(only().refusalMicros()).hasValue(promoted - failed);
+    }
+
+    @Test
+    void twoMastersAreNoSplitBrainUntilBothHaveBeenAskedAgain() {
+        poll(30);
+        findings = List.of(new ReplicationFinding.SplitMasters(List.of(M1, R1)));
+        for (int answer = 0; answer < 2; answer++) {
+            hanging = Set.of(M1);
+            poll(answer == 0 ? 2 : 1);
+            hanging = Set.of();
+            findings = answer == 0 ? findings : List.of();
+            poll(1);
+        }
+
+        assertThat(tracker.incidents()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 0", "12, 1"})
+    void twoMastersWithoutAReplicaMustOutlastAPlannedFailover(int seconds, int incidents) {
+        ClusterNode master = server(1, Optional.empty());
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));
+        poll(30);
+        topology = topology.with(List.of(master, server(2, Optional.empty())));
+        poll(seconds);
+
+        assertThat(tracker.incidents()).hasSize(incidents);
+    }
 }

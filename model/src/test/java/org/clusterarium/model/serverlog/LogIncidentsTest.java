@@ -48,6 +48,9 @@ class LogIncidentsTest {
                 of("MASTER_LOST CRASHED", START + "9 M # Redis 7.0.15 crashed by signal: 11, si_code: 1"),
                 of("MASTER_LOST VANISHED", START, FAIL),
                 of(
+                        "CANNOT_WRITE DISK_FULL",
+                        START + "5 M # Short write while writing to the AOF file: (nwritten=6, expected=27)"),
+                of(
                         "FAILOVER KILLED",
                         START
                                 + "40 M * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n40 M * Ready to accept connections",
@@ -381,5 +384,28 @@ class LogIncidentsTest {
                         + "2 S * Connecting to MASTER 10.0.0.1:7000\n2 S * Master replied to PING, replication can continue...";
 
         assertThat(read(List.of(replica)).incidents()).isEmpty();
+    }
+
+    @Test
+    void theHealthyFirstSyncIsNoPartOfTheSyncsThatRepeatLater() {
+        String log = IntStream.of(1, 40, 42, 44)
+                .mapToObj(at -> at + " S * Full resync from master: " + A + ":1\n" + at
+                        + " S * MASTER <-> REPLICA sync: Finished with success\n")
+                .collect(Collectors.joining());
+
+        assertThat(outcomes(read(List.of(log))))
+                .singleElement()
+                .satisfies(outcome -> assertThat(outcome.result().number()).isEqualTo(3));
+    }
+
+    @Test
+    void theChildThatCannotSaveIsNoFurtherServer() {
+        LogFile file = new LogFile("a.log", ZoneOffset.UTC, Instant.parse("2027-01-05T00:00:00Z"));
+        file.add("7:M 04 Mar 2026 10:00:00.100 * Ready to accept connections");
+        file.add(
+                "9:C 04 Mar 2026 10:00:05.100 # Failed opening the temp RDB file temp-9.rdb (in server root dir /data) for saving: Permission denied");
+        file.add("7:M 04 Mar 2026 10:00:05.200 # Background saving error");
+
+        assertThat(LogReading.read("a", List.of(file)).servers()).hasSize(1);
     }
 }
