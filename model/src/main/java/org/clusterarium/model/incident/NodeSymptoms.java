@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
@@ -18,7 +17,6 @@ import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -38,7 +36,7 @@ final class NodeSymptoms {
     /** Symptoms of refused writes, keyed by the lost master as it was before its failure. */
     private final Map<ClusterNode, Symptom> unserved = new HashMap<>();
 
-    private final Map<NodeId, Symptom> withoutReplica = new HashMap<>();
+    private final MastersWithoutReplica withoutReplica;
     /** The silent masters that their replicas or the cluster have lost, too. */
     private final Set<NodeId> unlinked = new HashSet<>();
 
@@ -67,6 +65,7 @@ final class NodeSymptoms {
     /** @param report is given each symptom that begins */
     NodeSymptoms(Consumer<Symptom> report) {
         this.report = report;
+        withoutReplica = new MastersWithoutReplica(report);
     }
 
     /** Returns an instance for the time after a gap that has ended all incidents. */
@@ -111,7 +110,7 @@ final class NodeSymptoms {
         keyCounts.losses(now, changeMicros).forEach(this::reportKeysLost);
         updateRefusedWrites(now, changeMicros);
         updateLostServers(now, changeMicros);
-        updateMastersWithoutReplica(before, now, changeMicros);
+        withoutReplica.note(before, now, lost.values(), changeMicros);
     }
 
     private void detectLostServers(PollResult before, PollResult now, long changeMicros) {
@@ -158,17 +157,16 @@ final class NodeSymptoms {
         if (!lost.containsKey(master)) {
             keyCounts.remember(master, before);
         }
-        keyCounts.noteRestart(master);
-        begin(Symptom.of(changeMicros, HealthState.HEALTHY, until -> new IncidentFact.Restarted(changeMicros, master)))
-                .confirm()
-                .end(changeMicros);
+        // over a gap, the number of keys can also change by ordinary work
+        if (changeMicros != gapEndMicros) {
+            keyCounts.noteRestart(master);
+        }
+        begin(Symptom.ofEvent(HealthState.HEALTHY, new IncidentFact.Restarted(changeMicros, master)));
     }
 
     private void reportKeysLost(IncidentFact.KeysLost loss) {
         Optional.ofNullable(lost.get(loss.master())).ifPresent(Symptom::confirm);
-        begin(Symptom.of(loss.timeMicros(), HealthState.OUTAGE, until -> loss))
-                .confirm()
-                .end(loss.timeMicros());
+        begin(Symptom.ofEvent(HealthState.OUTAGE, loss));
     }
 
     private void reportLostServer(ClusterNode node, PollResult before, boolean isSilent, long since) {
@@ -249,6 +247,7 @@ final class NodeSymptoms {
                 if (hasFailed(master, now)) {
                     reportTakeover(node.id(), master, now, changeMicros);
                 } else if (failure != null) {
+                    endRefusal(master, now, changeMicros);
                     doubted.put(
                             master, new Takeover(new IncidentFact.TookOver(changeMicros, node.id(), master), failure));
                 }
@@ -256,17 +255,25 @@ final class NodeSymptoms {
         }
     }
 
-    /** Reports the takeovers that looked planned, but whose master has stayed silent until others reported it down, as after CLUSTER FAILOVER FORCE. */
+    /** Reports the takeovers that looked planned, but whose master has stayed away, as after CLUSTER FAILOVER FORCE. */
     private void confirmDoubtedTakeovers(PollResult now) {
         doubted.values().removeIf(takeover -> !takeover.failure().silence().lasts());
         for (Takeover takeover : List.copyOf(doubted.values())) {
             IncidentFact.TookOver fact = takeover.fact();
-            if (now.topology().node(fact.master()).filter(now::isReportedDown).isPresent()) {
+            boolean hasFailed = now.topology().has(Capability.BUS)
+                    ? now.topology()
+                            .node(fact.master())
+                            .filter(now::isReportedDown)
+                            .isPresent()
+                    : takeover.failure().silence().isCertain()
+                            && now.topology()
+                                    .node(fact.master())
+                                    .filter(ClusterNode::isMaster)
+                                    .isPresent();
+            if (hasFailed) {
                 doubted.remove(fact.master());
                 takeover.failure().refusal().confirm();
-                begin(Symptom.of(fact.timeMicros(), HealthState.OUTAGE, until -> fact))
-                        .confirm()
-                        .end(fact.timeMicros());
+                begin(Symptom.ofEvent(HealthState.OUTAGE, fact));
             }
         }
     }
@@ -293,25 +300,19 @@ final class NodeSymptoms {
     private void reportTakeover(NodeId replica, NodeId master, PollResult now, long changeMicros) {
         Objects.requireNonNull(lost.get(master)).confirm();
         takeoverMicros = changeMicros;
-
+        // no poll has seen the length of an outage that ended within a gap
         unserved.forEach((node, symptom) -> {
-            if (node.id().equals(master)) {
-                // no poll has seen the length of an outage that ended within a gap
-                if (changeMicros != gapEndMicros) {
-                    symptom.confirm();
-                }
-                if (!now.isClusterDown()) {
-                    symptom.end(changeMicros);
-                }
+            if (node.id().equals(master) && changeMicros != gapEndMicros) {
+                symptom.confirm();
             }
         });
-        unserved.values().removeIf(symptom -> !symptom.lasts());
-        begin(Symptom.of(
-                        changeMicros,
-                        HealthState.OUTAGE,
-                        until -> new IncidentFact.TookOver(changeMicros, replica, master)))
-                .confirm()
-                .end(changeMicros);
+        endRefusal(master, now, changeMicros);
+        begin(Symptom.ofEvent(HealthState.OUTAGE, new IncidentFact.TookOver(changeMicros, replica, master)));
+    }
+
+    /** Ends the outage of a master that was replaced, unless the whole cluster is still down. */
+    private void endRefusal(NodeId master, PollResult now, long changeMicros) {
+        Symptom.endWhere(unserved, node -> node.id().equals(master) && !now.isClusterDown(), changeMicros);
     }
 
     private void updateRefusedWrites(PollResult now, long changeMicros) {
@@ -329,9 +330,9 @@ final class NodeSymptoms {
                 Optional.ofNullable(lost.get(master.id())).ifPresent(Symptom::confirm);
             }
         });
-        endWhere(
+        Symptom.endWhere(
                 unserved,
-                (master, symptom) -> master.slots().isEmpty()
+                master -> master.slots().isEmpty()
                         ? !nodes.containsKey(master.id()) || !now.isLost(nodes.get(master.id()))
                         : now.serves(master.slots()) && !now.isClusterDown(),
                 changeMicros);
@@ -373,7 +374,7 @@ final class NodeSymptoms {
     private void updateLostServers(PollResult now, long changeMicros) {
         Map<NodeId, ClusterNode> nodes = now.topology().byId();
         lost.keySet().stream().filter(id -> !nodes.containsKey(id)).forEach(removed::add);
-        endWhere(lost, (id, symptom) -> !nodes.containsKey(id) || !now.isLost(nodes.get(id)), changeMicros);
+        Symptom.endWhere(lost, id -> !nodes.containsKey(id) || !now.isLost(nodes.get(id)), changeMicros);
         lost.forEach((id, symptom) -> {
             // count the silence only after the request has failed: until then, this program may be the slow one
             if (!now.snapshot().answers(id)) {
@@ -385,56 +386,8 @@ final class NodeSymptoms {
         });
     }
 
-    private void updateMastersWithoutReplica(PollResult before, PollResult now, long changeMicros) {
-        ClusterTopology topology = now.topology();
-        Set<NodeId> serving = new HashSet<>();
-        for (ClusterNode master : topology.masters()) {
-            NodeId id = master.id();
-            if (topology.isServing(master)) {
-                serving.add(id);
-                if (!withoutReplica.containsKey(id) && isLeftWithoutReplica(master, before, now)) {
-                    withoutReplica.put(
-                            id,
-                            begin(Symptom.of(
-                                    changeMicros,
-                                    HealthState.HEALTHY,
-                                    until -> new IncidentFact.WithoutReplica(changeMicros, id, until))));
-                }
-            }
-        }
-        endWhere(withoutReplica, (id, symptom) -> !serving.contains(id) || now.hasLinkedReplica(id), changeMicros);
-        if (lost.values().stream().allMatch(Symptom::isCertain)) {
-            // without a lost server, late answers can show both sides of a planned failover as masters
-            withoutReplica.values().stream()
-                    .filter(symptom ->
-                            hasLoss() || now.timeMicros() - symptom.sinceMicros() >= Incident.MAX_HANDOVER_MICROS)
-                    .forEach(symptom -> symptom.seen(now.timeMicros()));
-        }
-    }
-
-    /** Whether a master has lost its last replica, or has just taken over without one. */
-    private static boolean isLeftWithoutReplica(ClusterNode master, PollResult before, PollResult now) {
-        boolean wasReplica = before.topology()
-                .node(master.id())
-                .filter(ClusterNode::isReplica)
-                .isPresent();
-        return !now.isLost(master)
-                && now.replicasOf(master.id()).findAny().isEmpty()
-                && (wasReplica || before.replicasOf(master.id()).findAny().isPresent());
-    }
-
     private Symptom begin(Symptom symptom) {
         report.accept(symptom);
         return symptom;
-    }
-
-    private static <K> void endWhere(Map<K, Symptom> symptoms, BiPredicate<K, Symptom> isOver, long micros) {
-        symptoms.entrySet().removeIf(one -> {
-            boolean ends = isOver.test(one.getKey(), one.getValue());
-            if (ends) {
-                one.getValue().end(micros);
-            }
-            return ends;
-        });
     }
 }

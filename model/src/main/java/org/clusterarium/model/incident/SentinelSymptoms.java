@@ -50,14 +50,8 @@ final class SentinelSymptoms {
                 report.accept(symptom);
             }
         }
-        silent.forEach((address, symptom) -> {
-            if (missing.containsKey(address)) {
-                symptom.seen(now.timeMicros());
-            } else {
-                symptom.end(changeMicros);
-            }
-        });
-        silent.keySet().retainAll(missing.keySet());
+        Symptom.endWhere(silent, address -> !missing.containsKey(address), changeMicros);
+        silent.values().forEach(symptom -> symptom.seen(now.timeMicros()));
     }
 
     /** When any other Sentinel last had a reply from this one. They ping each other every second, and so notice a hang long before a question of this program times out. */

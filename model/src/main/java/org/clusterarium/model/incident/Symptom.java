@@ -1,6 +1,7 @@
 package org.clusterarium.model.incident;
 
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,6 +34,24 @@ final class Symptom {
     /** Creates a symptom that is reported as a single fact. */
     static Symptom of(long sinceMicros, HealthState impliedState, Function<OptionalLong, IncidentFact> fact) {
         return new Symptom(sinceMicros, impliedState, until -> Stream.of(fact.apply(until)));
+    }
+
+    /** Creates a certain symptom that is over at once, such as a takeover. */
+    static Symptom ofEvent(HealthState impliedState, IncidentFact event) {
+        Symptom symptom = of(event.timeMicros(), impliedState, until -> event).confirm();
+        symptom.end(event.timeMicros());
+        return symptom;
+    }
+
+    /** Ends the symptoms that are over, and removes them from the map. */
+    static <K> void endWhere(Map<K, Symptom> symptoms, Predicate<K> isOver, long micros) {
+        symptoms.entrySet().removeIf(one -> {
+            boolean ends = isOver.test(one.getKey());
+            if (ends) {
+                one.getValue().end(micros);
+            }
+            return ends;
+        });
     }
 
     long sinceMicros() {

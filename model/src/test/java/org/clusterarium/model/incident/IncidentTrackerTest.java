@@ -1059,4 +1059,20 @@ class IncidentTrackerTest {
 
         assertThat(tracker.incidents()).hasSize(incidents);
     }
+
+    @Test
+    void aPromotionByHandRightAfterACrashEndsTheOutage() {
+        ClusterNode master = server(1, Optional.empty());
+        ClusterNode replica = server(2, Optional.of(master.id()));
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, replica));
+        poll(30);
+        dead = Set.of(master.id());
+        unlinked = Set.of(replica.id());
+        long failed = poll(1);
+        topology = topology.with(List.of(master, server(2, Optional.empty())));
+        long promoted = poll(10);
+
+        assertThat(only().facts()).contains(new IncidentFact.TookOver(promoted, replica.id(), master.id()));
+        assertThat(only().refusalMicros()).hasValue(promoted - failed);
+    }
 }
