@@ -11,7 +11,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.RemoteConnection;
-import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.SharedSurveys;
@@ -42,7 +42,7 @@ public final class Monitor {
     private Optional<SharedSurveys.Run> followedRun;
 
     private Optional<CompletableFuture<SurveyResult>> pending = Optional.empty();
-    private Optional<String> failure = Optional.empty();
+    private Optional<Reason> failure = Optional.empty();
     private List<Finding> strayKeys = List.of();
     private long sinceSurveyMicros;
     private long riskPauseMicros = TROUBLE_PAUSE_MICROS;
@@ -68,7 +68,7 @@ public final class Monitor {
     }
 
     /** Why the last survey has failed; empty if it has not, and while the next one runs. */
-    public Optional<String> failure() {
+    public Optional<Reason> failure() {
         return failure;
     }
 
@@ -138,7 +138,7 @@ public final class Monitor {
             judge.acceptSurvey(then, ended.join());
             strayKeys = ended.join().strayKeys();
         } catch (CompletionException | CancellationException failed) {
-            failure = Optional.of(Failures.message(failed));
+            failure = Optional.of(Reason.of(failed));
         }
         return true;
     }

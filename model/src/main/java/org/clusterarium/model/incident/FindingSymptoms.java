@@ -152,7 +152,9 @@ final class FindingSymptoms {
         found.forEach((kind, finding) -> {
             boolean isRiskOfOperation =
                     isOperationRunning && finding.state() != HealthState.OUTAGE && !symptoms.containsKey(kind);
-            if (!baseline.containsKey(kind) && !isRiskOfOperation) {
+            // a risk that was there from the start is news when it turns into an outage
+            boolean isKnownRisk = baseline.containsKey(kind) && finding.state() != HealthState.OUTAGE;
+            if (!isKnownRisk && !isRiskOfOperation) {
                 Symptom symptom = symptoms.computeIfAbsent(kind, unseen -> begin(finding, changeMicros));
                 symptom.resume();
                 boolean isOutage = finding.state() == HealthState.OUTAGE;

@@ -201,6 +201,11 @@ public record Incident(
                 .anyMatch(fact -> fact instanceof IncidentFact.Gap && fact.timeMicros() == headlineMicros());
     }
 
+    /** Whether the incident as a whole began while the program did not watch, so that it was longer than measured. */
+    public boolean hasUnseenStart() {
+        return facts.stream().anyMatch(fact -> fact instanceof IncidentFact.Gap && fact.timeMicros() == startMicros);
+    }
+
     /** Whether a server is still away, or anything else that it reports still lasts. */
     public boolean hasOngoingFact() {
         Set<NodeId> away = new HashSet<>();

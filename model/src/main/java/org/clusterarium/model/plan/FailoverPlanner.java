@@ -61,7 +61,7 @@ public final class FailoverPlanner {
             return watched.get().successor(picture, filter);
         }
         return picture.topology().replicasOf(master.id()).stream()
-                .filter(ClusterNode::isUsable)
+                .filter(replica -> isReachable(picture, replica))
                 .filter(replica ->
                         !master.isUsable() || picture.factsOf(replica.id()).masterLinkUp())
                 .filter(filter)
@@ -75,13 +75,19 @@ public final class FailoverPlanner {
         if (!replica.masterId().equals(Optional.of(master.id()))) {
             throw new RefusedException(PlanObstacle.NOT_ITS_REPLICA, master.id(), id);
         }
-        if (!replica.isUsable()) {
+        if (!isReachable(picture, replica)) {
             throw new RefusedException(PlanObstacle.REPLICA_UNREACHABLE, id);
         }
         if (!picture.isDown(master) && !picture.factsOf(id).masterLinkUp()) {
             throw new RefusedException(PlanObstacle.LINK_DOWN, id);
         }
         return replica;
+    }
+
+    /** Whether a replica is neither flagged nor silent. One that has just died has no flag yet. A picture without any facts says nothing about silence. */
+    private static boolean isReachable(ClusterPicture picture, ClusterNode replica) {
+        return replica.isUsable()
+                && (picture.facts().isEmpty() || picture.facts().containsKey(replica.id()));
     }
 
     private static FailoverMode mode(ClusterPicture picture, ClusterNode master, boolean allowTakeover) {

@@ -21,7 +21,7 @@ public record Claim(Kind kind, String server, String other, long number) {
         MASTER_LOST,
         /** The master restarted from a snapshot, and the replicas {@code other} then copied it. */
         ROLLED_BACK,
-        /** The server has replaced {@code other}, which is empty if the logs do not name it. */
+        /** A replica of {@code other} became a master. {@code number} is 1 if {@code other} may have stayed a master, too. */
         FAILOVER,
         /** The master became a replica of {@code other}, and no log has the promotion of that one. */
         STEPPED_DOWN,

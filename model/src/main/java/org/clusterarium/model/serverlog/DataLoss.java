@@ -48,7 +48,35 @@ final class DataLoss {
                     ? Optional.empty()
                     : Optional.of(draft(Kind.ROLLED_BACK, absence, copies));
         }
-        return Optional.of(draft(copies.isEmpty() ? Kind.EMPTY_MASTER : Kind.DATA_DROPPED, absence, copies));
+        Map<String, Entry> losers = new TreeMap<>(copies);
+        losers.values().removeIf(copy -> hadRestartedEmpty(copy, absence));
+        Draft draft = draft(losers.isEmpty() ? Kind.EMPTY_MASTER : Kind.DATA_DROPPED, absence, losers);
+        copies.values().stream().filter(copy -> !losers.containsValue(copy)).forEach(draft.evidence::add);
+        return Optional.of(draft);
+    }
+
+    /** The loss of a master that a replica copied first, and then still replaced by an election. */
+    Optional<Draft> beforeTakeover(Absence absence) {
+        return after(absence)
+                .filter(loss -> loss.result.kind() == Kind.DATA_DROPPED || loss.result.kind() == Kind.EMPTY_MASTER)
+                .filter(loss -> loss.evidence.stream()
+                        .anyMatch(entry -> entry.is(RemarkKind.SYNCED_FULLY, RemarkKind.COPY_SENT)));
+    }
+
+    /** Whether a replica had itself started without keys while its master was away, so that the copy took nothing from it. */
+    private boolean hadRestartedEmpty(Entry copy, Absence ofMaster) {
+        List<Entry> own = entries.of(copy.by(), ofMaster.startMicros(), copy.micros())
+                .dropWhile(entry -> !entry.is(RemarkKind.STARTING))
+                .takeWhile(entry -> !entry.is(RemarkKind.READY))
+                .toList();
+        boolean hasLoaded = own.stream().anyMatch(entry -> entry.is(RemarkKind.SNAPSHOT_LOADED, RemarkKind.AOF_LOADED));
+        return copy.is(RemarkKind.SYNCED_FULLY)
+                && !own.isEmpty()
+                && (!hasLoaded
+                        || own.stream().noneMatch(entry -> entry.is(RemarkKind.AOF_LOADED))
+                                && own.stream()
+                                        .anyMatch(entry -> entry.is(RemarkKind.KEYS_LOADED)
+                                                && entry.remark().number() == 0));
     }
 
     private Draft draft(Kind result, Absence absence, Map<String, Entry> copies) {

@@ -17,12 +17,17 @@ final class Failovers {
     /** A promotion this soon after the return of the master still belongs to its absence, because an election that has begun goes on. */
     private static final long AFTER_RETURN_MICROS = 5 * SECOND;
 
+    /** A person who promotes a replica lets its master follow it within this time. */
+    private static final long STEP_DOWN_MICROS = 60 * SECOND;
+
     private final Entries entries;
     private final List<Absence> absences;
+    private final Obstacles obstacles;
     private final Set<Absence> replaced = new HashSet<>();
     private final Set<Entry> usedRequests = new HashSet<>();
 
-    Failovers(Entries entries, List<Absence> absences) {
+    Failovers(Entries entries, List<Absence> absences, Obstacles obstacles) {
+        this.obstacles = obstacles;
         this.entries = entries;
         this.absences = absences;
     }
@@ -39,8 +44,13 @@ final class Failovers {
                         && one.startMicros() <= promotion.micros())
                 .findFirst()
                 .filter(one -> promotion.micros() - (one.report == null ? 0 : AFTER_RETURN_MICROS) <= one.endMicros());
+        boolean isSecondMaster = absence.isEmpty() && mayHaveKeptItsMaster(promotion);
         Draft draft = new Draft(
-                Claim.of(Kind.FAILOVER, promotion.successor, promotion.former == null ? "" : promotion.former.name()),
+                new Claim(
+                        Kind.FAILOVER,
+                        promotion.successor.name(),
+                        promotion.former == null ? "" : promotion.former.name(),
+                        isSecondMaster ? 1 : 0),
                 absence.map(Absence::startMicros).orElse(promotion.micros()));
         addRequest(draft, promotion);
         draft.isPlanned = !draft.causes.isEmpty();
@@ -48,6 +58,10 @@ final class Failovers {
                 .ifPresent(one -> {
                     replaced.add(one);
                     draft.because(one, entries);
+                    if (draft.isPlanned) {
+                        // why a client had to step in
+                        obstacles.addTo(draft, one, promotion.micros());
+                    }
                     draft.isPlanned = false;
                     if (promotion.hasKnownTime()) {
                         addTimes(draft, one, promotion);
@@ -68,6 +82,21 @@ final class Failovers {
                 .forEach(draft.evidence::add);
         draft.evidence.addAll(promotion.evidence);
         return draft;
+    }
+
+    /** Whether a replica got REPLICAOF NO ONE from no Sentinel and no FAILOVER command, and no log shows that its master then stepped down. */
+    private boolean mayHaveKeptItsMaster(Promotion promotion) {
+        Identity former = promotion.former;
+        boolean isByHand = promotion.evidence.stream()
+                .anyMatch(entry -> entry.is(RemarkKind.TOLD_TO_LEAD)
+                        && !entry.remark().isSentBySentinel()
+                        && !entry.remark().other().contains(" cmd=exec")
+                        && !entry.remark().other().startsWith("failover request"));
+        return former != null
+                && isByHand
+                && promotion.masterName.isEmpty()
+                && entries.of(former, promotion.micros() - REQUEST_MICROS, promotion.micros() + STEP_DOWN_MICROS)
+                        .noneMatch(entry -> entry.is(RemarkKind.TOLD_TO_FOLLOW));
     }
 
     private void addRequest(Draft draft, Promotion promotion) {

@@ -28,8 +28,8 @@ final class IncidentFinder {
         this.entries = entries;
         absences = AbsenceFinder.find(entries);
         promotions = Promotion.find(entries);
-        failovers = new Failovers(entries, absences);
         obstacles = new Obstacles(entries);
+        failovers = new Failovers(entries, absences, obstacles);
     }
 
     /** All incidents, the worst first. Equally bad ones are ordered from the newest to the oldest. */
@@ -44,10 +44,7 @@ final class IncidentFinder {
             if (!failovers.isReplaced(absence)) {
                 drafts.add(losses.after(absence).orElseGet(() -> explain(absence)));
             } else {
-                // a replica can copy its emptied master first, and then still win the election
-                losses.after(absence)
-                        .filter(loss -> loss.result.kind() == Kind.DATA_DROPPED)
-                        .ifPresent(drafts::add);
+                losses.beforeTakeover(absence).ifPresent(drafts::add);
             }
         }
         ClusterOutages.find(entries).forEach(outage -> drafts.add(explain(outage)));

@@ -22,7 +22,12 @@ final class Obstacles {
 
     /** Adds what has kept the replicas of an absent master from taking over. */
     void addTo(Draft draft, Absence absence) {
-        entries.between(absence.startMicros(), absence.endMicros())
+        addTo(draft, absence, absence.endMicros());
+    }
+
+    /** Adds what has kept them from it up to a moment. */
+    void addTo(Draft draft, Absence absence, long untilMicros) {
+        entries.between(absence.startMicros(), Math.min(untilMicros, absence.endMicros()))
                 .filter(entry -> isAbout(entry, absence.server))
                 .forEach(entry -> cause(entry).ifPresent(cause -> {
                     draft.because(cause, entry);
@@ -30,14 +35,14 @@ final class Obstacles {
                 }));
         Entry report = absence.report;
         if (report != null && report.remark().isEvent("+sdown") && absence.isOfMaster) {
-            addSentinelObstacles(draft, absence, report);
+            addSentinelObstacles(draft, absence, report, Math.min(untilMicros, absence.endMicros()));
         }
     }
 
-    private void addSentinelObstacles(Draft draft, Absence absence, Entry report) {
+    private void addSentinelObstacles(Draft draft, Absence absence, Entry report, long untilMicros) {
         boolean hasAgreed =
                 absence.evidence.stream().anyMatch(entry -> entry.remark().isEvent("+odown"));
-        if (!hasAgreed && absence.endMicros() - report.micros() > AGREEMENT_MICROS) {
+        if (!hasAgreed && untilMicros - report.micros() > AGREEMENT_MICROS) {
             draft.because(Claim.of(Kind.NO_QUORUM, report.by()), report);
         }
     }

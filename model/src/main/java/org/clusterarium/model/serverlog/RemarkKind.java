@@ -108,7 +108,9 @@ enum RemarkKind {
             ".*"),
     LOGIN_REFUSED(
             "Unable to AUTH to |MASTER aborted replication with an error: NOAUTH|Unexpected reply to PSYNC from master: -NOAUTH"
-                    + "|Unexpected reply to PSYNC from primary: -NOAUTH",
+                    + "|Unexpected reply to PSYNC from primary: -NOAUTH|PRIMARY aborted replication with an error: NOAUTH"
+                    + "|Unexpected reply to PSYNC from master: -NOPERM|MASTER aborted replication with an error: NOPERM"
+                    + "|Unexpected reply to PSYNC from primary: -NOPERM|PRIMARY aborted replication with an error: NOPERM",
             ".*"),
     /** The server lost its replica at {@code subject}. */
     REPLICA_LOST("Connection with replica |Connection with slave ", "(?<subject>\\S+:\\d+) lost\\."),

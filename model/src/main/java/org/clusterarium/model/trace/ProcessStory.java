@@ -64,11 +64,12 @@ final class ProcessStory {
                 .noneMatch(status -> status.reachable() && !status.hasFigures() && Double.isNaN(status.opsPerSecond()));
     }
 
-    /** Whether the first poll from a moment on finds replicas only. */
-    static boolean lacksMaster(long timeMicros, Timeline timeline) {
+    /** Whether the first poll from a moment on finds replicas only, or fewer slots that answer than wanted. The event of that loss can come after this moment's. */
+    static boolean lacksService(long timeMicros, Timeline timeline, int wantedSlots) {
         return timeline.snapshots(timeMicros, timeMicros + NEAR_MICROS).stream()
                 .limit(1)
-                .anyMatch(ProcessStory::lacksMaster);
+                .anyMatch(then ->
+                        lacksMaster(then) || then.health().coveredSlots().size() < wantedSlots);
     }
 
     private static boolean lacksMaster(DeploymentSnapshot then) {

@@ -43,7 +43,8 @@ final class StoryBuilder {
     private final Timeline timeline;
     private final long start;
     private final DeploymentSnapshot before;
-    private final int coveredBefore;
+    /** The most slots that answered before the story or during it. A story can begin in an outage. */
+    private int coveredBefore;
 
     /** The shard of each node. A shard is identified by the id of its master before the story began. */
     private final Map<NodeId, NodeId> shardOf = new LinkedHashMap<>();
@@ -357,6 +358,7 @@ final class StoryBuilder {
             add(new StoryStepBuilder(StoryKind.SLOTS_PARTLY_COVERED, event).count(event.coveredSlots(), 0));
         }
         covered = event.coveredSlots();
+        coveredBefore = Math.max(coveredBefore, covered);
     }
 
     /** Whether the next poll confirms the coverage. At the end of a failover one poll can find only some masters back, which is not worth a step. */
@@ -430,7 +432,7 @@ final class StoryBuilder {
         boolean isNews = absent.allReturned()
                 && isServed
                 && !hasReportedAllReturned
-                && !ProcessStory.lacksMaster(now, timeline)
+                && !ProcessStory.lacksService(now, timeline, coveredBefore)
                 && ProcessStory.wasPolled(now, timeline);
         if (isNews) {
             add(new StoryStepBuilder(StoryKind.ALL_RETURNED, now).count(absent.size(), 0));

@@ -1075,4 +1075,15 @@ class IncidentTrackerTest {
         assertThat(only().facts()).contains(new IncidentFact.TookOver(promoted, replica.id(), master.id()));
         assertThat(only().refusalMicros()).hasValue(promoted - failed);
     }
+
+    @Test
+    void aRiskFromTheStartIsAnIncidentOnceItStopsWrites() {
+        findings = List.of(new ServiceFinding.DiskRefused(M1, false));
+        poll(5);
+        findings = List.of(new ServiceFinding.DiskRefused(M1, true));
+        long began = poll(5);
+
+        assertThat(only().isRefusing()).isTrue();
+        assertThat(only().startMicros()).isEqualTo(began);
+    }
 }

@@ -226,4 +226,14 @@ class OutsideClusterTest {
                 .withMessageContaining("not a cluster");
         assertThat(BackupPlanner.plan(PICTURE, true).steps()).containsExactly(new PlanStep.SaveData(id(2), MASTER));
     }
+
+    @Test
+    void aReplicaThatDidNotAnswerIsNotPromotedAlthoughNoFlagTellsYet() {
+        ClusterPicture silent =
+                new ClusterPicture(SERVERS, Map.of(), Map.of(id(0), facts(2), id(1), facts(1)), SlotFigures.UNKNOWN);
+
+        assertThatExceptionOfType(RefusedException.class)
+                .isThrownBy(() -> FailoverPlanner.plan(silent, new FailoverRequest(MASTER, Optional.of(id(2)), false)))
+                .satisfies(refusal -> assertThat(refusal.reason().what()).isEqualTo(PlanObstacle.REPLICA_UNREACHABLE));
+    }
 }

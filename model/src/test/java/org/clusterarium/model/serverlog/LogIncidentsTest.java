@@ -48,6 +48,21 @@ class LogIncidentsTest {
                 of("MASTER_LOST CRASHED", START + "9 M # Redis 7.0.15 crashed by signal: 11, si_code: 1"),
                 of("MASTER_LOST VANISHED", START, FAIL),
                 of(
+                        "CANNOT_SYNC LOGIN_REFUSED",
+                        "1 S # Unexpected reply to PSYNC from primary: -NOPERM User default has no permissions to run the 'psync' command"),
+                of(
+                        "FAILOVER FORCED NOT_RUNNING TOO_OLD",
+                        "1 S * Connecting to MASTER 10.0.0.1:7000\n1 S # Error condition on socket for SYNC: Connection refused\n"
+                                + "9 S # Currently unable to failover: Disconnected from master for longer than allowed.\n"
+                                + "14 S # Forced failover user request accepted.\n15 S # Failover election won: I'm the new master."),
+                of(
+                        "EMPTY_MASTER KILLED RESTARTED_EMPTY",
+                        START
+                                + "30 M * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n30 M * Ready to accept connections",
+                        "0 S * Connecting to MASTER 10.0.0.1:7000\n10 S # Connection with master lost.\n"
+                                + "20 S * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n20 S * Ready to accept connections\n20 S * Connecting to MASTER 10.0.0.1:7000\n"
+                                + "31 S * MASTER <-> REPLICA sync: Finished with success"),
+                of(
                         "CANNOT_WRITE DISK_FULL",
                         START + "5 M # Short write while writing to the AOF file: (nwritten=6, expected=27)"),
                 of(
@@ -407,5 +422,15 @@ class LogIncidentsTest {
         file.add("7:M 04 Mar 2026 10:00:05.200 # Background saving error");
 
         assertThat(LogReading.read("a", List.of(file)).servers()).hasSize(1);
+    }
+
+    @Test
+    void aReplicaThatWasPromotedByHandHasNotReplacedAMasterThatRunsOn() {
+        String replica =
+                "1 S * Connecting to MASTER 10.0.0.1:7000\n5 M * MASTER MODE enabled (user request from 'id=7 name= cmd=replicaof')";
+
+        assertThat(outcomes(read(List.of(START, replica))))
+                .singleElement()
+                .satisfies(outcome -> assertThat(outcome.result().number()).isEqualTo(1));
     }
 }

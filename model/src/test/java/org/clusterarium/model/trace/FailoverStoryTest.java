@@ -41,6 +41,7 @@ import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -341,5 +342,36 @@ class FailoverStoryTest {
                                 "redis 7.2.0",
                                 false)));
         return poll.withNodes(nodes);
+    }
+
+    private static DeploymentSnapshot serving(long micros, SlotSet slots) {
+        return new DeploymentSnapshot(
+                micros, Sample.healthy(), List.of(), Map.of(), new ClusterHealth(true, slots, 6), ProbeReport.NONE);
+    }
+
+    @Test
+    void aStoryThatBeginsInAnOutageTellsTheEndOfTheNextOne() {
+        RecordedTimeline polled = new RecordedTimeline();
+        polled.append(serving(1, SlotSet.EMPTY));
+        polled.append(new TraceEvent.CoverageChanged(10, 16_384));
+        polled.append(new TraceEvent.CoverageChanged(20, 10_922));
+        polled.append(new TraceEvent.CoverageChanged(30, 16_384));
+
+        assertThat(FailoverStory.since(polled, 5, 40).steps())
+                .extracting(StoryStep::kind)
+                .containsExactly(SLOTS_LOST, SLOTS_COVERED);
+    }
+
+    @Test
+    void aRestartedMasterIsNotBackWhileItRefusesItsSlots() {
+        RecordedTimeline polled = new RecordedTimeline();
+        polled.append(serving(1, SlotSet.ALL));
+        polled.append(new TraceEvent.Restarted(10, M2));
+        polled.append(new TraceEvent.CoverageChanged(10, 10_922));
+        polled.append(serving(10, SlotSet.ALL.minus(Sample.SLOTS2)));
+
+        assertThat(FailoverStory.latest(polled, 20).orElseThrow().steps())
+                .extracting(StoryStep::kind)
+                .containsExactly(StoryKind.RESTARTED, SLOTS_LOST);
     }
 }

@@ -72,11 +72,10 @@ public final class MomentWriter {
                 .filter(step -> step.kind() == StoryKind.RETURNED_EMPTY && nowMicros - step.timeMicros() <= LOSS_MICROS)
                 .reduce((earlier, later) -> later)
                 .map(step -> messages.get(
-                                "step.returned_empty",
-                                step.subject().map(names::of).orElse(""),
-                                quantities.count(step.count()),
-                                quantities.count(step.needed()))
-                        + messages.get("moment.stop"));
+                        "moment.emptied",
+                        step.subject().map(names::of).orElse(""),
+                        quantities.count(step.count()),
+                        quantities.count(step.needed())));
     }
 
     MomentSentence write(Situation situation, NodeNames names) {

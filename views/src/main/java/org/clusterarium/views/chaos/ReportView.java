@@ -170,7 +170,7 @@ public final class ReportView extends VBox {
         text.getStyleClass().add("story-text");
         HBox.setHgrow(text, Priority.ALWAYS);
         HBox row = new HBox(time, text);
-        row.setOnMouseClicked(event -> moment.seek(shown.startMicros() + line.sinceFaultMicros()));
+        row.setOnMouseClicked(event -> moment.seekEvent(shown.startMicros() + line.sinceFaultMicros()));
         row.getStyleClass().add("story-line");
         return row;
     }

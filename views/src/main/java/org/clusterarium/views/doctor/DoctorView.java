@@ -14,11 +14,13 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.ReasonWords;
 import org.clusterarium.views.words.TruncatedList;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -89,7 +91,7 @@ public final class DoctorView extends VBox {
         title.setText(
                 state.report().map(DoctorReport::title).orElse(state.isExamining() ? texts.get("examining") : ""));
         failure.setText(state.failure()
-                .map(reason -> texts.get("failed", reason)
+                .map(reason -> texts.get("failed", new ReasonWords(texts.locale(), NodeId::shortForm).of(reason))
                         + (state.report().isPresent() ? "\n" + texts.get("failed.stale") : ""))
                 .orElse(""));
         Parts.show(failure, state.failure().isPresent());

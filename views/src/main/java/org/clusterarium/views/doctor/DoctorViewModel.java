@@ -11,6 +11,7 @@ import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -28,7 +29,7 @@ public final class DoctorViewModel {
      * @param isOperating whether an operation is under way: its temporary changes are not findings
      */
     public record State(
-            Optional<DoctorReport> report, boolean isExamining, Optional<String> failure, boolean isOperating) {
+            Optional<DoctorReport> report, boolean isExamining, Optional<Reason> failure, boolean isOperating) {
         static final State NOTHING = new State(Optional.empty(), false, Optional.empty(), false);
     }
 

@@ -27,6 +27,7 @@ import org.clusterarium.model.health.Latencies.Slowness;
 import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
@@ -50,7 +51,7 @@ public final class HealthViewModel {
      * @param isExamining whether the servers are being surveyed
      * @param failure why the last survey failed
      */
-    record State(Optional<Diagnosis> diagnosis, boolean isExamining, Optional<String> failure) {
+    record State(Optional<Diagnosis> diagnosis, boolean isExamining, Optional<Reason> failure) {
         static final State NOTHING = new State(Optional.empty(), false, Optional.empty());
     }
 

@@ -173,8 +173,7 @@ public final class HistoryWords {
 
     /** An incident's title: its start, its worst state and its duration. An outage that is over has its own start and duration. */
     public String title(Incident incident) {
-        String end = text(
-                "incident." + outcome(incident), duration(incident.endMicros().orElse(0) - incident.startMicros()));
+        String end = text("incident." + outcome(incident), incidents.wholeLength(incident));
         if (incident.headlineMicros() - incident.startMicros() >= 1_000_000) {
             // the title begins with the time of the outage, but this length counts from the start of the incident
             end = text("incident.since", incidents.time(incident.startMicros()), end);

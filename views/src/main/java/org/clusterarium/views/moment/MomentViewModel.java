@@ -39,6 +39,7 @@ import org.clusterarium.views.scene.StepPace;
  * its end. The user also controls a simulation's clock: it runs at the chosen speed, and stops while paused or while its past is shown.
  */
 public final class MomentViewModel {
+    private static final long NEXT_POLL_MICROS = 2_000_000;
     /** The clock of a simulation of more nodes moves in jerks: to poll them takes longer than many frames. */
     private static final int MANY_NODES = 100;
 
@@ -311,6 +312,15 @@ public final class MomentViewModel {
     /** Shows a moment of a replay whose time the caller keeps. Unlike {@link #showAt}, it waits for the messages of an election. */
     public void playAt(long micros) {
         timeline().ifPresent(timeline -> showPlayback(timeline, micros));
+    }
+
+    /** Shows the moment of an event and pauses there. Real servers are only drawn as polls saw them, so the first poll from then on is shown. */
+    public void seekEvent(long micros) {
+        seek(deployment.get().filter(shown -> shown.remote().isPresent()).stream()
+                .flatMap(shown -> shown.timeline().snapshots(micros, micros + NEXT_POLL_MICROS).stream())
+                .mapToLong(DeploymentSnapshot::timeMicros)
+                .findFirst()
+                .orElse(micros));
     }
 
     /** Shows a past moment and pauses there; it is clamped to the start and end of the timeline. */

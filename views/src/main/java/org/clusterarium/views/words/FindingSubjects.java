@@ -78,4 +78,11 @@ public final class FindingSubjects {
     public static Optional<Integer> slot(Finding finding) {
         return finding.slots().stream().boxed().findFirst();
     }
+
+    /** Whether the findings say that a failed node answers again. */
+    static boolean isBack(NodeId node, List<Finding> findings) {
+        return findings.stream()
+                .anyMatch(finding -> finding instanceof MembershipFinding.StillFlagged back
+                        && back.node().equals(node));
+    }
 }

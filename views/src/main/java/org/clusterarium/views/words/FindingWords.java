@@ -120,7 +120,7 @@ public final class FindingWords {
     private static String briefVariant(List<Finding> alike, List<Finding> all) {
         return switch (alike.getFirst()) {
             case SlotFinding.SlotsOfFailedOwner slots
-            when alike.size() == 1 && all.contains(new MembershipFinding.StillFlagged(slots.owner())) -> ".back";
+            when alike.size() == 1 && FindingSubjects.isBack(slots.owner(), all) -> ".back";
             // with full coverage, a master that is down stops the keys of all masters
             case SlotFinding.SlotsOfFailedOwner _
             when all.stream().anyMatch(SlotFinding.ClusterDown.class::isInstance) ->

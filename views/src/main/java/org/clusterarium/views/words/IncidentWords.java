@@ -256,6 +256,12 @@ public final class IncidentWords {
         return incident.beganUnseen() ? texts.get("atLeast", duration(micros)) : duration(micros);
     }
 
+    /** Formats the length of a whole incident that has ended, such as "at least 19 s" if its start was not seen. */
+    public String wholeLength(Incident incident) {
+        String length = duration(incident.endMicros().orElse(incident.startMicros()) - incident.startMicros());
+        return incident.hasUnseenStart() ? texts.get("atLeast", length) : length;
+    }
+
     /** Formats a duration, such as "7.9 s". */
     public String duration(long micros) {
         return quantities.duration(micros / MICROS_PER_MILLI);

@@ -86,7 +86,9 @@ public final class LogIncidentWords {
     /** One or two sentences. */
     public String of(Claim claim) {
         String key = claim.kind().name();
-        if (WITH_OTHER.contains(claim.kind()) && !claim.other().isEmpty()) {
+        if (claim.kind() == Claim.Kind.FAILOVER && claim.number() > 0) {
+            key += ".beside";
+        } else if (WITH_OTHER.contains(claim.kind()) && !claim.other().isEmpty()) {
             key += ".other";
         } else if (claim.kind() == Claim.Kind.UNKNOWN && !claim.server().isEmpty()) {
             key += ".server";

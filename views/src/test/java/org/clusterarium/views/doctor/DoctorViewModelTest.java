@@ -27,6 +27,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
@@ -260,7 +261,7 @@ class DoctorViewModelTest {
         port.refusing("nobody answers");
         doctor.examine();
 
-        assertThat(doctor.state().get().failure()).hasValue("nobody answers");
+        assertThat(doctor.state().get().failure().map(Reason::text)).hasValue("nobody answers");
         assertThat(doctor.state().get().report()).isPresent();
         port.agreeing();
         doctor.examine();

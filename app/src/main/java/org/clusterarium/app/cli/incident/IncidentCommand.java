@@ -106,7 +106,7 @@ public abstract class IncidentCommand extends BaseCommand {
     final String heading(Map.Entry<String, Incident> one) {
         Incident incident = one.getValue();
         String end = incident.isResolved()
-                ? "resolved after " + words.duration(incident.endMicros().orElseThrow() - incident.startMicros())
+                ? "resolved after " + words.wholeLength(incident)
                 : incident.endMicros().isEmpty() ? "not resolved" : "not watched to its end";
         if (incident.longerSilenceMicros().isPresent()) {
             end = "no server answered for "

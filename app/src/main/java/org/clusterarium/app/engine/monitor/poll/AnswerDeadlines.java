@@ -20,6 +20,8 @@ final class AnswerDeadlines {
     private final Map<NodeAddress, Long> usualResponseMicros = new HashMap<>();
     /** Send time of the newest request that got a reply. */
     private long newestAnsweredMicros = Long.MIN_VALUE;
+    /** When the last reply of any node arrived; far in the past if none has. */
+    private long lastReplyMicros = Long.MIN_VALUE / 2;
 
     synchronized void asked(NodeAddress node, long nowMicros) {
         pendingSinceMicros.put(node, nowMicros);
@@ -30,6 +32,7 @@ final class AnswerDeadlines {
         Long asked = pendingSinceMicros.remove(node);
         if (asked != null && isAnswered) {
             newestAnsweredMicros = Math.max(newestAnsweredMicros, asked);
+            lastReplyMicros = nowMicros;
             usualResponseMicros.merge(node, nowMicros - asked, (before, last) -> (before + last) / 2);
         } else {
             usualResponseMicros.remove(node);
@@ -44,15 +47,19 @@ final class AnswerDeadlines {
 
     /**
      * Returns the nodes whose reply is overdue, with the send time of each request. If there are other nodes, one of them must have replied meanwhile; otherwise the
-     * whole network may be slow.
+     * whole network may be slow. If no node has replied for twice as long, all are returned together, so that none is blamed.
      *
      * @param answering the nodes that currently count as answering
      */
     synchronized Map<NodeAddress, Long> overdue(Set<NodeAddress> answering, long nowMicros) {
+        boolean areAllOverdue = nowMicros - lastReplyMicros >= 2 * GRACE_MICROS
+                && answering.stream().allMatch(node -> microsBeyondTwiceUsual(node, nowMicros) >= 2 * GRACE_MICROS);
         return pendingSinceMicros.entrySet().stream()
                 .filter(question -> answering.contains(question.getKey())
                         && microsBeyondTwiceUsual(question.getKey(), nowMicros) >= GRACE_MICROS)
-                .filter(question -> answering.size() == 1 || newestAnsweredMicros >= question.getValue() + LATER_MICROS)
+                .filter(question -> areAllOverdue
+                        || answering.size() == 1
+                        || newestAnsweredMicros >= question.getValue() + LATER_MICROS)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 

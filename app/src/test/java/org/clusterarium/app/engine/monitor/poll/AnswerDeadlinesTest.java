@@ -53,4 +53,15 @@ class AnswerDeadlinesTest {
                 .as("a single server has no other to compare with")
                 .containsOnlyKeys(ONE);
     }
+
+    @Test
+    void nodesThatAllHangAreOverdueTogetherAfterTwoSeconds() {
+        answers(ONE, 0, 1);
+        answers(OTHER, 0, 1);
+        deadlines.asked(ONE, 1_000 * MILLI);
+        deadlines.asked(OTHER, 1_000 * MILLI);
+
+        assertThat(deadlines.overdue(BOTH, 2_900 * MILLI)).isEmpty();
+        assertThat(deadlines.overdue(BOTH, 3_100 * MILLI)).containsOnlyKeys(ONE, OTHER);
+    }
 }

@@ -271,7 +271,7 @@ class WatchedOutagesTest {
                     () -> new MomentWriter(Locale.ENGLISH)
                             .write(session.timeline(), session.nowMicros())
                             .now()
-                            .contains("is back with 0 of its 2 keys."));
+                            .contains("came back with 0 of its 2 keys."));
         }
     }
 
@@ -284,6 +284,7 @@ class WatchedOutagesTest {
                         SecretSupplier.NONE,
                         GatewayLimits.DEFAULT.withCommandTimeout(Duration.ofMinutes(10)))) {
             SentinelSurvey survey = new SentinelSurvey(gateway, gateway::routes, Optional.empty(), () -> 0L);
+            survey.noticeHangs();
             RedisProcess hanging = group.sentinels().getLast();
             SentinelReports before = new SentinelReports(
                     List.of(SentinelReports.SentinelReport.silent(hanging.address(), Optional.empty())));
