@@ -94,7 +94,17 @@ final class AbsenceCauses {
                     && !entries.hasLineAfter(server, absence.lostLink.micros() - SECOND / 10);
             return Claim.of(hasClosedItsLink ? Kind.KILLED : Kind.VANISHED, server);
         }
-        return Claim.of(hasHung(report) ? Kind.HUNG : Kind.HUNG_OR_CUT_OFF, server);
+        if (hasHung(report)) {
+            return Claim.of(Kind.HUNG, server);
+        }
+        return Claim.of(mayHideRestart(report) ? Kind.UNKNOWN : Kind.HUNG_OR_CUT_OFF, server);
+    }
+
+    /** Whether the server's log is cut off so shortly before a report that it may begin after a restart. A report comes a timeout after the failure. */
+    private boolean mayHideRestart(Entry report) {
+        long earliest = report.micros() - NOTICE_MICROS;
+        return !entries.hasLineBefore(server, earliest)
+                && entries.of(server, earliest, report.micros()).noneMatch(entry -> entry.is(RemarkKind.STARTING));
     }
 
     /** Whether the node logged that it lost the cluster, and then heard from no other node for a while. Adds that line to the evidence. */

@@ -148,11 +148,17 @@ final class ServerTroubles {
                         .filter(entry -> entry.is(RemarkKind.FULL_SYNC) && entry.master() == first.by())
                         .count()
                 >= MIN_REPEATED_SYNCS;
-        List<Entry> copies = entries.of(first.by(), first.micros() - MAX_GAP_MICROS, last + 10 * Entries.SECOND)
+        // copies that succeeded before the trouble, or that an earlier process sent, are no part of it
+        long from = entries.of(first.by(), first.micros() - MAX_GAP_MICROS, first.micros())
+                .filter(entry -> entry.is(RemarkKind.COPY_SENT, RemarkKind.STARTING))
+                .mapToLong(entry -> entry.micros() + 1)
+                .reduce(first.micros() - MAX_GAP_MICROS, Math::max);
+        List<Entry> copies = entries.of(first.by(), from, last + 10 * Entries.SECOND)
                 .filter(entry -> entry.is(RemarkKind.COPY_BEGINS))
                 .toList();
-        if (!isToldByReplica) {
-            boolean repeats = copies.size() >= 2;
+        boolean repeats = copies.size() >= 2;
+        // a replica can also abort one copy by itself
+        if (!isToldByReplica && (repeats || series.stream().anyMatch(entry -> entry.is(RemarkKind.BUFFER_FULL)))) {
             Draft draft = new Draft(
                     repeats
                             ? Claim.of(Kind.SYNCS_REPEAT, first.by(), copies.size())

@@ -433,4 +433,13 @@ class LogIncidentsTest {
                 .singleElement()
                 .satisfies(outcome -> assertThat(outcome.result().number()).isEqualTo(1));
     }
+
+    @Test
+    void oneAbortedCopyAfterHealthyOnesIsNoRepetition() {
+        String copy = " M * Starting BGSAVE for SYNC with target: replicas sockets\n";
+        String log = 1 + copy + 2 + copy + "3 M * Synchronization with replica 10.0.0.2:7000 succeeded\n" + 20 + copy
+                + "21 M # Diskless rdb transfer, last replica dropped, killing fork child.";
+
+        assertThat(read(List.of(log)).incidents()).isEmpty();
+    }
 }
