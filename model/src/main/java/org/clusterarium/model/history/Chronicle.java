@@ -234,7 +234,16 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                 && operation.fromMicros() - POLL_LAG_MICROS / 10 <= incident.startMicros()
                 && incident.endMicros().orElseThrow() <= operation.toMicros() + POLL_LAG_MICROS
                 && (STOPS_SERVERS.contains(operation.kind())
-                        || incident.facts().stream().allMatch(IncidentFact.NewFinding.class::isInstance));
+                        || incident.facts().stream()
+                                .allMatch(fact -> fact instanceof IncidentFact.NewFinding
+                                        || operation.kind() == PlanKind.FAILOVER && isPause(fact, incident)));
+    }
+
+    /** Whether a fact only tells that a master was silent for a while, as it is when a failover pauses it. */
+    private static boolean isPause(IncidentFact fact, Incident incident) {
+        return incident.hangMicros(fact).isPresent()
+                || fact instanceof IncidentFact.Returned
+                || fact instanceof IncidentFact.WithoutReplica;
     }
 
     private static Incident withOperations(Incident incident, List<Change.Operated> operations) {

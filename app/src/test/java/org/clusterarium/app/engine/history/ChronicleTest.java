@@ -348,4 +348,20 @@ class ChronicleTest {
 
         assertThat(read().changes()).containsExactly(new Change.ShardEmptied(START, restart, FIRST, 1_000, 3));
     }
+
+    @Test
+    void aMasterThatIsSilentDuringTheUsersOwnFailoverIsNoIncident() throws IOException {
+        long end = START + 4_000_000;
+        NodeId master = AddressId.of(FIRST);
+        operations.add(new Change.Operated(START, end, PlanKind.FAILOVER, true, "", 0));
+        store.put(
+                "shop",
+                incident(
+                        end,
+                        HealthState.UNKNOWN,
+                        new IncidentFact.MasterFailed(START, master),
+                        new IncidentFact.Returned(end, master)));
+
+        assertThat(read().incidents()).isEmpty();
+    }
 }

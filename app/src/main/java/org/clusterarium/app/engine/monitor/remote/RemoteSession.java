@@ -119,12 +119,10 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         this.assembler = new RemoteAssembler(seeds, settings.addressMap(), gateway, listeners.troubles());
         RecordedTimeline timeline = new RecordedTimeline();
         GossipRecorder witness = new GossipRecorder(timeline, this::linksOf);
-        SentinelSurvey sentinels = new SentinelSurvey(gateway, gateway::routes, logins.sentinels(), WallClock::micros);
-        sentinels.noticeHangs();
         this.watch = new SentinelWatch(
                 new SentinelWatch.Sources(settings.seeds(), this::watchable),
                 gateway,
-                sentinels,
+                new SentinelSurvey(gateway, gateway::routes, logins.sentinels(), WallClock::micros),
                 gateway::routes,
                 WallClock::micros,
                 timeline::append,

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Discovers the Sentinels of a deployment: asks some, then those that they know, until no new one is named. Blocks. */
 public final class SentinelSurvey {
     private static final int MAX_SENTINELS = 100;
-    private static final long GRACE_MICROS = 1_500_000;
+    private static final long PROMPT_MILLIS = 500;
 
     /** A login that was refused is not tried again for so long: servers log each attempt, and some lock the user out. */
     private static final long REFUSED_MICROS = TimeUnit.MINUTES.toMicros(5);
@@ -50,11 +51,8 @@ public final class SentinelSurvey {
     /** The time at which each address last refused the login. */
     private final Map<String, Long> refused = new ConcurrentHashMap<>();
 
-    /** The last question to each known Sentinel. */
-    private final Map<String, CompletableFuture<Optional<SentinelReport>>> questions = new ConcurrentHashMap<>();
-
-    private final Map<String, Long> responseMicros = new ConcurrentHashMap<>();
-    private volatile boolean noticesHangs;
+    /** The last question to each silent Sentinel. */
+    private final Map<String, CompletableFuture<Optional<SentinelReport>>> pending = new ConcurrentHashMap<>();
 
     private final LongSupplier nowMicros;
 
@@ -90,7 +88,11 @@ public final class SentinelSurvey {
             List<NodeAddress> asked =
                     next.values().stream().limit(MAX_SENTINELS - reports.size()).toList();
             next.clear();
-            NodeQueries.each(asked, address -> readInTime(address, earlier.get(address.hostAndPort())))
+            NodeQueries.each(
+                            asked,
+                            address -> wasSilent(earlier.get(address.hostAndPort()))
+                                    ? readIfPrompt(address)
+                                    : read(address))
                     .forEach((address, answer) -> {
                         Optional<SentinelReport> report = answer.or(
                                         () -> Optional.ofNullable(earlier.get(address.hostAndPort()))
@@ -150,33 +152,22 @@ public final class SentinelSurvey {
                         .toList());
     }
 
-    /** From now on, a known Sentinel counts as silent when its answer is overdue, not only after the timeout. The reports of the others would grow old meanwhile. */
-    public void noticeHangs() {
-        noticesHangs = true;
+    private static boolean wasSilent(@Nullable SentinelReport before) {
+        return before != null && !before.answers();
     }
 
-    /** Asks a Sentinel, unless the last question is still open. If it was known before, its answer is awaited for twice its last response time and a grace. */
-    private CompletionStage<Optional<SentinelReport>> readInTime(NodeAddress address, @Nullable SentinelReport before) {
-        if (!noticesHangs || before == null) {
+    /** Asks a silent Sentinel without waiting for its timeout, during which the reports of the others would grow old. If it answers late, the next survey waits for it. */
+    private CompletionStage<Optional<SentinelReport>> readIfPrompt(NodeAddress address) {
+        CompletableFuture<Optional<SentinelReport>> earlier = pending.remove(address.hostAndPort());
+        if (earlier != null
+                && earlier.state() == Future.State.SUCCESS
+                && earlier.join().isPresent()) {
             return read(address);
         }
-        String key = address.hostAndPort();
-        CompletableFuture<Optional<SentinelReport>> question = questions.get(key);
-        if (question == null || question.isDone()) {
-            long askedMicros = nowMicros.getAsLong();
-            question = read(address)
-                    .whenComplete((report, failure) -> {
-                        if (report != null && report.isPresent()) {
-                            responseMicros.put(key, nowMicros.getAsLong() - askedMicros);
-                        }
-                    })
-                    .toCompletableFuture();
-            questions.put(key, question);
-        }
-        long grace = before.answers() ? GRACE_MICROS : GRACE_MICROS / 3;
-        return question.copy()
-                .completeOnTimeout(
-                        Optional.empty(), grace + 2 * responseMicros.getOrDefault(key, 0L), TimeUnit.MICROSECONDS);
+        CompletableFuture<Optional<SentinelReport>> question =
+                earlier == null || earlier.isDone() ? read(address).toCompletableFuture() : earlier;
+        pending.put(address.hostAndPort(), question);
+        return question.copy().completeOnTimeout(Optional.empty(), PROMPT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Removes the dead Sentinels that the living ones have listed before and list no longer, as after SENTINEL RESET. */

@@ -284,7 +284,6 @@ class WatchedOutagesTest {
                         SecretSupplier.NONE,
                         GatewayLimits.DEFAULT.withCommandTimeout(Duration.ofMinutes(10)))) {
             SentinelSurvey survey = new SentinelSurvey(gateway, gateway::routes, Optional.empty(), () -> 0L);
-            survey.noticeHangs();
             RedisProcess hanging = group.sentinels().getLast();
             SentinelReports before = new SentinelReports(
                     List.of(SentinelReports.SentinelReport.silent(hanging.address(), Optional.empty())));
