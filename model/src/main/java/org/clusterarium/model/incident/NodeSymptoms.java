@@ -49,6 +49,9 @@ final class NodeSymptoms {
     /** The takeovers that may have been planned, by their silent master. */
     private final Map<NodeId, Takeover> doubted = new HashMap<>();
 
+    /** The successor of each replaced master outside a cluster, while that successor is a master and answers. A Sentinel behind a cut still names the old one. */
+    private final Map<NodeId, NodeId> successorOfReplaced = new HashMap<>();
+
     /** The masters that fell silent together with all other servers, and have not answered since. */
     private final Set<NodeId> silentWithAll = new HashSet<>();
 
@@ -116,6 +119,13 @@ final class NodeSymptoms {
     private void detectLostServers(PollResult before, PollResult now, long changeMicros) {
         Map<NodeId, ClusterNode> earlier = before.topology().byId();
         silentWithAll.removeIf(now.snapshot()::answers);
+        successorOfReplaced
+                .values()
+                .removeIf(successor -> !before.snapshot().answers(successor)
+                        || before.topology()
+                                .node(successor)
+                                .filter(ClusterNode::isMaster)
+                                .isEmpty());
         for (ClusterNode node : now.topology().nodes()) {
             ClusterNode was = earlier.get(node.id());
             if (was == null || lost.containsKey(node.id())) {
@@ -172,7 +182,8 @@ final class NodeSymptoms {
     private void reportLostServer(ClusterNode node, PollResult before, boolean isSilent, long since) {
         // a master that Sentinels have replaced gets no clients, although it may still call itself a master
         boolean wasServing = before.topology().isServing(node)
-                && !before.snapshot().sentinels().haveReplaced(node);
+                && !before.snapshot().sentinels().haveReplaced(node)
+                && !successorOfReplaced.containsKey(node.id());
         NodeId id = node.id();
         if (wasServing && resumeFailure(node, before, since)) {
             return;
@@ -300,6 +311,9 @@ final class NodeSymptoms {
     private void reportTakeover(NodeId replica, NodeId master, PollResult now, long changeMicros) {
         Objects.requireNonNull(lost.get(master)).confirm();
         takeoverMicros = changeMicros;
+        if (!now.topology().has(Capability.BUS)) {
+            successorOfReplaced.put(master, replica);
+        }
         // no poll has seen the length of an outage that ended within a gap
         unserved.forEach((node, symptom) -> {
             if (node.id().equals(master) && changeMicros != gapEndMicros) {

@@ -33,6 +33,7 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -1085,5 +1086,25 @@ class IncidentTrackerTest {
 
         assertThat(only().isRefusing()).isTrue();
         assertThat(only().startMicros()).isEqualTo(began);
+    }
+
+    @Test
+    void aReplacedMasterThatSentinelsLoseAgainStopsNoWrites() {
+        ClusterNode master = server(1, Optional.empty());
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));
+        poll(30);
+        dead = Set.of(master.id());
+        poll(4);
+        topology = topology.with(List.of(master, server(2, Optional.empty())));
+        poll(2);
+        dead = Set.of();
+        poll(4);
+        dead = Set.of(master.id());
+        findings = List.of(
+                new SentinelFinding.MasterDown("shop", master.id(), FailoverOutlook.Obstacle.NONE, List.of(), 1_000));
+        poll(10);
+
+        assertThat(only().isRefusing()).isFalse();
+        assertThat(only().outages()).hasSize(1);
     }
 }

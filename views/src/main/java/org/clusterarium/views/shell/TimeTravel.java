@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.PastReader;
 import org.clusterarium.model.history.Period;
@@ -117,13 +118,17 @@ final class TimeTravel implements HistoryView.Navigation {
 
     private void showMoment(Deployment shown, long micros, long slackMicros) {
         moment.deployment().set(Optional.of(shown));
-        window.timeline()
-                .showAround(
-                        shown.timeline().events(micros, micros + slackMicros).stream()
-                                .findFirst()
-                                .map(TraceEvent::timeMicros)
-                                .orElse(micros),
-                        SHOWN_MICROS);
+        long sign = shown.timeline().events(micros, micros + slackMicros).stream()
+                .findFirst()
+                .map(TraceEvent::timeMicros)
+                .orElse(micros);
+        // real servers are only drawn as polls saw them, and the poll before a failure is healthy
+        long polled = shown.timeline().snapshots(sign, sign + slackMicros).stream()
+                .findFirst()
+                .filter(any -> shown.lab().isEmpty())
+                .map(DeploymentSnapshot::timeMicros)
+                .orElse(sign);
+        window.timeline().showAround(polled, SHOWN_MICROS);
         window.navigation().show("state");
     }
 
