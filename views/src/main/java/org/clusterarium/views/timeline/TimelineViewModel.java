@@ -1,14 +1,17 @@
 package org.clusterarium.views.timeline;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.Timeline;
@@ -21,6 +24,9 @@ import org.clusterarium.views.moment.SelectionViewModel;
 
 /** The timeline's model: the recorded past as lanes, the visible time window, and seeking, zooming and playback speed. Needs no UI toolkit. */
 public final class TimelineViewModel {
+    private static final Set<MarkKind> STOPS_OF_NODES = EnumSet.of(MarkKind.KILLED, MarkKind.PAUSED, MarkKind.SILENT);
+    private static final long NEXT_POLL_MICROS = 2_000_000;
+
     /** Speeds of replay that are offered. */
     public static final List<Double> SPEEDS = List.of(0.1, 0.25, 0.5, 1.0, 2.0);
 
@@ -168,7 +174,7 @@ public final class TimelineViewModel {
                         .reversed()
                         .stream()
                         .findFirst()
-                        .ifPresentOrElse(mark -> seek(mark.timeMicros()), () -> onBeyondRange.accept(-1)));
+                        .ifPresentOrElse(this::seek, () -> onBeyondRange.accept(-1)));
     }
 
     /** Moves to the event after the moment, if there is one; a simulation goes on until there is. */
@@ -176,7 +182,7 @@ public final class TimelineViewModel {
         moment.timeline()
                 .flatMap(timeline -> stops(timeline, moment.timeMicros().get() + 1, Long.MAX_VALUE).stream()
                         .findFirst())
-                .ifPresentOrElse(mark -> seek(mark.timeMicros()), () -> {
+                .ifPresentOrElse(this::seek, () -> {
                     if (moment.clock().isPresent()) {
                         moment.live().set(true);
                         moment.advance(SimulationClock::runToNextEvent);
@@ -206,8 +212,23 @@ public final class TimelineViewModel {
         return moment.explains() ? EXPLAIN : moment.speed().get();
     }
 
-    private static List<Mark> stops(Timeline timeline, long fromMicros, long toMicros) {
-        return Mark.of(timeline.events(fromMicros, toMicros));
+    /** The moments that show the events of a period. Their pictures must lie in the period too, so that a step always moves. */
+    private static List<Long> stops(Timeline timeline, long fromMicros, long toMicros) {
+        return Mark.of(timeline.events(fromMicros, toMicros)).stream()
+                .map(mark -> shownMicros(mark, timeline))
+                .filter(micros -> micros < toMicros)
+                .toList();
+    }
+
+    /** The moment of an event. If a node has stopped and is still drawn as answering then, it is that of the next poll. */
+    private static long shownMicros(Mark mark, Timeline timeline) {
+        boolean isUnseenStop = STOPS_OF_NODES.contains(mark.kind())
+                && timeline.snapshotAt(mark.timeMicros()).answers(mark.lane());
+        return timeline.snapshots(mark.timeMicros(), mark.timeMicros() + NEXT_POLL_MICROS).stream()
+                .filter(poll -> isUnseenStop && !poll.answers(mark.lane()))
+                .mapToLong(DeploymentSnapshot::timeMicros)
+                .findFirst()
+                .orElse(mark.timeMicros());
     }
 
     /** Sets the playback speed. A live view switches to slow-motion replay below 1, and cannot run faster than 1. A simulation itself runs at the speed. */

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleSimulation;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -82,6 +84,19 @@ class TimelineViewModelTest {
         assertThat(moment.timeMicros().get()).isEqualTo(SampleDeployment.KILL);
         timeline.toPreviousEvent();
         assertThat(moment.timeMicros().get()).isEqualTo(SampleDeployment.KILL);
+    }
+
+    @Test
+    void aStepToAKillStopsAtThePollThatShowsIt() {
+        ((RecordedTimeline) sample.timeline())
+                .append(new TraceEvent.ProcessChanged(
+                        SampleDeployment.KILL - 30_000, SampleDeployment.HOST02_6381, ProcessState.KILLED));
+        timeline.seek(SampleDeployment.START);
+
+        timeline.toNextEvent();
+
+        assertThat(moment.snapshot().get().answers(SampleDeployment.HOST02_6381))
+                .isFalse();
     }
 
     @Test
