@@ -195,15 +195,9 @@ public record Incident(
                         && found.finding() instanceof ReplicationFinding.SplitMasters;
     }
 
-    /** Whether its {@linkplain #headlineMicros main outage} began while the program did not watch, so that it was longer than measured. */
-    public boolean beganUnseen() {
-        return facts.stream()
-                .anyMatch(fact -> fact instanceof IncidentFact.Gap && fact.timeMicros() == headlineMicros());
-    }
-
-    /** Whether the incident as a whole began while the program did not watch, so that it was longer than measured. */
-    public boolean hasUnseenStart() {
-        return facts.stream().anyMatch(fact -> fact instanceof IncidentFact.Gap && fact.timeMicros() == startMicros);
+    /** Whether the program went on watching at this moment. What is dated then began earlier, and was longer than measured. */
+    public boolean endsGapAt(long micros) {
+        return facts.stream().anyMatch(fact -> fact instanceof IncidentFact.Gap && fact.timeMicros() == micros);
     }
 
     /** Whether a server is still away, or anything else that it reports still lasts. */

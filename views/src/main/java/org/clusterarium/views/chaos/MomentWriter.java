@@ -64,10 +64,10 @@ public final class MomentWriter {
         boolean isAnyBack = timeline.events(nowMicros - LOSS_MICROS, nowMicros + 1).stream()
                 .anyMatch(event -> event instanceof TraceEvent.Restarted
                         || event instanceof TraceEvent.Answering answering && answering.answers());
-        return Optional.of(timeline)
-                .filter(any -> isAnyBack)
-                .flatMap(past -> FailoverStory.latest(past, nowMicros))
-                .stream()
+        if (!isAnyBack) {
+            return Optional.empty();
+        }
+        return FailoverStory.latest(timeline, nowMicros).stream()
                 .flatMap(story -> story.steps().stream())
                 .filter(step -> step.kind() == StoryKind.RETURNED_EMPTY && nowMicros - step.timeMicros() <= LOSS_MICROS)
                 .reduce((earlier, later) -> later)

@@ -133,7 +133,10 @@ public final class IncidentWords {
                 .limit(MAX_LISTED)
                 .sorted(Comparator.comparingLong(outage -> outage.first().timeMicros()))
                 .map(outage -> outage.isOver()
-                        ? texts.get("outage.over", time(outage.first().timeMicros()), lengthOf(incident, outage))
+                        ? texts.get(
+                                "outage.over",
+                                time(outage.first().timeMicros()),
+                                length(incident, outage.first().timeMicros(), outage.micros()))
                         : texts.get("outage.open", time(outage.first().timeMicros())));
         Stream<String> silence = incident.silence().filter(any -> isSilentAfterwards).stream()
                 .map(fact -> texts.get("outage.open", time(fact.timeMicros())));
@@ -143,11 +146,8 @@ public final class IncidentWords {
                 Stream.concat(longest, silence).collect(Collectors.joining(texts.get("outages.between")))));
     }
 
-    private String lengthOf(Incident incident, Incident.Outage outage) {
-        boolean beganUnseen = incident.facts().stream()
-                .anyMatch(fact -> fact instanceof IncidentFact.Gap
-                        && fact.timeMicros() == outage.first().timeMicros());
-        return beganUnseen ? texts.get("atLeast", duration(outage.micros())) : duration(outage.micros());
+    private String length(Incident incident, long startMicros, long micros) {
+        return incident.endsGapAt(startMicros) ? texts.get("atLeast", duration(micros)) : duration(micros);
     }
 
     /** Whether a fact tells that Sentinels were missing when the outage began. That can be why it lasted so long. */
@@ -253,13 +253,13 @@ public final class IncidentWords {
 
     /** Formats the length of an incident's outage, such as "7.9 s", or "at least 7.9 s" if its start was not seen. */
     public String lengthOf(Incident incident, long micros) {
-        return incident.beganUnseen() ? texts.get("atLeast", duration(micros)) : duration(micros);
+        return length(incident, incident.headlineMicros(), micros);
     }
 
     /** Formats the length of a whole incident that has ended, such as "at least 19 s" if its start was not seen. */
     public String wholeLength(Incident incident) {
-        String length = duration(incident.endMicros().orElse(incident.startMicros()) - incident.startMicros());
-        return incident.hasUnseenStart() ? texts.get("atLeast", length) : length;
+        long start = incident.startMicros();
+        return length(incident, start, incident.endMicros().orElse(start) - start);
     }
 
     /** Formats a duration, such as "7.9 s". */
