@@ -95,7 +95,7 @@ public record NodeStatus(
     }
 
     /** Whether another process answers than in an earlier poll. Without run ids, only a replication offset that has fallen shows that, and only for a master. */
-    boolean hasRestartedSince(NodeStatus earlier) {
+    public boolean hasRestartedSince(NodeStatus earlier) {
         return runId.isEmpty() || earlier.runId.isEmpty()
                 ? earlier.reachable && hasKeyCount() && replicationOffset < earlier.replicationOffset
                 : !runId.equals(earlier.runId);

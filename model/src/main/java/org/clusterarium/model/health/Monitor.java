@@ -153,7 +153,7 @@ public final class Monitor {
     }
 
     private long pauseMicros(DeploymentSnapshot now, HealthState state, boolean isAttended) {
-        if (!judge.isUpToDate(now)) {
+        if (!judge.isUpToDate(now) || shared.isRequested()) {
             return MIN_PAUSE_MICROS;
         } else if (isMigrating()) {
             return TROUBLE_PAUSE_MICROS;

@@ -15,6 +15,7 @@ import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeFlag;
@@ -108,7 +109,7 @@ final class NodeSymptoms {
         detectLostServers(before, now, changeMicros);
         lostBeforeGap.clear();
         detectTakeovers(now, changeMicros);
-        confirmDoubtedTakeovers(now);
+        confirmDoubtedTakeovers(before, now);
         now.snapshot().restartedSince(before.snapshot()).forEach(master -> reportRestart(master, before, changeMicros));
         keyCounts.losses(now, changeMicros).forEach(this::reportKeysLost);
         updateRefusedWrites(now, changeMicros);
@@ -255,6 +256,9 @@ final class NodeSymptoms {
                 successors.values().removeIf(master::equals);
                 Failure failure = failures.remove(master);
                 keyCounts.passOn(master, node.id());
+                if (!now.topology().has(Capability.BUS)) {
+                    successorOfReplaced.put(master, node.id());
+                }
                 if (hasFailed(master, now)) {
                     reportTakeover(node.id(), master, now, changeMicros);
                 } else if (failure != null) {
@@ -267,21 +271,12 @@ final class NodeSymptoms {
     }
 
     /** Reports the takeovers that looked planned, but whose master has stayed away, as after CLUSTER FAILOVER FORCE. */
-    private void confirmDoubtedTakeovers(PollResult now) {
+    private void confirmDoubtedTakeovers(PollResult before, PollResult now) {
         doubted.values().removeIf(takeover -> !takeover.failure().silence().lasts());
         for (Takeover takeover : List.copyOf(doubted.values())) {
             IncidentFact.TookOver fact = takeover.fact();
-            boolean hasFailed = now.topology().has(Capability.BUS)
-                    ? now.topology()
-                            .node(fact.master())
-                            .filter(now::isReportedDown)
-                            .isPresent()
-                    : takeover.failure().silence().isCertain()
-                            && now.topology()
-                                    .node(fact.master())
-                                    .filter(ClusterNode::isMaster)
-                                    .isPresent();
-            if (hasFailed) {
+            if (hasStayedAway(takeover, before, now)) {
+                takeover.failure().silence().confirm();
                 doubted.remove(fact.master());
                 takeover.failure().refusal().confirm();
                 begin(Symptom.ofEvent(HealthState.OUTAGE, fact));
@@ -289,31 +284,46 @@ final class NodeSymptoms {
         }
     }
 
-    /** Whether more than a short silence shows the failure. A planned failover pauses an old server, which then answers no client. */
-    private boolean hasFailed(NodeId master, PollResult now) {
-        if (now.topology()
-                .node(master)
-                .filter(node -> !now.isReportedDown(node))
-                .isEmpty()) {
+    /** Whether peers report a replaced master as down, or it has restarted. Without peers to ask, it must return as a master, or stay silent for longer than a planned failover. */
+    private static boolean hasStayedAway(Takeover takeover, PollResult before, PollResult now) {
+        NodeId master = takeover.fact().master();
+        NodeStatus was = before.snapshot().nodes().get(master);
+        NodeStatus is = now.snapshot().nodes().get(master);
+        if (now.topology().node(master).filter(now::isReportedDown).isPresent()
+                || was != null && is != null && is.hasRestartedSince(was)) {
             return true;
-        } else if (now.topology().has(Capability.BUS)) {
-            // a cluster flags its failed nodes. Without that, only replicas that had lost the master prove more than
-            // late answers
-            return unlinked.contains(master)
-                    && unserved.entrySet().stream()
-                            .anyMatch(one -> one.getKey().id().equals(master)
-                                    && one.getValue().isCertain());
+        } else if (now.topology().has(Capability.BUS)
+                || !now.snapshot().sentinels().answering().isEmpty()) {
+            return false;
         }
-        Symptom silence = Objects.requireNonNull(lost.get(master));
-        return silence.isCertain() || now.timeMicros() - silence.sinceMicros() >= Symptom.CERTAIN_MICROS;
+        Symptom silence = takeover.failure().silence();
+        return now.snapshot().answers(master)
+                ? silence.isCertain()
+                        && now.topology()
+                                .node(master)
+                                .filter(ClusterNode::isMaster)
+                                .isPresent()
+                : now.timeMicros() - silence.sinceMicros() >= Incident.MAX_HANDOVER_MICROS;
+    }
+
+    /**
+     * Whether a witness has seen the failure: peers that report the master as down, or replicas that had lost it. Its silence alone proves nothing. A planned failover
+     * pauses the old master or closes its connections, and late answers make that look long.
+     */
+    private boolean hasFailed(NodeId master, PollResult now) {
+        return now.topology()
+                        .node(master)
+                        .filter(node -> !now.isReportedDown(node))
+                        .isEmpty()
+                || unlinked.contains(master)
+                        && unserved.entrySet().stream()
+                                .anyMatch(one -> one.getKey().id().equals(master)
+                                        && one.getValue().isCertain());
     }
 
     private void reportTakeover(NodeId replica, NodeId master, PollResult now, long changeMicros) {
         Objects.requireNonNull(lost.get(master)).confirm();
         takeoverMicros = changeMicros;
-        if (!now.topology().has(Capability.BUS)) {
-            successorOfReplaced.put(master, replica);
-        }
         // no poll has seen the length of an outage that ended within a gap
         unserved.forEach((node, symptom) -> {
             if (node.id().equals(master) && changeMicros != gapEndMicros) {

@@ -2,20 +2,13 @@ package org.clusterarium.model.incident;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.SentinelReports;
 
 /** Finds the Sentinels that stop answering while servers still do. */
 final class SentinelSymptoms {
-    private static final long HALF_A_PING_MICROS = 500_000;
-    /** This program notices a hang within this time. A peer with an older reply has lost the Sentinel for a reason of its own. */
-    private static final long MAX_UNNOTICED_MILLIS = 15_000;
-
     private final Consumer<Symptom> report;
     private final Map<NodeAddress, Symptom> silent = new HashMap<>();
 
@@ -43,7 +36,8 @@ final class SentinelSymptoms {
             NodeId id = missing.get(answered);
             if (id != null) {
                 long since = Math.min(
-                        changeMicros, lastReplyMicros(answered, now).orElse(changeMicros) + HALF_A_PING_MICROS);
+                        changeMicros,
+                        now.snapshot().sentinels().stoppedMicros(answered).orElse(changeMicros));
                 Symptom symptom = Symptom.of(
                         since, HealthState.HEALTHY, until -> new IncidentFact.SentinelSilent(since, id, until));
                 silent.put(answered, symptom);
@@ -52,17 +46,5 @@ final class SentinelSymptoms {
         }
         Symptom.endWhere(silent, address -> !missing.containsKey(address), changeMicros);
         silent.values().forEach(symptom -> symptom.seen(now.timeMicros()));
-    }
-
-    /** When any other Sentinel last had a reply from this one. They ping each other every second, and so notice a hang long before a question of this program times out. */
-    private static OptionalLong lastReplyMicros(NodeAddress sentinel, PollResult now) {
-        return now.snapshot().sentinels().all().stream()
-                .filter(SentinelReports.SentinelReport::answers)
-                .flatMapToLong(other -> other.masters().stream()
-                        .flatMap(master -> master.sentinels().stream())
-                        .filter(peer -> peer.address().equals(sentinel) && peer.answerMillis() <= MAX_UNNOTICED_MILLIS)
-                        .mapToLong(peer -> other.asOfMicros() - TimeUnit.MILLISECONDS.toMicros(peer.answerMillis())))
-                .filter(micros -> micros > 0)
-                .max();
     }
 }

@@ -12,6 +12,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.TraceEvent;
 
 /**
@@ -39,6 +40,7 @@ public final class ChangeDetector {
         ChangeDetector detector = new ChangeDetector(before, now);
         if (!before.topology().nodes().isEmpty()) {
             detector.addAnswerEvents(sinceMicros);
+            now.sentinels().all().forEach(detector::addAnswerEvent);
             now.views().forEach(detector::addFailureFlagEvents);
             detector.addClusterStateEvents();
             detector.addRoleEvents();
@@ -80,6 +82,24 @@ public final class ChangeDetector {
                 events.add(new TraceEvent.Answering(since, status.id(), status.reachable()));
             }
         }
+    }
+
+    /** Dates a silence back to the last sign of life, because the question to a hanging Sentinel takes seconds to fail. */
+    private void addAnswerEvent(SentinelReports.SentinelReport sentinel) {
+        before.sentinels()
+                .byKey(sentinel.key())
+                .filter(earlier -> earlier.answers() != sentinel.answers())
+                .ifPresent(earlier -> {
+                    long since = sentinel.answers()
+                            ? sentinel.asOfMicros()
+                            : Math.max(
+                                    sentinel.asOfMicros() + 1,
+                                    now.sentinels()
+                                            .stoppedMicros(sentinel.address())
+                                            .orElse(0));
+                    events.add(new TraceEvent.Answering(
+                            Math.min(since, now.timeMicros()), sentinel.key(), sentinel.answers()));
+                });
     }
 
     private void addFailureFlagEvents(NodeId observer, ClusterTopology view) {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -20,6 +21,10 @@ import org.clusterarium.model.topology.InstanceReport.DownState;
  */
 public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionCheck> trials) {
     public static final SentinelReports EMPTY = new SentinelReports(List.of());
+
+    private static final long HALF_A_PING_MICROS = 500_000;
+    /** This program notices a hang within this time. A peer with an older reply has lost the Sentinel for a reason of its own. */
+    private static final long MAX_UNNOTICED_MILLIS = 15_000;
 
     /** One Sentinel's report on one master. */
     public record Opinion(SentinelReport sentinel, MasterReport master) {}
@@ -200,6 +205,29 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                 .filter(SentinelReport::answers)
                 .map(SentinelReport::address)
                 .toList();
+    }
+
+    /**
+     * When a silent Sentinel stopped, by the last reply that another one had from it. They ping each other every second, and so notice a hang long before a question
+     * of this program times out.
+     *
+     * @return microseconds of the deployment's clock; empty if no other Sentinel tells
+     */
+    public OptionalLong stoppedMicros(NodeAddress sentinel) {
+        return all.stream()
+                .filter(SentinelReport::answers)
+                .flatMapToLong(other -> other.masters().stream()
+                        .flatMap(master -> master.sentinels().stream())
+                        .filter(peer -> peer.address().equals(sentinel) && peer.answerMillis() <= MAX_UNNOTICED_MILLIS)
+                        .mapToLong(peer -> other.asOfMicros() - peer.answerMillis() * 1_000))
+                .filter(micros -> micros > 0)
+                .map(micros -> micros + HALF_A_PING_MICROS)
+                .max();
+    }
+
+    /** Returns the report of the Sentinel with this {@linkplain SentinelReport#key key}; empty for any other node. */
+    public Optional<SentinelReport> byKey(NodeId key) {
+        return all.stream().filter(one -> one.key().equals(key)).findFirst();
     }
 
     /** Each master with its address, such as {@code mymaster: 10.0.0.1:6379}. */

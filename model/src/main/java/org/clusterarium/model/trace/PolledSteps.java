@@ -123,6 +123,7 @@ final class PolledSteps {
 
     private static boolean lacks(DeploymentSnapshot snapshot, NodeId node) {
         return !snapshot.topology().nodes().isEmpty()
-                && snapshot.topology().node(node).isEmpty();
+                && snapshot.topology().node(node).isEmpty()
+                && snapshot.sentinels().byKey(node).isEmpty();
     }
 }

@@ -1107,4 +1107,25 @@ class IncidentTrackerTest {
         assertThat(only().isRefusing()).isFalse();
         assertThat(only().outages()).hasSize(1);
     }
+
+    @ParameterizedTest
+    @CsvSource({"master, false", "'master,s_down', true"})
+    void aSilenceAroundAFailoverOfSentinelsIsAnOutageOnlyIfTheyHaveLostTheMasterToo(String flags, boolean isOutage) {
+        ClusterNode master = server(1, Optional.empty());
+        ClusterNode successor = server(2, Optional.empty());
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));
+        sentinels = new Sentinels(3).reports();
+        poll(30);
+        dead = Set.of(master.id());
+        poll(3);
+        topology = topology.with(List.of(master, successor));
+        sentinels = new Sentinels(3).master(flags).failingOver("reconf_slaves").reports();
+        poll(2);
+        dead = Set.of();
+        topology = topology.with(List.of(server(1, Optional.of(successor.id())), successor));
+        poll(20);
+
+        assertThat(tracker.incidents().stream().anyMatch(one -> one.worst() == HealthState.OUTAGE))
+                .isEqualTo(isOutage);
+    }
 }

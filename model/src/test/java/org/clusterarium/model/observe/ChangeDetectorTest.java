@@ -8,17 +8,22 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.model.trace.ShownMoments;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.TraceEvent;
@@ -215,5 +220,38 @@ class ChangeDetectorTest {
                 .isEmpty();
         assertThat(ChangeDetector.between(at(1, false, WELL), at(2, true, WELL)))
                 .containsExactly(new TraceEvent.Answering(2, MASTER, true));
+    }
+
+    @Test
+    void theStoryOfAHangingSentinelBeginsAtItsLastAnswerAndIsShownAtThePollThatMissesIt() {
+        SentinelReport sentinel = new SentinelReport(
+                new NodeAddress("10.0.0.9", 26379, 0), Optional.empty(), "", true, 2_000_000, false, "", List.of());
+        DeploymentSnapshot waiting = at(3_000_000, true, WELL).with(new SentinelReports(List.of(sentinel)));
+        DeploymentSnapshot timedOut =
+                at(6_000_000, true, WELL).with(new SentinelReports(List.of(sentinel.asUnreachable())));
+        RecordedTimeline timeline = new RecordedTimeline();
+        timeline.append(waiting);
+        ChangeDetector.between(waiting, timedOut).forEach(timeline::append);
+        timeline.append(timedOut);
+
+        FailoverStory story = FailoverStory.latest(timeline, 6_000_000).orElseThrow();
+
+        assertThat(story.startMicros()).isBetween(2_000_000L, 2_500_000L);
+        assertThat(story.steps()).extracting(StoryStep::kind).containsExactly(StoryKind.SILENT);
+        assertThat(ShownMoments.afterStops(timeline, story.startMicros())).isEqualTo(6_000_000);
+    }
+
+    @Test
+    void aKillInALabIsShownAtTheFirstPollWithoutTheNode() {
+        RecordedTimeline timeline = new RecordedTimeline();
+        timeline.append(at(1_000_000, true, WELL));
+        timeline.append(new TraceEvent.FaultInjected(2_000_000, new Fault.KillNode(MASTER)));
+        timeline.append(at(2_005_000, true, WELL));
+        timeline.append(new TraceEvent.ProcessChanged(2_010_000, MASTER, ProcessState.KILLED));
+        timeline.append(at(2_030_000, false, WELL));
+
+        assertThat(ShownMoments.afterStops(timeline, 2_000_000)).isEqualTo(2_030_000);
+        assertThat(ShownMoments.afterStops(timeline, 2_010_000)).isEqualTo(2_030_000);
+        assertThat(ShownMoments.afterStops(timeline, 1_500_000)).isEqualTo(1_500_000);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.ShownMoments;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.scene.StepPace;
@@ -97,9 +98,7 @@ public final class Narrator {
         if (!SEEN_BY_POLLING.contains(kind)) {
             return micros;
         }
-        return timeline.snapshots(micros, micros + POLL_MICROS).stream()
-                .map(DeploymentSnapshot::timeMicros)
-                .findFirst()
+        return ShownMoments.nextPoll(timeline, micros, POLL_MICROS)
                 .orElse(timeline.endMicros() < micros + POLL_MICROS ? NOT_SHOWN_YET : micros);
     }
 }

@@ -27,6 +27,7 @@ import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.model.trace.ShardHistory;
+import org.clusterarium.model.trace.ShownMoments;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.SimulationClock;
@@ -39,7 +40,6 @@ import org.clusterarium.views.scene.StepPace;
  * its end. The user also controls a simulation's clock: it runs at the chosen speed, and stops while paused or while its past is shown.
  */
 public final class MomentViewModel {
-    private static final long NEXT_POLL_MICROS = 2_000_000;
     /** The clock of a simulation of more nodes moves in jerks: to poll them takes longer than many frames. */
     private static final int MANY_NODES = 100;
 
@@ -316,11 +316,14 @@ public final class MomentViewModel {
 
     /** Shows the moment of an event and pauses there. Real servers are only drawn as polls saw them, so the first poll from then on is shown. */
     public void seekEvent(long micros) {
-        seek(deployment.get().filter(shown -> shown.remote().isPresent()).stream()
-                .flatMap(shown -> shown.timeline().snapshots(micros, micros + NEXT_POLL_MICROS).stream())
-                .mapToLong(DeploymentSnapshot::timeMicros)
-                .findFirst()
-                .orElse(micros));
+        deployment.get().ifPresent(shown -> {
+            long stopped = ShownMoments.afterStops(shown.timeline(), micros);
+            seek(
+                    shown.remote().isEmpty()
+                            ? stopped
+                            : ShownMoments.nextPoll(shown.timeline(), stopped, ShownMoments.NEXT_POLL_MICROS)
+                                    .orElse(stopped));
+        });
     }
 
     /** Shows a past moment and pauses there; it is clamped to the start and end of the timeline. */

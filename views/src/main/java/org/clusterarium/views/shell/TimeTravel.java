@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.history.History;
 import org.clusterarium.model.history.PastReader;
 import org.clusterarium.model.history.Period;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.text.Failures;
+import org.clusterarium.model.trace.ShownMoments;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
@@ -123,11 +123,9 @@ final class TimeTravel implements HistoryView.Navigation {
                 .map(TraceEvent::timeMicros)
                 .orElse(micros);
         // real servers are only drawn as polls saw them, and the poll before a failure is healthy
-        long polled = shown.timeline().snapshots(sign, sign + slackMicros).stream()
-                .findFirst()
-                .filter(any -> shown.lab().isEmpty())
-                .map(DeploymentSnapshot::timeMicros)
-                .orElse(sign);
+        long polled = shown.lab().isEmpty()
+                ? ShownMoments.nextPoll(shown.timeline(), sign, slackMicros).orElse(sign)
+                : ShownMoments.afterStops(shown.timeline(), sign);
         window.timeline().showAround(polled, SHOWN_MICROS);
         window.navigation().show("state");
     }

@@ -145,12 +145,10 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         return kept;
     }
 
-    /** Leaves out what happens to replicas if a master fails, too. The phases and their durations are then those of the master. */
+    /** Leaves out what happens to replicas and Sentinels if a master fails, too. The phases and their durations are then those of the master. */
     private static List<StoryStep> withoutReplicaFailures(List<StoryStep> steps, Timeline timeline) {
         Predicate<StoryStep> isOfReplica = step -> step.subject()
-                .flatMap(node ->
-                        timeline.snapshotAt(step.timeMicros() - 1).topology().node(node))
-                .filter(ClusterNode::isReplica)
+                .filter(node -> isReplicaOrSentinel(node, timeline.snapshotAt(step.timeMicros() - 1)))
                 .isPresent();
         Predicate<StoryStep> isFailure = step -> FAILURES.contains(step.kind());
         Predicate<StoryStep> isFailureOfReplica = isFailure.and(isOfReplica);
@@ -159,6 +157,11 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 .filter(step -> !isFailureOfReplica.test(step)
                         || !hasMasterFailed && !isAnyMasterOff(timeline.snapshotAt(step.timeMicros())))
                 .toList();
+    }
+
+    private static boolean isReplicaOrSentinel(NodeId node, DeploymentSnapshot then) {
+        return then.topology().node(node).filter(ClusterNode::isReplica).isPresent()
+                || then.sentinels().byKey(node).isPresent();
     }
 
     /** Whether a step promotes a replica while Sentinels still send clients to the former master, as after REPLICAOF NO ONE by hand. */

@@ -1,19 +1,17 @@
 package org.clusterarium.views.timeline;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.ShownMoments;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.Deployment;
@@ -24,9 +22,6 @@ import org.clusterarium.views.moment.SelectionViewModel;
 
 /** The timeline's model: the recorded past as lanes, the visible time window, and seeking, zooming and playback speed. Needs no UI toolkit. */
 public final class TimelineViewModel {
-    private static final Set<MarkKind> STOPS_OF_NODES = EnumSet.of(MarkKind.KILLED, MarkKind.PAUSED, MarkKind.SILENT);
-    private static final long NEXT_POLL_MICROS = 2_000_000;
-
     /** Speeds of replay that are offered. */
     public static final List<Double> SPEEDS = List.of(0.1, 0.25, 0.5, 1.0, 2.0);
 
@@ -215,20 +210,9 @@ public final class TimelineViewModel {
     /** The moments that show the events of a period. Their pictures must lie in the period too, so that a step always moves. */
     private static List<Long> stops(Timeline timeline, long fromMicros, long toMicros) {
         return Mark.of(timeline.events(fromMicros, toMicros)).stream()
-                .map(mark -> shownMicros(mark, timeline))
+                .map(mark -> ShownMoments.afterStops(timeline, mark.timeMicros()))
                 .filter(micros -> micros < toMicros)
                 .toList();
-    }
-
-    /** The moment of an event. If a node has stopped and is still drawn as answering then, it is that of the next poll. */
-    private static long shownMicros(Mark mark, Timeline timeline) {
-        boolean isUnseenStop = STOPS_OF_NODES.contains(mark.kind())
-                && timeline.snapshotAt(mark.timeMicros()).answers(mark.lane());
-        return timeline.snapshots(mark.timeMicros(), mark.timeMicros() + NEXT_POLL_MICROS).stream()
-                .filter(poll -> isUnseenStop && !poll.answers(mark.lane()))
-                .mapToLong(DeploymentSnapshot::timeMicros)
-                .findFirst()
-                .orElse(mark.timeMicros());
     }
 
     /** Sets the playback speed. A live view switches to slow-motion replay below 1, and cannot run faster than 1. A simulation itself runs at the speed. */

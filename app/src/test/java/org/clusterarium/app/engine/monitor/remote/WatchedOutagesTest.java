@@ -299,4 +299,22 @@ class WatchedOutagesTest {
                     () -> survey.of(List.of(), during).answering().size() == 2);
         }
     }
+
+    @Test
+    void aPauseForWhichNoClientWaitsCausesASurvey() {
+        try (RedisProcess server = RedisProcess.start();
+                RemoteSession session = open(server)) {
+            long openedMicros = session.nowMicros();
+            Await.until("the counts were read twice", () -> session.latest().timeMicros() > openedMicros + 4_000_000);
+            assertThat(session.surveys().orElseThrow().isRequested()).isFalse();
+
+            server.send("CLIENT", "PAUSE", "600000", "WRITE");
+
+            Await.until(
+                    "a survey is requested",
+                    () -> session.surveys().orElseThrow().isRequested());
+            assertThat(findings(session)).anyMatch(ServiceFinding.ClientsPaused.class::isInstance);
+            assertThat(session.surveys().orElseThrow().isRequested()).isFalse();
+        }
+    }
 }

@@ -1,0 +1,61 @@
+package org.clusterarium.model.trace;
+
+import java.util.List;
+import java.util.OptionalLong;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.SentinelReports;
+
+/** Finds the moment at which the picture shows an event. Nodes are drawn as the last poll saw them, so the picture is still healthy at the moment of a kill. */
+public final class ShownMoments {
+    /** The poll that shows an event follows within this time, in microseconds. */
+    public static final long NEXT_POLL_MICROS = 2_000_000;
+    /** A hang is dated back to its start, and shows when a question has timed out. */
+    private static final long MAX_UNNOTICED_MICROS = 10_000_000;
+    /** The processes that one fault hits stop within this time. */
+    private static final long ONE_FAULT_MICROS = 250_000;
+
+    private ShownMoments() {}
+
+    /**
+     * Returns the time of the first poll from a moment on that shows the nodes as stopped which stop at that moment.
+     *
+     * @param maxWaitMicros how much later the poll may be
+     * @return empty if there is no such poll
+     */
+    public static OptionalLong nextPoll(Timeline timeline, long micros, long maxWaitMicros) {
+        List<TraceEvent> events = eventsAt(timeline, micros);
+        return timeline.snapshots(micros, micros + maxWaitMicros).stream()
+                .filter(poll -> !missesStop(poll, events))
+                .mapToLong(DeploymentSnapshot::timeMicros)
+                .findFirst();
+    }
+
+    /** Returns the moment itself, unless a node stops at it and is still drawn as answering. Then it returns the time of the poll that shows the stop. */
+    public static long afterStops(Timeline timeline, long micros) {
+        return missesStop(timeline.snapshotAt(micros), eventsAt(timeline, micros))
+                ? nextPoll(timeline, micros, MAX_UNNOTICED_MICROS).orElse(micros)
+                : micros;
+    }
+
+    private static List<TraceEvent> eventsAt(Timeline timeline, long micros) {
+        List<TraceEvent> events = timeline.events(micros, micros + 1);
+        return events.stream().anyMatch(event -> event instanceof TraceEvent.FaultInjected)
+                ? timeline.events(micros, micros + ONE_FAULT_MICROS)
+                : events;
+    }
+
+    /** Whether one of the events stops a node that still answers in this poll. A lab draws its Sentinels by their processes, and so needs no report of them. */
+    private static boolean missesStop(DeploymentSnapshot poll, List<TraceEvent> events) {
+        return events.stream().anyMatch(event -> switch (event) {
+            case TraceEvent.ProcessChanged it -> it.state() != ProcessState.RUNNING && poll.answers(it.node());
+            case TraceEvent.Answering it ->
+                !it.answers()
+                        && poll.sentinels()
+                                .byKey(it.node())
+                                .map(SentinelReports.SentinelReport::answers)
+                                .orElseGet(() -> poll.answers(it.node()));
+            default -> false;
+        });
+    }
+}
