@@ -231,7 +231,8 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                 && incident.isHandover(operation.toMicros());
         return (incident.worst() != HealthState.OUTAGE || isPlannedGap)
                 && incident.isResolved()
-                && operation.fromMicros() - POLL_LAG_MICROS / 10 <= incident.startMicros()
+                && operation.fromMicros() - POLL_LAG_MICROS / (incident.worst() == HealthState.OUTAGE ? 10 : 2)
+                        <= incident.startMicros()
                 && incident.endMicros().orElseThrow() <= operation.toMicros() + POLL_LAG_MICROS
                 && (STOPS_SERVERS.contains(operation.kind())
                         || incident.facts().stream()
@@ -239,9 +240,10 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
                                         || operation.kind() == PlanKind.FAILOVER && isPause(fact, incident)));
     }
 
-    /** Whether a fact only tells that a master was silent for a while, as it is when a failover pauses it. */
+    /** Whether a fact only tells that a server was silent for a while, as it is when a failover pauses it or closes its connections. */
     private static boolean isPause(IncidentFact fact, Incident incident) {
         return incident.hangMicros(fact).isPresent()
+                || fact instanceof IncidentFact.ReplicaFailed
                 || fact instanceof IncidentFact.Returned
                 || fact instanceof IncidentFact.WithoutReplica;
     }

@@ -2,7 +2,6 @@ package org.clusterarium.model.incident;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.NodeId;
 
 /**
@@ -14,14 +13,15 @@ final class AnswerTimes {
 
     private final Map<NodeId, Arrivals> arrivals = new HashMap<>();
 
-    void note(PollResult now) {
-        arrivals.keySet().removeIf(node -> !now.snapshot().answers(node));
-        for (NodeStatus status : now.snapshot().nodes().values()) {
-            Arrivals known = arrivals.getOrDefault(status.id(), new Arrivals(Long.MIN_VALUE, Long.MIN_VALUE));
-            if (status.reachable() && status.asOfMicros() != known.latestMicros()) {
-                arrivals.put(status.id(), new Arrivals(known.latestMicros(), status.asOfMicros()));
+    /** @param latestMicros when the latest answer of each server arrived; silent servers are left out */
+    void note(Map<NodeId, Long> latestMicros) {
+        arrivals.keySet().retainAll(latestMicros.keySet());
+        latestMicros.forEach((node, micros) -> {
+            Arrivals known = arrivals.getOrDefault(node, new Arrivals(Long.MIN_VALUE, Long.MIN_VALUE));
+            if (micros != known.latestMicros()) {
+                arrivals.put(node, new Arrivals(known.latestMicros(), micros));
             }
-        }
+        });
     }
 
     /** No answering server has given its latest answer before this moment. */

@@ -67,15 +67,17 @@ final class Episode {
             confirmCauseOfOutage(findings);
         }
         // count an unknown state or an unconfirmed outage only as a risk; certain symptoms can make the incident worse
-        boolean isUnconfirmedOutage =
-                state == HealthState.OUTAGE && symptoms.stream().noneMatch(Episode::explainsOutage);
+        boolean isUnconfirmedOutage = state == HealthState.OUTAGE
+                && symptoms.stream().noneMatch(symptom -> explainsOutage(symptom, findings));
         worst = worse(worst, state == HealthState.UNKNOWN || isUnconfirmedOutage ? HealthState.AT_RISK : state);
     }
 
-    private static boolean explainsOutage(Symptom symptom) {
+    /** The silence of a master explains only an outage that is blamed on it. Its last answer also makes a failover look like a split brain. */
+    private static boolean explainsOutage(Symptom symptom, List<Finding> findings) {
         return symptom.isCertain()
                 && symptom.lasts()
-                && (symptom.impliedState() != HealthState.HEALTHY
+                && (symptom.impliedState() == HealthState.OUTAGE
+                        || symptom.impliedState() == HealthState.UNKNOWN && symptom.isProvenBy(findings)
                         || symptom.facts().anyMatch(Incident::isOutageFinding));
     }
 

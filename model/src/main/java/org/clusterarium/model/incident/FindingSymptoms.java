@@ -30,6 +30,9 @@ final class FindingSymptoms {
     /** Two masters that were seen for a shorter time can be a mix of answers from before and after a planned failover. */
     private static final long SPLIT_BRAIN_MICROS = 3_000_000;
 
+    /** Even over a slow link, every server and Sentinel has answered twice within this time, or counts as silent. */
+    private static final long MAX_MIX_MICROS = 20_000_000;
+
     /** Kinds of findings that {@link NodeSymptoms} or {@link SentinelSymptoms} report better. */
     private static final Set<Class<?>> NODE_FINDINGS = Set.of(
             SlotFinding.SlotsOfFailedOwner.class,
@@ -96,6 +99,8 @@ final class FindingSymptoms {
     private final Map<Kind, Long> firstSeenMicros = new HashMap<>();
     /** All answers of the present poll were given after this moment. */
     private long answersSinceMicros;
+    /** The same for the reports of the Sentinels, which are asked less often. */
+    private long reportsSinceMicros;
 
     /** The kinds that answers have confirmed which were all given after their first sighting. */
     private Set<Kind> settled = Set.of();
@@ -145,7 +150,7 @@ final class FindingSymptoms {
         firstSeenMicros.keySet().retainAll(found.keySet());
         found.keySet().forEach(kind -> firstSeenMicros.putIfAbsent(kind, nowMicros));
         settled = found.keySet().stream()
-                .filter(kind -> firstSeenMicros.getOrDefault(kind, nowMicros) <= answersSinceMicros)
+                .filter(kind -> firstSeenMicros.getOrDefault(kind, nowMicros) <= answersSinceMicros(kind))
                 .collect(Collectors.toSet());
         endWhereSeverityChanged(found, changeMicros);
         boolean hasNoRecentLoss = nowMicros - lastLossMicros >= Episode.SETTLE_MICROS;
@@ -183,14 +188,24 @@ final class FindingSymptoms {
         symptoms.values().removeIf(symptom -> !symptom.lasts() && !symptom.isCertain());
     }
 
-    /** @param micros no answer of the next poll was given before this moment */
-    void noteAnswersSince(long micros) {
-        answersSinceMicros = micros;
+    /** Tells the moments before which no answer of the next poll was given, by a server and by a Sentinel. */
+    void noteAnswersSince(long serverMicros, long sentinelMicros) {
+        answersSinceMicros = serverMicros;
+        reportsSinceMicros = sentinelMicros;
+    }
+
+    private long answersSinceMicros(Kind kind) {
+        return SentinelFinding.class.isAssignableFrom(kind.type())
+                ? Math.min(answersSinceMicros, reportsSinceMicros)
+                : answersSinceMicros;
     }
 
     /** Whether a finding may be nothing but a mix of answers from before and after a failover. */
     private boolean mayBeMixOfMoments(Finding finding) {
-        return (Incident.mayBeHandover(finding) || finding instanceof ReplicationFinding.ReplicaLinkDown)
+        return (Incident.mayBeHandover(finding)
+                        || finding instanceof ReplicationFinding.ReplicaLinkDown
+                        || finding instanceof SentinelFinding.Disagree
+                        || finding instanceof SentinelFinding.FollowsOutsider)
                 && !settled.contains(Kind.of(finding));
     }
 
@@ -199,8 +214,9 @@ final class FindingSymptoms {
         boolean isStepOfHandover = finding instanceof ReplicationFinding.ReplicaLinkDown
                 ? symptom.sinceMicros() - lastPromotionMicros < Incident.MAX_HANDOVER_MICROS
                 : (isInIncident || finding instanceof SlotFinding.SlotsClaimedTwice) && Incident.mayBeHandover(finding);
-        return (isStepOfHandover || mayBeMixOfMoments(finding))
-                && nowMicros - symptom.sinceMicros() < Incident.MAX_HANDOVER_MICROS;
+        long micros = nowMicros - symptom.sinceMicros();
+        return isStepOfHandover && micros < Incident.MAX_HANDOVER_MICROS
+                || mayBeMixOfMoments(finding) && micros < MAX_MIX_MICROS;
     }
 
     void notePromotion(long nowMicros) {

@@ -44,6 +44,7 @@ public final class IncidentTracker {
         private NodeSymptoms nodes = new NodeSymptoms(this::add);
         private SentinelSymptoms sentinels = new SentinelSymptoms(this::add);
         private final AnswerTimes answers = new AnswerTimes();
+        private final AnswerTimes reports = new AnswerTimes();
         /** Present during the first poll, and the first after a gap. */
         private Optional<IncidentFact> gap;
 
@@ -79,7 +80,8 @@ public final class IncidentTracker {
 
         void note(PollResult now, Health health) {
             nowMicros = now.timeMicros();
-            answers.note(now);
+            answers.note(now.serverAnswerMicros());
+            reports.note(now.sentinelAnswerMicros());
             long earliestMicros = gap.isPresent() ? nowMicros : last.timeMicros();
             long changeMicros = (earliestMicros + nowMicros) / 2;
             if (now.hasNoAnswer()) {
@@ -97,7 +99,7 @@ public final class IncidentTracker {
                 }
                 noAnswer.ifPresent(symptom -> symptom.end(changeMicros));
                 noAnswer = Optional.empty();
-                nodes.note(last, now, changeMicros);
+                nodes.note(last, now, changeMicros, answers.earliestMicros());
                 // silence before the first answer is no loss, so that the first risks count as pre-existing
                 boolean hasLoss = nodes.hasLoss() || last.hasNoAnswer() && findings.isPresent();
                 findings = findings.or(() -> Optional.of(new FindingSymptoms(nowMicros, this::add)));
@@ -111,7 +113,7 @@ public final class IncidentTracker {
                 if (now.hasOtherSlotsThan(last)) {
                     findings.orElseThrow().noteSlotMove(nowMicros);
                 }
-                findings.orElseThrow().noteAnswersSince(answers.earliestMicros());
+                findings.orElseThrow().noteAnswersSince(answers.earliestMicros(), reports.earliestMicros());
                 findings.orElseThrow().note(health, hasLoss, isOperating, nowMicros, changeMicros);
             }
             last = now;

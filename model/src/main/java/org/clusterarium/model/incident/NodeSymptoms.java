@@ -24,13 +24,16 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** Finds servers that fail, and what follows for clients: refused writes, takeovers and masters without a replica. */
 final class NodeSymptoms {
+    /** A planned failover leaves the replicas without a master for no longer than this. */
+    private static final long PROMOTION_MICROS = 1_500_000;
+
     private final Consumer<Symptom> report;
     /** When watching went on after the last gap. No new symptom is dated earlier. */
     private long gapEndMicros = Long.MIN_VALUE;
     /** The symptom of each lost server: one that does not answer, or that its peers report as down. */
     private final Map<NodeId, Symptom> lost = new HashMap<>();
-    /** The lost master of each replica that could take over. */
-    private final Map<NodeId, NodeId> successors = new HashMap<>();
+
+    private final Successors successors = new Successors();
 
     /** Lost servers that have left the topology. Their symptom ends without a Returned fact. */
     private final Set<NodeId> removed = new HashSet<>();
@@ -50,9 +53,6 @@ final class NodeSymptoms {
     /** The takeovers that may have been planned, by their silent master. */
     private final Map<NodeId, Takeover> doubted = new HashMap<>();
 
-    /** The successor of each replaced master outside a cluster, while that successor is a master and answers. A Sentinel behind a cut still names the old one. */
-    private final Map<NodeId, NodeId> successorOfReplaced = new HashMap<>();
-
     /** The masters that fell silent together with all other servers, and have not answered since. */
     private final Set<NodeId> silentWithAll = new HashSet<>();
 
@@ -60,6 +60,8 @@ final class NodeSymptoms {
     private Optional<Symptom> clusterDown = Optional.empty();
     /** When a replica last took over; far in the past if never. */
     private long takeoverMicros = Long.MIN_VALUE / 2;
+
+    private long answersSinceMicros = Long.MIN_VALUE;
 
     /** The two symptoms of a lost master. */
     private record Failure(Symptom silence, Symptom refusal) {}
@@ -104,11 +106,14 @@ final class NodeSymptoms {
      * Compares two polls in which servers answered.
      *
      * @param changeMicros when a change between them probably happened
+     * @param answersSinceMicros no answer of the later poll was given before this moment
      */
-    void note(PollResult before, PollResult now, long changeMicros) {
+    void note(PollResult before, PollResult now, long changeMicros, long answersSinceMicros) {
+        this.answersSinceMicros = answersSinceMicros;
+        successors.note(before, now, changeMicros, changeMicros == gapEndMicros);
         detectLostServers(before, now, changeMicros);
         lostBeforeGap.clear();
-        detectTakeovers(now, changeMicros);
+        detectTakeovers(before, now, changeMicros);
         confirmDoubtedTakeovers(before, now);
         now.snapshot().restartedSince(before.snapshot()).forEach(master -> reportRestart(master, before, changeMicros));
         keyCounts.losses(now, changeMicros).forEach(this::reportKeysLost);
@@ -120,13 +125,6 @@ final class NodeSymptoms {
     private void detectLostServers(PollResult before, PollResult now, long changeMicros) {
         Map<NodeId, ClusterNode> earlier = before.topology().byId();
         silentWithAll.removeIf(now.snapshot()::answers);
-        successorOfReplaced
-                .values()
-                .removeIf(successor -> !before.snapshot().answers(successor)
-                        || before.topology()
-                                .node(successor)
-                                .filter(ClusterNode::isMaster)
-                                .isEmpty());
         for (ClusterNode node : now.topology().nodes()) {
             ClusterNode was = earlier.get(node.id());
             if (was == null || lost.containsKey(node.id())) {
@@ -184,7 +182,7 @@ final class NodeSymptoms {
         // a master that Sentinels have replaced gets no clients, although it may still call itself a master
         boolean wasServing = before.topology().isServing(node)
                 && !before.snapshot().sentinels().haveReplaced(node)
-                && !successorOfReplaced.containsKey(node.id());
+                && !successors.isReplaced(node.id());
         NodeId id = node.id();
         if (wasServing && resumeFailure(node, before, since)) {
             return;
@@ -202,13 +200,16 @@ final class NodeSymptoms {
                         until -> until.isEmpty() || removed.contains(id)
                                 ? Stream.of(failure)
                                 : Stream.of(failure, new IncidentFact.Returned(until.getAsLong(), id))))
-                .provenBy(finding -> blames(finding, id));
+                .provenBy(finding -> blames(finding, node, since));
         lost.put(id, silence);
         if (wasServing) {
             int slots = node.slots().size();
             Symptom refusal =
                     Symptom.of(since, HealthState.OUTAGE, until -> new IncidentFact.WritesRefused(since, slots, until));
-            watchFailure(node, before, new Failure(silence, begin(refusal).provenBy(finding -> blames(finding, id))));
+            watchFailure(
+                    node,
+                    before,
+                    new Failure(silence, begin(refusal).provenBy(finding -> blames(finding, node, since))));
         }
     }
 
@@ -229,43 +230,43 @@ final class NodeSymptoms {
         failures.put(master.id(), failure);
         unserved.put(master, failure.refusal());
         keyCounts.remember(master.id(), before);
-        before.topology().replicasOf(master.id()).forEach(replica -> successors.put(replica.id(), master.id()));
+        successors.watch(master.id(), before, failure.silence().sinceMicros());
     }
 
     /** Whether an outage is due to this master. The outage of another one says nothing about a master whose answers are merely late. */
-    private static boolean blames(Finding finding, NodeId master) {
+    private boolean blames(Finding finding, ClusterNode node, long sinceMicros) {
+        NodeId master = node.id();
+        boolean isSettled = !node.slots().isEmpty() || outlastsHandover(sinceMicros);
         return switch (finding) {
             case SlotFinding.SlotsOfFailedOwner slots -> slots.owner().equals(master);
-            case MembershipFinding.MasterSilent silent -> silent.master().equals(master);
+            case MembershipFinding.MasterSilent silent -> silent.master().equals(master) && isSettled;
             case SentinelFinding.MasterDown down -> down.server().equals(master);
-            default -> finding instanceof ServiceFinding.NoMaster;
+            default -> finding instanceof ServiceFinding.NoMaster && isSettled;
         };
     }
 
+    /** Whether all answers were given after a planned failover from this moment on would have shown its new master. */
+    private boolean outlastsHandover(long sinceMicros) {
+        return answersSinceMicros >= sinceMicros + PROMOTION_MICROS;
+    }
+
     /** Records the replicas that have replaced a lost master. A planned failover is no incident, and is left out. */
-    private void detectTakeovers(PollResult now, long changeMicros) {
-        successors.values().removeIf(master -> !lost.containsKey(master));
+    private void detectTakeovers(PollResult before, PollResult now, long changeMicros) {
         // a replica can also return while its master is away
-        failures.keySet().stream()
-                .filter(lost::containsKey)
-                .forEach(master ->
-                        now.topology().replicasOf(master).forEach(replica -> successors.put(replica.id(), master)));
-        for (ClusterNode node : now.topology().masters()) {
-            NodeId master = successors.get(node.id());
-            if (master != null && now.topology().isServing(node) && !now.isStillAnnounced(master)) {
-                successors.values().removeIf(master::equals);
-                Failure failure = failures.remove(master);
-                keyCounts.passOn(master, node.id());
-                if (!now.topology().has(Capability.BUS)) {
-                    successorOfReplaced.put(master, node.id());
-                }
-                if (hasFailed(master, now)) {
-                    reportTakeover(node.id(), master, now, changeMicros);
-                } else if (failure != null) {
-                    endRefusal(master, now, changeMicros);
-                    doubted.put(
-                            master, new Takeover(new IncidentFact.TookOver(changeMicros, node.id(), master), failure));
-                }
+        lost.forEach((master, silence) -> {
+            if (failures.containsKey(master)) {
+                successors.watch(master, now, silence.sinceMicros());
+            }
+        });
+        for (IncidentFact.TookOver takeover : successors.takeovers(lost, before, now, changeMicros)) {
+            NodeId master = takeover.master();
+            Failure failure = failures.remove(master);
+            keyCounts.passOn(master, takeover.replica());
+            if (hasFailed(master, now)) {
+                reportTakeover(takeover.replica(), master, now, takeover.timeMicros());
+            } else if (failure != null) {
+                endRefusal(master, now, takeover.timeMicros());
+                doubted.put(master, new Takeover(takeover, failure));
             }
         }
     }
@@ -366,9 +367,9 @@ final class NodeSymptoms {
     }
 
     /** Whether the master stays silent too long, or answers as a master. A planned failover also silences it, but it soon answers as a replica. */
-    private static boolean rulesOutPlannedFailover(ClusterNode master, Symptom silence, PollResult now) {
+    private boolean rulesOutPlannedFailover(ClusterNode master, Symptom silence, PollResult now) {
         return now.isSilent(master)
-                ? now.timeMicros() - silence.sinceMicros() >= Symptom.CERTAIN_MICROS
+                ? !now.snapshot().answers(master.id()) && outlastsHandover(silence.sinceMicros())
                 : now.snapshot()
                         .ownRecord(master.id())
                         .filter(ClusterNode::isMaster)

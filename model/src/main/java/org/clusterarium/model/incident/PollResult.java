@@ -1,7 +1,9 @@
 package org.clusterarium.model.incident;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -47,6 +49,21 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
         return snapshot.nodes().values().stream().noneMatch(NodeStatus::reachable);
     }
 
+    /** When the latest answer of each answering server arrived. */
+    Map<NodeId, Long> serverAnswerMicros() {
+        return snapshot.nodes().values().stream()
+                .filter(NodeStatus::reachable)
+                .collect(Collectors.toMap(NodeStatus::id, NodeStatus::asOfMicros));
+    }
+
+    /** When the latest report of each answering Sentinel arrived. */
+    Map<NodeId, Long> sentinelAnswerMicros() {
+        return snapshot.sentinels().all().stream()
+                .filter(SentinelReports.SentinelReport::answers)
+                .collect(Collectors.toMap(
+                        SentinelReports.SentinelReport::key, SentinelReports.SentinelReport::asOfMicros, Math::min));
+    }
+
     /** Whether the cluster (PFAIL or FAIL) or a majority of the Sentinels considers the node down. */
     boolean isReportedDown(ClusterNode node) {
         SentinelReports sentinels = snapshot.sentinels();
@@ -82,6 +99,11 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
     long stoppedMicros(NodeId node) {
         NodeStatus status = snapshot.nodes().get(node);
         return status == null || status.asOfMicros() == 0 ? timeMicros : estimatedStopMicros(status.asOfMicros());
+    }
+
+    /** The likeliest moment of a change that the next answer of this server shows. It must have answered this poll. */
+    long nextChangeMicros(NodeId node) {
+        return Objects.requireNonNull(snapshot.nodes().get(node)).asOfMicros() + HALF_A_POLL_MICROS;
     }
 
     /** Estimates when a failure began, given the time of the last successful reply. */

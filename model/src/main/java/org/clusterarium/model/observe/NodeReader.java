@@ -13,6 +13,7 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.parse.ClusterInfo;
 import org.clusterarium.model.parse.ClusterNodesParser.KnownNodeLines;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
@@ -37,7 +38,7 @@ public final class NodeReader {
     private final LongSupplier nowMicros;
     private final Context context;
     private final WantedReplicas wanted;
-    private final Map<NodeAddress, Boolean> unreached = new ConcurrentHashMap<>();
+    private final Map<NodeAddress, TroubleKind> troubles = new ConcurrentHashMap<>();
     private final KnownNodeLines lines = new KnownNodeLines();
     /** The commands that this program had sent to each node at its last poll. */
     private final Map<NodeAddress, OwnCommands> ownCommandsAtLastPoll = new ConcurrentHashMap<>();
@@ -96,7 +97,12 @@ public final class NodeReader {
 
     /** Whether the last {@link #read} of this address could make no connection. */
     public boolean wasUnreached(NodeAddress address) {
-        return unreached.getOrDefault(address, false);
+        return troubles.getOrDefault(address, TroubleKind.OTHER).isUnreached();
+    }
+
+    /** Whether the connection of the last {@link #read} of this address was closed before the answer came. */
+    public boolean wasDisconnected(NodeAddress address) {
+        return troubles.get(address) == TroubleKind.LOST;
     }
 
     private CompletionStage<Optional<NodeObservation>> figures(
@@ -122,9 +128,11 @@ public final class NodeReader {
 
     private CompletionStage<Optional<NodeObservation>> observation(
             NodeAddress address, NodeReply nodes, NodeReply cluster, NodeReply info, Optional<NodeObservation> before) {
-        unreached.put(
+        troubles.put(
                 address,
-                nodes instanceof NodeReply.Unreachable lost && lost.kind().isUnreached());
+                nodes instanceof NodeReply.Unreachable lost
+                        ? lost.kind()
+                        : info instanceof NodeReply.Unreachable lost ? lost.kind() : TroubleKind.OTHER);
         boolean unreachable = Stream.of(nodes, cluster, info).anyMatch(reply -> !reply.answered());
         boolean hasUnusableInfo = !(info instanceof NodeReply.Text) && !isDenied(info);
         if (unreachable || hasUnusableInfo) {

@@ -225,6 +225,32 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                 .max();
     }
 
+    /** Whether both say the same about roles and failures. Times and offsets may differ. */
+    public boolean isAlike(SentinelReports other) {
+        return outline().equals(other.outline());
+    }
+
+    private List<?> outline() {
+        return all.stream()
+                .map(one -> List.of(
+                        one.address(),
+                        one.answers(),
+                        one.inTilt(),
+                        one.masters().stream().map(SentinelReports::outline).toList()))
+                .toList();
+    }
+
+    private static List<?> outline(MasterReport master) {
+        return List.of(
+                master.failoverState(),
+                master.usableSentinels(),
+                Stream.concat(
+                                Stream.of(master.instance()),
+                                master.replicas().stream().map(ReplicaReport::instance))
+                        .map(server -> List.of(server.address(), server.state()))
+                        .toList());
+    }
+
     /** Returns the report of the Sentinel with this {@linkplain SentinelReport#key key}; empty for any other node. */
     public Optional<SentinelReport> byKey(NodeId key) {
         return all.stream().filter(one -> one.key().equals(key)).findFirst();

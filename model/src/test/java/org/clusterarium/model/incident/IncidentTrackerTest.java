@@ -1128,4 +1128,66 @@ class IncidentTrackerTest {
         assertThat(tracker.incidents().stream().anyMatch(one -> one.worst() == HealthState.OUTAGE))
                 .isEqualTo(isOutage);
     }
+
+    @Test
+    void aTakeoverIsDatedAfterTheLastAnswerOfTheReplicaAlthoughItsNextOneIsLate() {
+        ClusterNode master = server(1, Optional.empty());
+        ClusterNode replica = server(2, Optional.of(master.id()));
+        ClusterNode other = server(3, Optional.of(master.id()));
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, replica, other));
+        poll(30);
+        dead = Set.of(master.id());
+        unlinked = Set.of(replica.id(), other.id());
+        poll(6);
+        hanging = Set.of(replica.id());
+        long promoted = poll(2);
+        hanging = Set.of();
+        topology = topology.with(List.of(master, server(2, Optional.empty()), other));
+        poll(3);
+
+        assertThat(only().facts()).contains(new IncidentFact.TookOver(promoted, replica.id(), master.id()));
+    }
+
+    @Test
+    void theLastAnswerOfASilentMasterDoesNotMakeItsPlannedFailoverASplitBrain() {
+        ClusterNode master = server(1, Optional.empty());
+        ClusterNode successor = server(2, Optional.empty());
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));
+        sentinels = new Sentinels(3).reports();
+        poll(30);
+        dead = Set.of(master.id());
+        poll(3);
+        topology = topology.with(List.of(master, successor));
+        findings = List.of(new ReplicationFinding.SplitMasters(List.of(master.id(), successor.id())));
+        poll(1);
+        findings = List.of();
+        dead = Set.of();
+        topology = topology.with(List.of(server(1, Optional.of(successor.id())), successor));
+        poll(10);
+
+        assertThat(only().worst()).isNotEqualTo(HealthState.OUTAGE);
+    }
+
+    @Test
+    void aPromotionThatIsSeenBeforeTheSilenceOfTheOldMasterEndsItsOutage() {
+        ClusterNode master = server(1, Optional.empty());
+        ClusterNode successor = server(2, Optional.empty());
+        ClusterNode other = server(3, Optional.of(master.id()));
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id())), other));
+        poll(30);
+        hanging = Set.of(master.id());
+        unlinked = Set.of(other.id());
+        topology = topology.with(List.of(master, successor, other));
+        poll(2);
+        dead = Set.of(master.id());
+        poll(4);
+        dead = Set.of();
+        hanging = Set.of();
+        unlinked = Set.of();
+        topology = topology.with(
+                List.of(server(1, Optional.of(successor.id())), successor, server(3, Optional.of(successor.id()))));
+        poll(10);
+
+        assertThat(tracker.incidents()).noneMatch(one -> one.worst() == HealthState.OUTAGE);
+    }
 }

@@ -249,7 +249,10 @@ public final class HealthViewModel {
         if (before == now && nodes > MANY_NODES) {
             return sinceJudgedMicros >= Monitor.TROUBLE_PAUSE_MICROS;
         }
-        boolean isSame = before == now || SurveyResult.isAlike(before, now) && !hasEvents(before, now);
+        boolean isSame = before == now
+                || SurveyResult.isAlike(before, now)
+                        && before.sentinels().isAlike(now.sentinels())
+                        && !hasEvents(before, now);
         return sinceJudgedMicros >= (isSame ? Math.max(METRICS_INTERVAL_MICROS, minIntervalMicros) : minIntervalMicros);
     }
 

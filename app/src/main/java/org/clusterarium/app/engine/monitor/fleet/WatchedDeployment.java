@@ -114,7 +114,10 @@ final class WatchedDeployment {
             return Optional.empty();
         }
         status.ifPresent(before -> trackBefore(now, before.verdict().health()));
-        if (!hasChanged && micros - judgedMicros < FIGURES_MICROS && SurveyResult.isAlike(lastJudged, now)) {
+        if (!hasChanged
+                && micros - judgedMicros < FIGURES_MICROS
+                && SurveyResult.isAlike(lastJudged, now)
+                && lastJudged.sentinels().isAlike(now.sentinels())) {
             return status.flatMap(before -> track(now, before));
         }
         lastJudged = now;

@@ -11,7 +11,9 @@ import org.clusterarium.model.topology.NodeAddress;
  * Thread-safe.
  */
 final class AnswerDeadlines {
-    /** A reply is overdue this long after twice the node's usual response time. */
+    /** A question may first have to open a connection and log in, because a Sentinel closes all connections of a server whose role it changes. */
+    private static final int ROUND_TRIPS = 4;
+    /** A reply is overdue this long after {@link #ROUND_TRIPS} times the node's usual response time. */
     private static final long GRACE_MICROS = 1_000_000;
     /** A request that was sent this much later than another did not wait in the same queue of this program. */
     private static final long LATER_MICROS = 500_000;
@@ -39,10 +41,10 @@ final class AnswerDeadlines {
         }
     }
 
-    /** Whether one of these nodes takes more than twice its usual time. */
+    /** Whether one of these nodes takes much longer than usual. */
     synchronized boolean isAnyLate(Set<NodeAddress> answering, long nowMicros) {
         return pendingSinceMicros.keySet().stream()
-                .anyMatch(node -> answering.contains(node) && microsBeyondTwiceUsual(node, nowMicros) > 0);
+                .anyMatch(node -> answering.contains(node) && microsLate(node, nowMicros) > 0);
     }
 
     /**
@@ -53,19 +55,19 @@ final class AnswerDeadlines {
      */
     synchronized Map<NodeAddress, Long> overdue(Set<NodeAddress> answering, long nowMicros) {
         boolean areAllOverdue = nowMicros - lastReplyMicros >= 2 * GRACE_MICROS
-                && answering.stream().allMatch(node -> microsBeyondTwiceUsual(node, nowMicros) >= 2 * GRACE_MICROS);
+                && answering.stream().allMatch(node -> microsLate(node, nowMicros) >= 2 * GRACE_MICROS);
         return pendingSinceMicros.entrySet().stream()
                 .filter(question -> answering.contains(question.getKey())
-                        && microsBeyondTwiceUsual(question.getKey(), nowMicros) >= GRACE_MICROS)
+                        && microsLate(question.getKey(), nowMicros) >= GRACE_MICROS)
                 .filter(question -> areAllOverdue
                         || answering.size() == 1
                         || newestAnsweredMicros >= question.getValue() + LATER_MICROS)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    private long microsBeyondTwiceUsual(NodeAddress node, long nowMicros) {
+    private long microsLate(NodeAddress node, long nowMicros) {
         return nowMicros
                 - pendingSinceMicros.getOrDefault(node, nowMicros)
-                - 2 * usualResponseMicros.getOrDefault(node, 0L);
+                - ROUND_TRIPS * usualResponseMicros.getOrDefault(node, 0L);
     }
 }

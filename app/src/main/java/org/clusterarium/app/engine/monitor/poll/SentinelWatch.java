@@ -33,6 +33,8 @@ public final class SentinelWatch implements AutoCloseable {
     private static final long PAUSE_MILLIS = 1_000;
     /** Poll interval while no view shows the deployment. Published events still arrive at once. */
     private static final long HIDDEN_PAUSE_MILLIS = 10_000;
+    /** After an event the Sentinels are polled at the usual rate for this long. A slow one reports its consequences late. */
+    private static final long UNREST_NANOS = TimeUnit.SECONDS.toNanos(15);
     /** Delay between a published event and the poll that it triggers, so that one poll covers several events. */
     private static final long SHORTEST_PAUSE_MILLIS = 200;
     /** Interval between two searches for Sentinels. Each search makes every server list its clients. */
@@ -59,6 +61,7 @@ public final class SentinelWatch implements AutoCloseable {
     /** Addresses found by {@link SentinelSurvey#unlisted}. The polls ask them too. */
     private volatile List<NodeAddress> unlisted = List.of();
 
+    private long eventNanos = System.nanoTime() - UNREST_NANOS;
     private long triedNanos = System.nanoTime() - TRIAL_NANOS;
     private long searchedNanos = System.nanoTime() - SEARCH_NANOS;
 
@@ -114,6 +117,7 @@ public final class SentinelWatch implements AutoCloseable {
                 tryPoll(hasEvent);
                 hasEvent = awaitEvent();
                 if (hasEvent) {
+                    eventNanos = System.nanoTime();
                     TimeUnit.MILLISECONDS.sleep(SHORTEST_PAUSE_MILLIS);
                     synchronized (votes) {
                         votes.release(nowMicros.getAsLong()).forEach(events);
@@ -133,11 +137,19 @@ public final class SentinelWatch implements AutoCloseable {
             boolean isSubscribedToAll = !subscriptions.isEmpty()
                     && subscriptions.size() == latest.all().size()
                     && subscriptions.values().stream().noneMatch(Subscription::isOver);
-            if (waited >= HIDDEN_PAUSE_MILLIS || !isSubscribedToAll || !isHidden.getAsBoolean()) {
+            if (waited >= HIDDEN_PAUSE_MILLIS
+                    || !isSubscribedToAll
+                    || survey.hasLateAnswers()
+                    || isInUnrest()
+                    || !isHidden.getAsBoolean()) {
                 return false;
             }
         }
         return true;
+    }
+
+    private boolean isInUnrest() {
+        return System.nanoTime() - eventNanos < UNREST_NANOS;
     }
 
     /** Polls once and logs any failure, so that the usual pause also follows a failure. */
@@ -145,7 +157,9 @@ public final class SentinelWatch implements AutoCloseable {
         try {
             int answered = latest.answering().size();
             pollSentinels();
-            if (hasEvent || answered != latest.answering().size()) {
+            if (hasEvent
+                    || isInUnrest() && isHidden.getAsBoolean()
+                    || answered != latest.answering().size()) {
                 changed.run();
             }
         } catch (RuntimeException e) {
@@ -155,7 +169,7 @@ public final class SentinelWatch implements AutoCloseable {
 
     private void pollSentinels() {
         if (!latest.isEmpty()) {
-            latest = survey.of(unlisted, latest).with(trials);
+            latest = survey.ofPrompt(unlisted, latest).with(trials);
             checkSentinelRightsIfDue();
         }
         if (latest.all().stream().noneMatch(SentinelReport::answers)) {

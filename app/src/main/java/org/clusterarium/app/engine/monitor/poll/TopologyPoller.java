@@ -246,11 +246,14 @@ public final class TopologyPoller implements AutoCloseable {
         return (question == PollTurns.Question.SIGN && before != null
                         ? reader.readFigures(address, before)
                         : reader.read(address, Optional.ofNullable(before)))
-                // retry once after a quick failure: a Sentinel closes all connections of a server whose role it changes
-                .thenCompose(answer ->
-                        answer.isEmpty() && before != null && nowMicros.getAsLong() - askedMicros < HELD_UP_MICROS
-                                ? reader.read(address, Optional.of(before))
-                                : CompletableFuture.completedStage(answer))
+                // retry once after a closed connection: a Sentinel closes all connections of a server whose role it
+                // changes
+                .thenCompose(answer -> answer.isEmpty()
+                                && before != null
+                                && (reader.wasDisconnected(address)
+                                        || nowMicros.getAsLong() - askedMicros < HELD_UP_MICROS)
+                        ? reader.read(address, Optional.of(before))
+                        : CompletableFuture.completedStage(answer))
                 .thenAccept(answer -> {
                     deadlines.ended(address, answer.isPresent(), nowMicros.getAsLong());
                     answer.ifPresentOrElse(

@@ -7,14 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -30,7 +31,6 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
-import org.jspecify.annotations.Nullable;
 
 /** Discovers the Sentinels of a deployment: asks some, then those that they know, until no new one is named. Blocks. */
 public final class SentinelSurvey {
@@ -51,7 +51,7 @@ public final class SentinelSurvey {
     /** The time at which each address last refused the login. */
     private final Map<String, Long> refused = new ConcurrentHashMap<>();
 
-    /** The last question to each silent Sentinel. */
+    /** The questions whose answers were not prompt, and have not been used yet. */
     private final Map<String, CompletableFuture<Optional<SentinelReport>>> pending = new ConcurrentHashMap<>();
 
     private final LongSupplier nowMicros;
@@ -77,6 +77,26 @@ public final class SentinelSurvey {
      * @param before the previous reports, used for Sentinels that no longer answer
      */
     public SentinelReports of(Collection<NodeAddress> first, SentinelReports before) {
+        return of(first, before, earlier -> earlier.answers() ? read(earlier.address()) : readIfPrompt(earlier));
+    }
+
+    /**
+     * Like {@link #of}, but does not wait for a slow or hanging Sentinel, so that the reports of the others stay fresh. It keeps its previous report until its
+     * answer has arrived, or the question has failed. Call this again soon while {@link #hasLateAnswers}.
+     */
+    public SentinelReports ofPrompt(Collection<NodeAddress> first, SentinelReports before) {
+        return of(first, before, this::readIfPrompt);
+    }
+
+    /** Whether the last survey has ended without the answer of a Sentinel. */
+    public boolean hasLateAnswers() {
+        return !pending.isEmpty();
+    }
+
+    private SentinelReports of(
+            Collection<NodeAddress> first,
+            SentinelReports before,
+            Function<SentinelReport, CompletionStage<Optional<SentinelReport>>> readAgain) {
         Map<String, SentinelReport> reports = new TreeMap<>();
         Map<String, SentinelReport> earlier = new LinkedHashMap<>();
         before.all().forEach(one -> earlier.put(one.address().hostAndPort(), one));
@@ -90,9 +110,9 @@ public final class SentinelSurvey {
             next.clear();
             NodeQueries.each(
                             asked,
-                            address -> wasSilent(earlier.get(address.hostAndPort()))
-                                    ? readIfPrompt(address)
-                                    : read(address))
+                            address -> Optional.ofNullable(earlier.get(address.hostAndPort()))
+                                    .map(readAgain)
+                                    .orElseGet(() -> read(address)))
                     .forEach((address, answer) -> {
                         Optional<SentinelReport> report = answer.or(
                                         () -> Optional.ofNullable(earlier.get(address.hostAndPort()))
@@ -113,6 +133,7 @@ public final class SentinelSurvey {
             next.keySet().removeAll(reports.keySet());
         }
         removeForgotten(reports, before);
+        pending.keySet().retainAll(reports.keySet());
         return new SentinelReports(withoutAliases(reports.values()));
     }
 
@@ -152,22 +173,19 @@ public final class SentinelSurvey {
                         .toList());
     }
 
-    private static boolean wasSilent(@Nullable SentinelReport before) {
-        return before != null && !before.answers();
-    }
-
-    /** Asks a silent Sentinel without waiting for its timeout, during which the reports of the others would grow old. If it answers late, the next survey waits for it. */
-    private CompletionStage<Optional<SentinelReport>> readIfPrompt(NodeAddress address) {
-        CompletableFuture<Optional<SentinelReport>> earlier = pending.remove(address.hostAndPort());
-        if (earlier != null
-                && earlier.state() == Future.State.SUCCESS
-                && earlier.join().isPresent()) {
-            return read(address);
-        }
-        CompletableFuture<Optional<SentinelReport>> question =
-                earlier == null || earlier.isDone() ? read(address).toCompletableFuture() : earlier;
-        pending.put(address.hostAndPort(), question);
-        return question.copy().completeOnTimeout(Optional.empty(), PROMPT_MILLIS, TimeUnit.MILLISECONDS);
+    /** Asks a Sentinel, unless the last question is still under way. Without a prompt answer, returns the newest report that is known. */
+    private CompletionStage<Optional<SentinelReport>> readIfPrompt(SentinelReport earlier) {
+        String key = earlier.address().hostAndPort();
+        CompletableFuture<Optional<SentinelReport>> last = pending.get(key);
+        boolean isUnderWay = last != null && !last.isDone();
+        Optional<SentinelReport> known = last == null || isUnderWay ? Optional.of(earlier) : last.join();
+        CompletableFuture<Optional<SentinelReport>> question = isUnderWay
+                ? Objects.requireNonNull(last)
+                : read(earlier.address()).toCompletableFuture();
+        pending.put(key, question);
+        return question.thenApply(answer -> true)
+                .completeOnTimeout(false, PROMPT_MILLIS, TimeUnit.MILLISECONDS)
+                .thenApply(isPrompt -> isPrompt && pending.remove(key, question) ? question.join() : known);
     }
 
     /** Removes the dead Sentinels that the living ones have listed before and list no longer, as after SENTINEL RESET. */

@@ -38,8 +38,10 @@ class AnswerDeadlinesTest {
         answers(OTHER, 2_400, 1);
 
         assertThat(deadlines.isAnyLate(BOTH, 2_500 * MILLI)).isFalse();
-        assertThat(deadlines.overdue(BOTH, 3_700 * MILLI)).isEmpty();
-        assertThat(deadlines.overdue(BOTH, 3_800 * MILLI)).containsOnlyKeys(ONE);
+        assertThat(deadlines.overdue(BOTH, 5_500 * MILLI))
+                .as("it may have to connect and log in again")
+                .isEmpty();
+        assertThat(deadlines.overdue(BOTH, 5_600 * MILLI)).containsOnlyKeys(ONE);
     }
 
     @Test

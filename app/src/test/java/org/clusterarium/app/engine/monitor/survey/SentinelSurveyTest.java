@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.clusterarium.app.engine.connect.GatewayOptions;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret;
@@ -19,6 +22,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SentinelChannels;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.testservers.Await;
@@ -125,6 +129,38 @@ class SentinelSurveyTest {
                     .isTrue();
             assertThat(gateway.forPolling().ask(address, NodeCommand.of("PING")))
                     .isEqualTo(NodeReply.Text.of("PONG"));
+        }
+    }
+
+    @Test
+    void aSlowSentinelKeepsItsLastReportAndDoesNotHoldUpTheOthers() {
+        AtomicLong now = new AtomicLong(1);
+        AtomicReference<CompletableFuture<Void>> gate = new AtomicReference<>(CompletableFuture.completedFuture(null));
+        Function<List<String>, Object> reply =
+                words -> words.getFirst().equals("SENTINEL") ? List.of() : "redis_mode:sentinel\r\n";
+        try (ServerGateway patient = ServerGateway.forCommandLine(
+                        GatewayOptions.plain(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.OPERATION));
+                RespServer quick = new RespServer(() -> reply::apply);
+                RespServer slow = new RespServer(() -> words -> {
+                    gate.get().join();
+                    return reply.apply(words);
+                })) {
+            SentinelSurvey watch = new SentinelSurvey(patient, patient::routes, Optional.empty(), now::get);
+            SentinelReports first = watch.of(List.of(quick.address(), slow.address()), SentinelReports.EMPTY);
+            gate.set(new CompletableFuture<>());
+            now.set(2);
+
+            SentinelReports second = watch.ofPrompt(List.of(), first);
+
+            assertThat(watch.hasLateAnswers()).isTrue();
+            assertThat(second.answering()).hasSize(2);
+            assertThat(second.byKey(AddressId.of(slow.address())).orElseThrow().asOfMicros())
+                    .isEqualTo(1);
+            gate.get().complete(null);
+            Await.until(
+                    "both reports are new",
+                    () -> watch.ofPrompt(List.of(), second).all().stream()
+                            .allMatch(one -> one.answers() && one.asOfMicros() == 2));
         }
     }
 }
