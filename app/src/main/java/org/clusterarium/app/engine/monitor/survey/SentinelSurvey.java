@@ -36,6 +36,7 @@ import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 public final class SentinelSurvey {
     private static final int MAX_SENTINELS = 100;
     private static final long PROMPT_MILLIS = 500;
+    private static final long HANG_MILLIS = 800;
 
     /** A login that was refused is not tried again for so long: servers log each attempt, and some lock the user out. */
     private static final long REFUSED_MICROS = TimeUnit.MINUTES.toMicros(5);
@@ -132,6 +133,7 @@ public final class SentinelSurvey {
             }
             next.keySet().removeAll(reports.keySet());
         }
+        reports.replaceAll((address, one) -> hangs(one, reports.values()) ? one.asUnreachable() : one);
         removeForgotten(reports, before);
         pending.keySet().retainAll(reports.keySet());
         return new SentinelReports(withoutAliases(reports.values()));
@@ -186,6 +188,19 @@ public final class SentinelSurvey {
         return question.thenApply(answer -> true)
                 .completeOnTimeout(false, PROMPT_MILLIS, TimeUnit.MILLISECONDS)
                 .thenApply(isPrompt -> isPrompt && pending.remove(key, question) ? question.join() : known);
+    }
+
+    /** Whether the answer of a Sentinel is late, and the other Sentinels wait for it too. A slow link to this program does not keep them waiting. */
+    private boolean hangs(SentinelReport sentinel, Collection<SentinelReport> all) {
+        List<InstanceReport> asPeersSeeIt = all.stream()
+                .filter(other ->
+                        other.answers() && !pending.containsKey(other.address().hostAndPort()))
+                .flatMap(other -> others(other).stream())
+                .filter(peer -> peer.address().equals(sentinel.address()))
+                .toList();
+        return pending.containsKey(sentinel.address().hostAndPort())
+                && !asPeersSeeIt.isEmpty()
+                && asPeersSeeIt.stream().allMatch(peer -> peer.pendingMillis() >= HANG_MILLIS);
     }
 
     /** Removes the dead Sentinels that the living ones have listed before and list no longer, as after SENTINEL RESET. */
