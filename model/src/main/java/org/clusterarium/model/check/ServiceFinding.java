@@ -97,6 +97,20 @@ public sealed interface ServiceFinding extends Finding {
     record ClientsAlmostFull(NodeId node) implements ServiceFinding {}
 
     /**
+     * The server refuses new clients: all connections of {@code maxclients} are taken.
+     *
+     * @param isServing whether it is a master that clients depend on
+     */
+    @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
+    @WireName("ClientsRefused")
+    record ClientsRefused(NodeId node, boolean isServing) implements ServiceFinding {
+        @Override
+        public HealthState state() {
+            return isServing ? HealthState.OUTAGE : HealthState.AT_RISK;
+        }
+    }
+
+    /**
      * The server answers every client with an error: it loads its data, a script holds it up, or it has too many clients.
      *
      * @param error as the server puts it

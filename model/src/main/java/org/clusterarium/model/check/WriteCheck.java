@@ -38,6 +38,7 @@ public final class WriteCheck {
     private static final Set<WriteObstacle> NO_REFUSALS = Set.of(
             WriteObstacle.CLIENTS_WAIT,
             WriteObstacle.CONNECTIONS,
+            WriteObstacle.NO_CONNECTIONS,
             WriteObstacle.LOADING,
             WriteObstacle.UNTOLD,
             WriteObstacle.AOF_REWRITE,
@@ -79,7 +80,10 @@ public final class WriteCheck {
                         .map(loading -> refusal(loading, merged, "LOADING"))
                         .ifPresent(check.findings::add);
             }
-            if (facts.obstacles().contains(WriteObstacle.CONNECTIONS)) {
+            if (facts.obstacles().contains(WriteObstacle.NO_CONNECTIONS)) {
+                check.findings.add(new ServiceFinding.ClientsRefused(
+                        node, merged.node(node).filter(merged::isServing).isPresent()));
+            } else if (facts.obstacles().contains(WriteObstacle.CONNECTIONS)) {
                 check.findings.add(new ServiceFinding.ClientsAlmostFull(node));
             }
             check.checkDisk(node, facts, isMaster);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.clusterarium.model.topology.BusLink;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -84,13 +85,13 @@ public record DeploymentSnapshot(
                         .allMatch(view -> view.memberCount() == topology.nodes().size());
     }
 
-    /** The masters that clients use, and that answer but refuse writes, as far as polls prove it; each with one reason. */
+    /** The masters that clients use, and that answer but refuse writes or new clients, as far as polls prove it; each with one reason. */
     public Map<NodeId, WriteObstacle> refusals() {
         Map<NodeId, WriteObstacle> all = new LinkedHashMap<>();
         for (ClusterNode master : topology.masters()) {
             NodeStatus status = nodes.get(master.id());
             if (status != null && status.reachable() && topology.isServing(master) && !sentinels.haveReplaced(master)) {
-                WriteObstacle.PROVEN.stream()
+                Stream.concat(WriteObstacle.PROVEN.stream(), Stream.of(WriteObstacle.NO_CONNECTIONS))
                         .filter(status.obstacles()::contains)
                         .findFirst()
                         .ifPresent(reason -> all.put(master.id(), reason));

@@ -52,13 +52,19 @@ public final class NotificationPolicy {
             Key key = new Key(now.name(), incident.startMicros());
             if (incident.endMicros().isEmpty()) {
                 ofOpenIncident(key, incident, now).ifPresent(due::add);
-            } else if ((incident.isResolved() || hasSettled) && announced.containsKey(key)) {
+            } else if ((incident.isResolved() || hasSettled && !mayGoOn(key, now)) && announced.containsKey(key)) {
                 // the present state decides if the end was not seen, for example because the computer slept
                 forget(key);
                 due.add(new Notification(Notification.Kind.RECOVERED, now.name(), now.state(), incident));
             }
         }
         return due;
+    }
+
+    /** Whether a risk from before a gap may be the one that an open incident shows. That incident is announced instead. */
+    private boolean mayGoOn(Key key, DeploymentStatus now) {
+        return announced.get(key) == HealthState.AT_RISK
+                && now.incidents().stream().anyMatch(one -> one.endMicros().isEmpty());
     }
 
     private Optional<Notification> ofOpenIncident(Key key, Incident incident, DeploymentStatus now) {

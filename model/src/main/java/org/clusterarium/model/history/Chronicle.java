@@ -39,6 +39,8 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     /** The history may come from a collector on another computer, whose clock differs a little. */
     private static final long CLOCK_ERROR_MICROS = 500_000;
 
+    /** The start of an incident is estimated between two polls, and can be this much too early. */
+    private static final long EARLY_START_MICROS = 1_000_000;
     /** A reshard records a state every second. Only the newest are compared, because each takes a query. */
     private static final int MAX_STATES = 300;
 
@@ -229,11 +231,14 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     private static boolean isPartOf(Change.Operated operation, Incident incident) {
         boolean isPlannedGap = (operation.kind() == PlanKind.FAILOVER || operation.kind() == PlanKind.MAINTENANCE)
                 && incident.isHandover(operation.toMicros());
-        return (incident.worst() != HealthState.OUTAGE || isPlannedGap)
+        boolean isOutage = incident.worst() == HealthState.OUTAGE;
+        // over a slow link, polls show the steps of an operation earlier and later than its journal
+        long earlyMicros = POLL_LAG_MICROS / (isOutage ? 10 : 2);
+        long lateMicros = POLL_LAG_MICROS * (isOutage ? 1 : 2);
+        return (!isOutage || isPlannedGap)
                 && incident.isResolved()
-                && operation.fromMicros() - POLL_LAG_MICROS / (incident.worst() == HealthState.OUTAGE ? 10 : 2)
-                        <= incident.startMicros()
-                && incident.endMicros().orElseThrow() <= operation.toMicros() + POLL_LAG_MICROS
+                && operation.fromMicros() - earlyMicros <= incident.startMicros()
+                && incident.endMicros().orElseThrow() <= operation.toMicros() + lateMicros
                 && (STOPS_SERVERS.contains(operation.kind())
                         || incident.facts().stream()
                                 .allMatch(fact -> fact instanceof IncidentFact.NewFinding
@@ -252,13 +257,19 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         long last = incident.endMicros().orElse(incident.headlineMicros());
         Stream<IncidentFact> near = operations.stream()
                 .filter(operation -> operation.toMicros() >= incident.startMicros() - SHORTLY_BEFORE_MICROS
-                        && operation.fromMicros() <= last)
+                        && operation.fromMicros() <= last + EARLY_START_MICROS)
                 .map(operation -> new IncidentFact.OwnChange(
-                        operation.fromMicros(), operation.kind(), operation.setting(), operation.slots()));
+                        shownMicros(operation, incident), operation.kind(), operation.setting(), operation.slots()));
         List<IncidentFact> facts = Stream.concat(near, incident.facts().stream())
                 .sorted(Comparator.comparingLong(IncidentFact::timeMicros))
                 .toList();
         return new Incident(
                 incident.startMicros(), incident.endMicros(), incident.worst(), facts, incident.addresses());
+    }
+
+    /** Dates a change no later than an incident that seems to begin a moment before it. */
+    private static long shownMicros(Change.Operated operation, Incident incident) {
+        long later = operation.fromMicros() - incident.headlineMicros();
+        return later > 0 && later <= EARLY_START_MICROS ? incident.headlineMicros() : operation.fromMicros();
     }
 }

@@ -27,6 +27,9 @@ final class NodeSymptoms {
     /** A planned failover leaves the replicas without a master for no longer than this. */
     private static final long PROMOTION_MICROS = 1_500_000;
 
+    /** All nodes of a cluster learn of a takeover or a removal within this time. */
+    private static final long GOSSIP_MICROS = 1_000_000;
+
     private final Consumer<Symptom> report;
     /** When watching went on after the last gap. No new symptom is dated earlier. */
     private long gapEndMicros = Long.MIN_VALUE;
@@ -377,14 +380,18 @@ final class NodeSymptoms {
     }
 
     private void updateClusterDown(PollResult now, long changeMicros) {
-        if (now.isClusterDown()) {
+        // a late answer still tells of the outage that a takeover has ended
+        boolean mayBeOld = clusterDown.isEmpty()
+                && answersSinceMicros < takeoverMicros + GOSSIP_MICROS
+                && now.timeMicros() - takeoverMicros < Incident.MAX_HANDOVER_MICROS;
+        if (now.isClusterDown() && !mayBeOld) {
             Symptom down = clusterDown.orElseGet(() -> begin(Symptom.of(
                             changeMicros,
                             HealthState.OUTAGE,
                             until -> new IncidentFact.ClusterDown(changeMicros, until)))
                     .provenBy(none -> false));
             clusterDown = Optional.of(down);
-            // after a takeover, late answers still tell of the outage that it has ended
+            // after a takeover, a node that missed the news is down for a moment longer
             if (down.sinceMicros() > takeoverMicros && down.sinceMicros() - takeoverMicros <= Symptom.CERTAIN_MICROS) {
                 down.seen(now.timeMicros());
             } else {
@@ -402,7 +409,10 @@ final class NodeSymptoms {
         Symptom.endWhere(lost, id -> !nodes.containsKey(id) || !now.isLost(nodes.get(id)), changeMicros);
         lost.forEach((id, symptom) -> {
             // count the silence only after the request has failed: until then, this program may be the slow one
-            if (!now.snapshot().answers(id)) {
+            // and only by views from after it, in which a removed node is gone
+            if (!now.snapshot().answers(id)
+                    && (!now.topology().has(Capability.BUS)
+                            || answersSinceMicros >= symptom.sinceMicros() + GOSSIP_MICROS)) {
                 symptom.seen(now.timeMicros());
             }
             if (nodes.containsKey(id) && now.isReportedDown(nodes.get(id))) {

@@ -56,7 +56,7 @@ public final class SettingTrial {
         obstacles.removeAll(NOT_FROM_OPTIONS);
         if (increaseOf(now, "evicted_keys") > 0 && !wasFull()) {
             return Optional.of(Reason.of(PlanObstacle.TRIAL_EVICTS, increaseOf(now, "evicted_keys")));
-        } else if (obstacles.contains(WriteObstacle.CONNECTIONS)) {
+        } else if (obstacles.contains(WriteObstacle.CONNECTIONS) || obstacles.contains(WriteObstacle.NO_CONNECTIONS)) {
             return Optional.of(Reason.of(PlanObstacle.TRIAL_NO_CONNECTIONS));
         } else if (!obstacles.isEmpty() || tookWrites && !takesWrites(replies)) {
             return Optional.of(Reason.of(PlanObstacle.TRIAL_NO_WRITES));

@@ -170,8 +170,12 @@ public record NodeInfo(
             if (isFull(info)) {
                 all.add(WriteObstacle.MEMORY);
             }
-            if (isNearMaxClients(info)) {
+            long maxClients = info.number("maxclients").orElse(0);
+            if (isNearlyFull(connections(info), maxClients)) {
                 all.add(WriteObstacle.CONNECTIONS);
+            }
+            if (maxClients > 0 && connections(info) >= maxClients) {
+                all.add(WriteObstacle.NO_CONNECTIONS);
             }
             // since Valkey 9.1
             // A handover of slots or roles pauses writes briefly. Its waiting clients make a survey test whether it
@@ -196,13 +200,11 @@ public record NodeInfo(
             return maximum > 0 && counted > maximum && !canEvict;
         }
 
-        /** Whether {@code maxclients} is nearly used up. Replicas and cluster bus links count too. */
-        private static boolean isNearMaxClients(InfoReply info) {
-            long maximum = info.number("maxclients").orElse(0);
-            long taken = info.number("connected_clients").orElse(0)
+        /** The connections that count for {@code maxclients}: also those of replicas and of the cluster bus. */
+        private static long connections(InfoReply info) {
+            return info.number("connected_clients").orElse(0)
                     + info.number("connected_slaves").orElse(0)
                     + info.number("cluster_connections").orElse(0);
-            return isNearlyFull(taken, maximum);
         }
 
         private static boolean is(InfoReply info, String field, String value) {

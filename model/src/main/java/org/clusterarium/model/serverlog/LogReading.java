@@ -268,7 +268,11 @@ public final class LogReading {
             List<LoggedServer.Run> runs = new ArrayList<>();
             bySource.values().forEach(parts -> split(merged(parts), runs));
             runs.sort(Comparator.comparingLong(run -> run.fromMicros));
-            return runs;
+            // a second start of a running server is neither a restart nor another server
+            List<LoggedServer.Run> served = runs.stream()
+                    .filter(run -> run.remarks.stream().noneMatch(one -> one.kind() == RemarkKind.ALREADY_RUNNING))
+                    .toList();
+            return served.isEmpty() ? runs : served;
         }
 
         /** Merges the parts of one process's log, which rotation has cut into several files. */

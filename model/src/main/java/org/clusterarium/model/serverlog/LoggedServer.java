@@ -38,7 +38,7 @@ final class LoggedServer {
 
         Run(LogFile.Process process, List<Remark> remarks, long fromMicros, long toMicros) {
             this.source = process.source;
-            this.remarks = List.copyOf(remarks);
+            this.remarks = ClusterResets.withoutTimeOutside(remarks);
             this.firstRole = remarks.stream()
                     .map(Remark::role)
                     .filter(role -> role != 'C')

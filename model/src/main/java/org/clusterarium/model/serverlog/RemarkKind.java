@@ -45,6 +45,12 @@ enum RemarkKind {
             "Fatal: can't update cluster config|Can't recover from AOF|Can't persist AOF|Fatal error loading the DB|Bad file format reading",
             ".*"),
 
+    /** The process ends at its start, because another one has its port or its {@code nodes.conf}. */
+    ALREADY_RUNNING(
+            "Warning: Could not create server TCP|Could not create server TCP|Creating Server TCP|Sorry, the cluster configuration file",
+            ".*(?:Address already in use|is already used by a different).*"),
+    /** A client sent CLUSTER RESET. Old servers do not log that. */
+    RESET("Cluster reset (user request|Node hard reset", ".*"),
     CLUSTER_STATE("Cluster state changed: ", "(?<subject>ok|fail)"),
     /** The node cannot reach most masters. Only Valkey says so. */
     IN_MINORITY("Cluster is currently down: I am part of a minority", ".*"),

@@ -82,14 +82,21 @@ public enum ReplicaFitness {
         /** The replica has less of its master's data. */
         DATA,
         /** The replica is as good, and its run id comes later in the alphabet. */
-        RUN_ID;
+        RUN_ID,
+        /** The last report does not explain the choice. The Sentinel knew more by then. */
+        UNKNOWN;
 
         /** Compares two replicas that are both fit. */
         public static ReplicaComparison of(ReplicaReport chosen, ReplicaReport other) {
             if (other.priority() > chosen.priority()) {
                 return PRIORITY;
             }
-            return other.offset() < chosen.offset() ? DATA : RUN_ID;
+            if (other.priority() < chosen.priority() || other.offset() > chosen.offset()) {
+                return UNKNOWN;
+            } else if (other.offset() < chosen.offset()) {
+                return DATA;
+            }
+            return other.instance().id().compareTo(chosen.instance().id()) > 0 ? RUN_ID : UNKNOWN;
         }
     }
 }

@@ -56,7 +56,7 @@ final class SentinelStory {
             switch (sentinelEvent.event()) {
                 case "+promoted-slave" -> promoters.add(sentinelEvent.sentinel());
                 case "+selected-slave", "-failover-abort-no-good-slave" ->
-                    masters(sentinelEvent).stream()
+                    mastersAtChoice(sentinelEvent, subject).stream()
                             .filter(master -> master.has(subject))
                             .forEach(master -> addPassedOver(sentinelEvent, master, master.replica(subject), steps));
                 case "-sdown" -> down.remove(List.of(sentinelEvent.sentinel(), subject.hostAndPort()));
@@ -73,8 +73,30 @@ final class SentinelStory {
 
     /** What the Sentinel knew at the moment of its event. */
     private List<MasterReport> masters(SentinelPublished sentinelEvent) {
-        SentinelReports reports =
-                timeline.snapshotAt(sentinelEvent.timeMicros()).sentinels();
+        return masters(
+                sentinelEvent, timeline.snapshotAt(sentinelEvent.timeMicros()).sentinels());
+    }
+
+    /** What the Sentinel knew when it chose a replica. A planned failover lowers the priority just before, which only the next report shows. */
+    private List<MasterReport> mastersAtChoice(SentinelPublished sentinelEvent, NodeAddress chosen) {
+        List<MasterReport> before = masters(sentinelEvent);
+        long micros = sentinelEvent.timeMicros();
+        return timeline.snapshots(micros, micros + ShownMoments.NEXT_POLL_MICROS).stream()
+                .map(poll -> masters(sentinelEvent, poll.sentinels()))
+                .filter(later -> priority(later, chosen) < priority(before, chosen))
+                .findFirst()
+                .orElse(before);
+    }
+
+    private static int priority(List<MasterReport> masters, NodeAddress replica) {
+        return masters.stream()
+                .flatMap(master -> master.replica(replica).stream())
+                .mapToInt(ReplicaReport::priority)
+                .findFirst()
+                .orElse(Integer.MAX_VALUE);
+    }
+
+    private List<MasterReport> masters(SentinelPublished sentinelEvent, SentinelReports reports) {
         return reports.after(address -> isDown(sentinelEvent, address)).all().stream()
                 .filter(one -> one.key().equals(sentinelEvent.sentinel()))
                 .flatMap(one -> one.masters().stream())

@@ -231,6 +231,8 @@ class OddStatesTest {
         assertThat(ofFirstMaster(taken + "cluster_connections:10\r\n")).isEmpty();
         assertThat(ofFirstMaster(taken + "cluster_connections:20\r\n"))
                 .containsExactly(new ServiceFinding.ClientsAlmostFull(id(0)));
+        assertThat(ofFirstMaster(taken + "cluster_connections:30\r\n"))
+                .containsExactly(new ServiceFinding.ClientsRefused(id(0), true));
     }
 
     @Test

@@ -1190,4 +1190,26 @@ class IncidentTrackerTest {
 
         assertThat(tracker.incidents()).noneMatch(one -> one.worst() == HealthState.OUTAGE);
     }
+
+    @Test
+    void aLateAnswerFromBeforeATakeoverIsNoSecondOutage() {
+        poll(30);
+        dead = Set.of(M2);
+        poll(5);
+        hanging = Set.of(M1);
+        topology = Sample.failedOver();
+        poll(2);
+        hanging = Set.of();
+        isClusterOk = false;
+        findings = List.of(new SlotFinding.ClusterDown(List.of(M1)));
+        poll(1);
+        hanging = Set.of(M1);
+        poll(2);
+        hanging = Set.of();
+        isClusterOk = true;
+        findings = List.of();
+        poll(3);
+
+        assertThat(only().outages()).hasSize(1);
+    }
 }

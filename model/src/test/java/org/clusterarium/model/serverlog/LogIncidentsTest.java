@@ -442,4 +442,27 @@ class LogIncidentsTest {
 
         assertThat(read(List.of(log)).incidents()).isEmpty();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"9 M * Connection with master lost.", "9 M * Cluster reset (user request from 'id=6')."})
+    void aNodeThatWasRemovedFromItsClusterAndStoppedIsNoFailure(String reset) {
+        String log = START + reset
+                + "\n9 M # Cluster state changed: fail\n20 M * User requested shutdown...\n20 M # Redis is now ready to exit, bye bye...";
+
+        assertThat(read(List.of(log)).incidents()).isEmpty();
+    }
+
+    @Test
+    void aSecondStartOfARunningServerIsNoCrash() {
+        LogFile file = new LogFile("a.log", ZoneOffset.UTC, Instant.parse("2027-01-05T00:00:00Z"));
+        file.add("7:M 04 Mar 2026 10:00:00.100 * Ready to accept connections");
+        file.add("9:C 04 Mar 2026 10:00:05.100 * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo");
+        file.add(
+                "9:M 04 Mar 2026 10:00:05.101 # Warning: Could not create server TCP listening socket 127.0.0.1:7400: bind: Address already in use");
+
+        LogReport report = LogReading.read("a", List.of(file));
+
+        assertThat(report.incidents()).isEmpty();
+        assertThat(report.servers()).hasSize(1);
+    }
 }

@@ -42,7 +42,11 @@ final class FindingActions {
             case ServiceFinding.DiskRefused f -> send(f.node(), "BGSAVE", "");
             case ServiceFinding.AofRewriteFailed f -> send(f.node(), "BGREWRITEAOF", "");
             case SlotFinding.ImportRepeats f -> send(f.node(), "CLUSTER MIGRATION CANCEL", "ID " + f.task());
-            case ServiceFinding.MemoryFull _,
+            case ServiceFinding.ClientsAlmostFull _, ServiceFinding.ClientsRefused _ -> configure("maxclients");
+            case ServiceFinding.RefusesCommands f
+            when f.error().startsWith("BUSY") -> send(f.node(), "SCRIPT KILL", "");
+            case ServiceFinding.MemoryAlmostFull _,
+                    ServiceFinding.MemoryFull _,
                     ConfigurationFinding.NoMemoryLimit _,
                     ReplicationFinding.ReplicaTooSmall _ -> configure("maxmemory");
             case ReplicationFinding.ReplicaNeedsReplicas _ -> configure("min-replicas-to-write");
@@ -52,6 +56,7 @@ final class FindingActions {
             case ConfigurationFinding.NothingSaved _ -> configure("appendonly");
             case MembershipFinding.NodeFailed f
             when cluster.slotsOf(f.node()).isEmpty() -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.node()));
+            case MembershipFinding.NotAsked _, ServiceFinding.FiguresHidden _ -> showPage("connection");
             case MembershipFinding.SlowNode f -> showPage("slowlog");
             case PlacementFinding.SlotsUneven f -> openWizard(WizardKind.REBALANCE, Optional.empty());
             case PlacementFinding.OneHost f -> openWizard(WizardKind.ADD_NODE, Optional.empty());

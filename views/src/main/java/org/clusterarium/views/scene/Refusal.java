@@ -18,6 +18,7 @@ enum Refusal {
     DISK,
     PAUSED,
     COMMANDS,
+    CONNECTIONS,
     READ_ONLY;
 
     /** The masters that refuse writes, each with one reason. The reasons that polls prove come first; findings add further masters. */
@@ -46,6 +47,7 @@ enum Refusal {
             case REPLICAS -> REPLICAS;
             case APPEND_ONLY_FILE, MISCONF -> DISK;
             case PAUSED -> PAUSED;
+            case NO_CONNECTIONS -> CONNECTIONS;
             default -> COMMANDS;
         };
     }

@@ -40,6 +40,7 @@ import org.clusterarium.views.moment.ReplyLatencies;
 import org.clusterarium.views.moment.SelectionViewModel;
 import org.clusterarium.views.operation.OperationsViewModel;
 import org.clusterarium.views.operation.StagedPlanViewModel;
+import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.theme.Palette;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.timeline.MissedEvents;
@@ -125,7 +126,12 @@ public final class WindowViewModel {
         maximized.set(settings.isMaximized());
         size = new WindowSize(settings);
         // a lesson takes the place of the column
-        lesson.isBeside().subscribe(isBeside -> navigation.column().set(!isBeside));
+        lesson.isBeside().subscribe(isBeside -> {
+            navigation.column().set(!isBeside);
+            if (isBeside) {
+                navigation.tab().set(Place.LIVE);
+            }
+        });
         List.of(theme, language, reduceMotion, zoomPercent, maximized)
                 .forEach(choice -> choice.subscribe(
                         (before, after) -> onSettingsChanged.get().run()));

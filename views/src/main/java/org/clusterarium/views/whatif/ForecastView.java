@@ -154,6 +154,10 @@ final class ForecastView extends VBox {
             Label question = Parts.paragraph(known.title(), "muted", "small");
             Label sentence = Parts.paragraph(viewModel.sentence(known), "whatif-verdict");
             sentence.setId("forecast-sentence");
+            // if no run recovers, the bars would only show how long the simulation ran
+            Parts.show(
+                    bars,
+                    known.forecast().notRecovered() < known.forecast().runs().size());
             bars.show(known.histogram());
             bars.setOnBar(bar -> viewModel.watch(known, bar));
             answer.getChildren().addAll(question, outdated, sentence, bars);

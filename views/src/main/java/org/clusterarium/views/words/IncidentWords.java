@@ -207,18 +207,27 @@ public final class IncidentWords {
     public String title(Notification notification) {
         String key = switch (notification.kind()) {
             case TEST -> "TEST";
-            case RECOVERED ->
-                notification.incident().endMicros().isEmpty()
-                        ? "RECOVERED.outage"
-                        : notification.incident().hasLostKeys()
-                                ? "RECOVERED.keysLost"
-                                : notification.state() == HealthState.HEALTHY ? "RECOVERED" : "RECOVERED.partly";
+            case RECOVERED -> recoveryKey(notification.incident(), notification.state());
             case WORSE ->
                 notification.state() == HealthState.OUTAGE && !isOutageOver(notification.incident())
                         ? "OUTAGE.now"
                         : notification.state().name();
         };
         return texts.get("title." + key, notification.deployment(), state(notification.state()));
+    }
+
+    private static String recoveryKey(Incident incident, HealthState state) {
+        if (incident.endMicros().isEmpty()) {
+            return "RECOVERED.outage";
+        } else if (incident.hasLostKeys()) {
+            return "RECOVERED.keysLost";
+        } else if (state == HealthState.HEALTHY) {
+            return "RECOVERED";
+        }
+        // the risk after a gap may be the same one
+        return !incident.isResolved() && incident.worst() == HealthState.AT_RISK
+                ? "RECOVERED.unsure"
+                : "RECOVERED.partly";
     }
 
     private static boolean isOutageOver(Incident incident) {

@@ -59,6 +59,7 @@ class FindingActionTest {
         assertThat(Stream.of(
                                 new ServiceFinding.ClientsPaused(master),
                                 new ServiceFinding.AofRewriteFailed(master),
+                                new ServiceFinding.RefusesCommands(master, "BUSY Redis is busy", true),
                                 new SentinelFinding.RightsMissing("shop", master, "watcher", "+slaveof +multi"),
                                 new SentinelFinding.WithoutData("shop", master))
                         .map(finding -> (FindingAction.Command) action(finding)))
@@ -67,6 +68,7 @@ class FindingActionTest {
                 .containsExactly(
                         "CLIENT UNPAUSE",
                         "BGREWRITEAOF",
+                        "SCRIPT KILL",
                         "ACL SETUSER watcher +slaveof +multi",
                         "CONFIG SET replica-priority 0");
     }

@@ -168,6 +168,16 @@ class LiveTabTest {
     }
 
     @Test
+    void aLessonOpensBesideThePicture() {
+        openLab(1280, 720);
+        act(() -> window.navigation().tab().set(Place.CONFIGURATION));
+
+        act(this::giveLesson);
+
+        assertThat(window.navigation().tab().get()).isEqualTo(Place.LIVE);
+    }
+
+    @Test
     void nothingMovesDuringAFailover() {
         openLab(1280, 720);
         List<Bounds> before = List.of(picture(), place("#further-host01"), place("#timeline-phases"));

@@ -88,8 +88,14 @@ final class TransferChecks {
                         case SNAPSHOT, APPEND_ONLY_FILE, MISCONF -> PlanObstacle.CANNOT_SAVE;
                         case REPLICAS -> PlanObstacle.LACKS_REPLICAS;
                         case MEMORY -> PlanObstacle.MEMORY_FULL;
-                        case PAUSED, CLIENTS_WAIT, CONNECTIONS, LOADING, UNTOLD, AOF_REWRITE, AOF_MISSING ->
-                            PlanObstacle.WRITES_PAUSED;
+                        case PAUSED,
+                                CLIENTS_WAIT,
+                                CONNECTIONS,
+                                NO_CONNECTIONS,
+                                LOADING,
+                                UNTOLD,
+                                AOF_REWRITE,
+                                AOF_MISSING -> PlanObstacle.WRITES_PAUSED;
                     },
                     node);
         });

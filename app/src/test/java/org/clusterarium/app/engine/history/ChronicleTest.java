@@ -364,4 +364,35 @@ class ChronicleTest {
 
         assertThat(read().incidents()).isEmpty();
     }
+
+    @Test
+    void aReplicaWhoseConnectionTheUsersOwnFailoverClosesIsNoIncident() throws IOException {
+        long end = START + 15_000_000;
+        NodeId replica = AddressId.of(SECOND);
+        operations.add(new Change.Operated(START + 2_000_000, START + 4_000_000, PlanKind.FAILOVER, true, "", 0));
+        store.put(
+                "shop",
+                incident(
+                        end,
+                        HealthState.AT_RISK,
+                        new IncidentFact.ReplicaFailed(START, replica),
+                        new IncidentFact.Returned(START + 6_000_000, replica)));
+
+        assertThat(read().incidents()).isEmpty();
+    }
+
+    @Test
+    void aChangeComesFirstInAnOutageThatWasDatedAMomentBeforeIt() throws IOException {
+        operations.add(
+                new Change.Operated(START + 100_000, START + 900_000, PlanKind.CONFIGURE, true, "maxmemory 1mb", 0));
+        store.put(
+                "shop",
+                incident(
+                        START + MINUTE,
+                        HealthState.OUTAGE,
+                        new IncidentFact.WritesRefused(START, 0, OptionalLong.of(START + MINUTE))));
+
+        assertThat(read().incidents().getFirst().facts().getFirst())
+                .isEqualTo(new IncidentFact.OwnChange(START, PlanKind.CONFIGURE, "maxmemory 1mb", 0));
+    }
 }

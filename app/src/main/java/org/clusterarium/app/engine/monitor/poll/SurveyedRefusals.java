@@ -25,20 +25,17 @@ final class SurveyedRefusals {
     /** A survey says nothing about a later time than this. During an outage, surveys follow each other much sooner. */
     private static final long VALID_MICROS = 15_000_000;
 
+    /** The length of the PING that a master sends to its replicas, also during a pause. */
+    private static final int PING_BYTES = 14;
+
     private final SharedSurveys surveys;
     private Optional<SharedSurveys.Run> lastRun = Optional.empty();
     private long validUntilMicros;
 
-    private final Map<NodeId, Pause> paused = new HashMap<>();
+    /** The status of each paused master in the first poll after the survey. */
+    private final Map<NodeId, NodeStatus> paused = new HashMap<>();
     /** The servers that accept writes after a failed snapshot, by the settings of the last survey. By default, servers do not. */
     private final Set<NodeId> tolerant = new HashSet<>();
-
-    /**
-     * What a survey saw at a paused master.
-     *
-     * @param offset of its replication stream, which stands still during the pause; 0 if it has no stream
-     */
-    private record Pause(boolean hadWaitingClients, long offset) {}
 
     SurveyedRefusals(SharedSurveys surveys) {
         this.surveys = surveys;
@@ -46,7 +43,7 @@ final class SurveyedRefusals {
 
     /** Returns the snapshot with {@link WriteObstacle#PAUSED} at each master that is still paused, and with {@link WriteObstacle#MISCONF} where that applies. */
     DeploymentSnapshot addTo(DeploymentSnapshot polled) {
-        readNewSurvey(polled.timeMicros());
+        readNewSurvey(polled);
         paused.keySet().removeIf(master -> polled.timeMicros() > validUntilMicros || hasEnded(master, polled));
         if (paused.isEmpty() && polled.nodes().values().stream().noneMatch(this::isMisconfigured)) {
             return polled;
@@ -68,26 +65,25 @@ final class SurveyedRefusals {
         return !paused.isEmpty();
     }
 
-    /** A pause is over when the clients that were waiting have written. That is known sooner than the next survey. They may also just have given up. */
+    /** A pause is over when a client has written. That is known sooner than the next survey. Waiting clients that vanish may just have given up. */
     private boolean hasEnded(NodeId master, DeploymentSnapshot polled) {
         NodeStatus status = polled.nodes().get(master);
         if (status == null || !status.reachable()) {
             return true;
         }
-        Pause pause = Objects.requireNonNull(paused.get(master));
-        return pause.hadWaitingClients()
-                && !status.obstacles().contains(WriteObstacle.CLIENTS_WAIT)
-                && (pause.offset() == 0 || status.replicationOffset() != pause.offset());
+        NodeStatus before = Objects.requireNonNull(paused.get(master));
+        return (status.replicationOffset() - before.replicationOffset()) % PING_BYTES != 0
+                || status.keys() != before.keys();
     }
 
-    private void readNewSurvey(long nowMicros) {
+    private void readNewSurvey(DeploymentSnapshot polled) {
         Optional<SharedSurveys.Run> run =
                 surveys.latest().filter(one -> one.result().state() == Future.State.SUCCESS);
         if (run.isEmpty() || run.equals(lastRun)) {
             return;
         }
         lastRun = run;
-        validUntilMicros = nowMicros + VALID_MICROS;
+        validUntilMicros = polled.timeMicros() + VALID_MICROS;
         paused.clear();
         ClusterObservation seen = run.get().result().join().observation();
         seen.facts().forEach((node, state) -> {
@@ -98,11 +94,7 @@ final class SurveyedRefusals {
             }
             Set<WriteObstacle> inInfo = state.info().map(NodeInfo::obstacles).orElse(Set.of());
             if (state.obstacles().contains(WriteObstacle.PAUSED) && !inInfo.contains(WriteObstacle.PAUSED)) {
-                paused.put(
-                        node,
-                        new Pause(
-                                inInfo.contains(WriteObstacle.CLIENTS_WAIT),
-                                state.info().map(NodeInfo::replicationOffset).orElse(0L)));
+                Optional.ofNullable(polled.nodes().get(node)).ifPresent(status -> paused.put(node, status));
             }
         });
     }

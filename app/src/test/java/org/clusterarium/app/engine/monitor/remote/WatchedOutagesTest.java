@@ -196,6 +196,11 @@ class WatchedOutagesTest {
             }
 
             Await.until("the client is gone", () -> !hasWaitingClient.getAsBoolean());
+            master.send("CONFIG", "SET", "repl-ping-replica-period", "1");
+            long offset = session.latest().nodes().get(id).replicationOffset();
+            Await.until(
+                    "the master has pinged its replica",
+                    () -> session.latest().nodes().get(id).replicationOffset() > offset);
 
             assertThat(session.latest().refusals()).containsValue(WriteObstacle.PAUSED);
             master.send("CLIENT", "UNPAUSE");
