@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;
@@ -43,6 +44,9 @@ public final class StatusLog {
     private Optional<HealthState> lastKnown = Optional.empty();
 
     private long earliestMicros = Long.MIN_VALUE;
+    /** When the servers were last seen without a master. Incidents do not count that as refused writes. */
+    private long noMasterMicros = Long.MIN_VALUE / 2;
+
     private List<Incident> recorded = List.of();
 
     /** Adds the slices and incidents recorded in the history. */
@@ -85,6 +89,9 @@ public final class StatusLog {
             List<Incident> incidents,
             List<DeploymentStatus> parts) {
         HealthState next = verdict.health().state();
+        if (verdict.health().findings().stream().anyMatch(ServiceFinding.NoMaster.class::isInstance)) {
+            noMasterMicros = now.timeMicros();
+        }
         day.note(now.timeMicros(), next, figures.commandsPerSecond());
         if (!state.equals(Optional.of(next))) {
             enter(next, now.timeMicros());
@@ -99,6 +106,7 @@ public final class StatusLog {
                 .reduce(sinceMicros, Math::min);
         if (endsOutage) {
             incidents.stream().flatMapToLong(incident -> incident.servedAgainMicros().stream()).max().stream()
+                    .filter(end -> end > noMasterMicros - POLLS_MICROS)
                     .filter(end -> end > earliestMicros && stateChangeMicros - end <= MAX_RECOVERY_DELAY_MICROS)
                     .forEach(end -> sinceMicros = Math.min(stateChangeMicros, end));
         }

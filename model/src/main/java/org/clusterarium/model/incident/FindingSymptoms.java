@@ -203,7 +203,8 @@ final class FindingSymptoms {
     /** Whether a finding may be nothing but a mix of answers from before and after a failover. */
     private boolean mayBeMixOfMoments(Finding finding) {
         return (Incident.mayBeHandover(finding)
-                        || finding instanceof ReplicationFinding.ReplicaLinkDown
+                        || finding instanceof ReplicationFinding
+                        || finding instanceof PlacementFinding
                         || finding instanceof SentinelFinding.Disagree
                         || finding instanceof SentinelFinding.FollowsOutsider)
                 && !settled.contains(Kind.of(finding));

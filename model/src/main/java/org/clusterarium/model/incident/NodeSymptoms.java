@@ -40,6 +40,8 @@ final class NodeSymptoms {
 
     /** Lost servers that have left the topology. Their symptom ends without a Returned fact. */
     private final Set<NodeId> removed = new HashSet<>();
+    /** Lost servers that were replicas when they were last seen. */
+    private final Set<NodeId> lostReplicas = new HashSet<>();
     /** Symptoms of refused writes, keyed by the lost master as it was before its failure. */
     private final Map<ClusterNode, Symptom> unserved = new HashMap<>();
 
@@ -115,6 +117,7 @@ final class NodeSymptoms {
         this.answersSinceMicros = answersSinceMicros;
         successors.note(before, now, changeMicros, changeMicros == gapEndMicros);
         detectLostServers(before, now, changeMicros);
+        detectLostSuccessors(now);
         lostBeforeGap.clear();
         detectTakeovers(before, now, changeMicros);
         confirmDoubtedTakeovers(before, now);
@@ -150,6 +153,22 @@ final class NodeSymptoms {
                         before,
                         isSilent,
                         Math.max(since, gapEndMicros));
+            }
+        }
+    }
+
+    /** Reports a lost replica as a master if the cluster says that it has got slots. It was promoted between its last answer and its failure. */
+    private void detectLostSuccessors(PollResult now) {
+        lostReplicas.retainAll(lost.keySet());
+        for (ClusterNode node : now.topology().owners()) {
+            if (lostReplicas.remove(node.id()) && now.isLost(node)) {
+                Symptom asReplica = Objects.requireNonNull(lost.get(node.id()));
+                boolean wasCertain = asReplica.isCertain();
+                asReplica.retract();
+                reportLostServer(node, now, now.isSilent(node), asReplica.sinceMicros());
+                if (wasCertain) {
+                    Objects.requireNonNull(lost.get(node.id())).confirm();
+                }
             }
         }
     }
@@ -197,6 +216,9 @@ final class NodeSymptoms {
                         ? new IncidentFact.MasterFailed(since, id)
                         : new IncidentFact.ReplicaFailed(since, id);
         removed.remove(id);
+        if (node.isReplica()) {
+            lostReplicas.add(id);
+        }
         Symptom silence = begin(new Symptom(
                         since,
                         wasServing ? HealthState.UNKNOWN : HealthState.HEALTHY,

@@ -6,9 +6,12 @@ import java.util.function.Consumer;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 
 /** Finds the Sentinels that stop answering while servers still do. */
 final class SentinelSymptoms {
+    private static final long MAX_UNNOTICED_MICROS = SentinelReports.MAX_UNNOTICED_MILLIS * 1_000;
+
     private final Consumer<Symptom> report;
     private final Map<NodeAddress, Symptom> silent = new HashMap<>();
 
@@ -35,9 +38,12 @@ final class SentinelSymptoms {
         for (NodeAddress answered : before.snapshot().sentinels().answering()) {
             NodeId id = missing.get(answered);
             if (id != null) {
-                long since = Math.min(
-                        changeMicros,
-                        now.snapshot().sentinels().stoppedMicros(answered).orElse(changeMicros));
+                SentinelReports sentinels = now.snapshot().sentinels();
+                long stopped = sentinels.stoppedMicros(sentinels.byKey(id).orElseThrow());
+                // an older sign of life is from before a gap
+                long since = changeMicros - stopped > MAX_UNNOTICED_MICROS
+                        ? changeMicros
+                        : Math.min(stopped, now.snapshot().timeMicros());
                 Symptom symptom = Symptom.of(
                         since, HealthState.HEALTHY, until -> new IncidentFact.SentinelSilent(since, id, until));
                 silent.put(answered, symptom);

@@ -110,6 +110,12 @@ final class Symptom {
         untilMicros = OptionalLong.of(Math.max(sinceMicros, micros));
     }
 
+    /** Takes back a symptom that has turned out to be another one. */
+    void retract() {
+        isCertain = false;
+        end(sinceMicros);
+    }
+
     /** Reopens a symptom that has come back so soon that it counts as the same one. */
     void resume() {
         untilMicros = OptionalLong.empty();

@@ -13,6 +13,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
 /**
@@ -59,6 +60,23 @@ public final class ChangeDetector {
         return detector.events;
     }
 
+    /** Whether a promotion only gives a server its own role back, after a mistyped REPLICAOF. The server that it followed was no master meanwhile. */
+    public static boolean isOwnRoleAgain(TraceEvent event, Timeline past) {
+        return event instanceof TraceEvent.Promoted promoted
+                && past.snapshots(Long.MIN_VALUE, Long.MAX_VALUE).reversed().stream()
+                        .filter(poll -> !poll.topology().has(Capability.BUS))
+                        .filter(poll -> answersAsMaster(poll, promoted.node())
+                                || answersAsMaster(poll, promoted.formerMaster()))
+                        .findFirst()
+                        .filter(poll -> !answersAsMaster(poll, promoted.formerMaster()))
+                        .isPresent();
+    }
+
+    private static boolean answersAsMaster(DeploymentSnapshot poll, NodeId node) {
+        return poll.answers(node)
+                && poll.topology().node(node).filter(ClusterNode::isMaster).isPresent();
+    }
+
     private void addRefusalEvents() {
         Map<NodeId, WriteObstacle> ended = before.refusals();
         now.refusals().forEach((master, reason) -> {
@@ -92,11 +110,7 @@ public final class ChangeDetector {
                 .ifPresent(earlier -> {
                     long since = sentinel.answers()
                             ? sentinel.asOfMicros()
-                            : Math.max(
-                                    sentinel.asOfMicros() + 1,
-                                    now.sentinels()
-                                            .stoppedMicros(sentinel.address())
-                                            .orElse(0));
+                            : now.sentinels().stoppedMicros(sentinel);
                     events.add(new TraceEvent.Answering(
                             Math.min(since, now.timeMicros()), sentinel.key(), sentinel.answers()));
                 });

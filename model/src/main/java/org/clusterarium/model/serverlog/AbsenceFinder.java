@@ -242,12 +242,19 @@ final class AbsenceFinder {
         return lost != null && now.micros() - lost.micros() < LATE_NEWS_MICROS ? lost : null;
     }
 
+    /** A lost link of any age can be the start of the absence, if the server's log reaches back to it. */
+    private @Nullable Entry lostLinkBeforeStart(Identity server, Entry start) {
+        Entry lost = lostLinks.get(server);
+        return lost != null && entries.hasLineBefore(server, lost.micros()) ? lost : recentLostLink(server, start);
+    }
+
     private Absence findOrBeginAbsence(Identity server, Entry sign) {
         Absence absence = latestAbsences.get(server);
         if (absence == null || absence.end != null) {
             absence = new Absence(server);
             absence.isOfMaster = entries.wasMaster(server, sign.micros());
-            Entry lost = recentLostLink(server, sign);
+            Entry lost =
+                    sign.is(RemarkKind.STARTING) ? lostLinkBeforeStart(server, sign) : recentLostLink(server, sign);
             // ignore the lost link if the server kept logging afterwards: it has only changed its role
             if (lost != null
                     && entries.of(server, lost.micros() + Entries.SECOND / 2, sign.micros() - 1)

@@ -24,7 +24,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
 
     private static final long HALF_A_PING_MICROS = 500_000;
     /** This program notices a hang within this time. A peer with an older reply has lost the Sentinel for a reason of its own. */
-    private static final long MAX_UNNOTICED_MILLIS = 15_000;
+    public static final long MAX_UNNOTICED_MILLIS = 15_000;
 
     /** One Sentinel's report on one master. */
     public record Opinion(SentinelReport sentinel, MasterReport master) {}
@@ -213,7 +213,7 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
      *
      * @return microseconds of the deployment's clock; empty if no other Sentinel tells
      */
-    public OptionalLong stoppedMicros(NodeAddress sentinel) {
+    private OptionalLong stoppedByPeersMicros(NodeAddress sentinel) {
         return all.stream()
                 .filter(SentinelReport::answers)
                 .flatMapToLong(other -> other.masters().stream()
@@ -223,6 +223,12 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                 .filter(micros -> micros > 0)
                 .map(micros -> micros + HALF_A_PING_MICROS)
                 .max();
+    }
+
+    /** Estimates when a silent Sentinel stopped: by its last answer, or a later reply to its peers. In microseconds of the deployment's clock. */
+    public long stoppedMicros(SentinelReport silent) {
+        return Math.max(
+                silent.asOfMicros() + 1, stoppedByPeersMicros(silent.address()).orElse(0));
     }
 
     /** Whether both say the same about roles and failures. Times and offsets may differ. */

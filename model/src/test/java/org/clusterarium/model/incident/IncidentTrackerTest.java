@@ -1212,4 +1212,25 @@ class IncidentTrackerTest {
 
         assertThat(only().outages()).hasSize(1);
     }
+
+    @Test
+    void aReplicaThatDiesRightAfterItsPromotionIsAFailedMaster() {
+        poll(30);
+        NodeId promoted = topology.replicasOf(M2).getFirst().id();
+        dead = Set.of(promoted);
+        long failed = poll(1);
+        topology = topology.with(topology.nodes().stream()
+                .map(node -> node.id().equals(M2)
+                        ? node.withSlots(SlotSet.EMPTY).asReplicaOf(promoted)
+                        : Sample.failedOver().node(node.id()).orElse(node))
+                .toList());
+        poll(3);
+        flag(promoted);
+        poll(2);
+
+        assertThat(only().facts())
+                .contains(new IncidentFact.MasterFailed(failed, promoted))
+                .noneMatch(IncidentFact.ReplicaFailed.class::isInstance);
+        assertThat(only().isRefusing()).isTrue();
+    }
 }

@@ -254,4 +254,21 @@ class ChangeDetectorTest {
         assertThat(ShownMoments.afterStops(timeline, 2_010_000)).isEqualTo(2_030_000);
         assertThat(ShownMoments.afterStops(timeline, 1_500_000)).isEqualTo(1_500_000);
     }
+
+    @Test
+    void aMasterThatLeavesALoopOfReplicasHasReplacedNoOtherServer() {
+        ClusterTopology pair = new ClusterTopology(
+                Shape.REPLICATION, ClusterNodesParser.parse(WELL).nodes());
+        RecordedTimeline past = new RecordedTimeline();
+        past.append(at(1_000_000, true, WELL).with(pair));
+        past.append(at(2_000_000, true, WELL)
+                .with(pair.with(pair.nodes().stream()
+                        .map(node -> node.isMaster() ? node.asReplicaOf(REPLICA) : node)
+                        .toList())));
+
+        assertThat(ChangeDetector.isOwnRoleAgain(new TraceEvent.Promoted(3_000_000, MASTER, REPLICA, 0), past))
+                .isTrue();
+        assertThat(ChangeDetector.isOwnRoleAgain(new TraceEvent.Promoted(3_000_000, REPLICA, MASTER, 0), past))
+                .isFalse();
+    }
 }

@@ -34,7 +34,9 @@ final class FindingActions {
             case SlotFinding.SlotsOfFailedOwner f -> failOver(f.owner(), cluster);
             case MembershipFinding.MasterSilent f -> failOver(f.master(), cluster);
             case SentinelFinding.MasterDown f -> failOver(f.server(), cluster);
-            case ServiceFinding.NoMaster f -> replaceMaster(f.servers(), cluster);
+            case ServiceFinding.NoMaster f ->
+                replaceMaster(f.servers(), cluster)
+                        .or(() -> cluster.masters().isEmpty() ? endLoop(f.servers(), keys) : Optional.empty());
             case ReplicationFinding.SplitMasters f -> demoteOneMaster(f.masters(), cluster, keys);
             case ReplicationFinding.SeveralMasters f -> demoteOneMaster(f.masters(), cluster, keys);
             case SentinelFinding f -> ofSentinels(f);
@@ -143,6 +145,13 @@ final class FindingActions {
                 .filter(master -> replicas.stream().anyMatch(replica -> cluster.follows(replica, master)))
                 .findFirst()
                 .flatMap(master -> failOver(master, cluster));
+    }
+
+    /** Proposes to make the server with the most keys the master, because the servers only follow each other. */
+    private static Optional<FindingAction> endLoop(List<NodeId> servers, ToLongFunction<NodeId> keys) {
+        return servers.stream()
+                .max(Comparator.comparingLong(keys))
+                .flatMap(server -> send(server, "REPLICAOF NO ONE", ""));
     }
 
     /** Proposes to make the master with the fewest keys a replica, because the old master may have restarted empty. The user can choose another. */

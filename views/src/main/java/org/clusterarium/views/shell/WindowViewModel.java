@@ -105,6 +105,9 @@ public final class WindowViewModel {
         this.windowThread = windowThread;
         operations = new OperationsViewModel(moment, selection, windowThread);
         health = new HealthViewModel(moment, answers, operations.running()::underWay, connections::get, windowThread);
+        health.verdict()
+                .subscribe(verdict -> verdict.ifPresent(
+                        known -> timeline.noteVerdict(known.health().state())));
         health.checkOn(task -> Thread.ofPlatform()
                 .daemon()
                 .name("health-check")

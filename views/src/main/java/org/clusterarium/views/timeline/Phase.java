@@ -63,6 +63,8 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         SPLIT(Token.DANGER),
         REFUSED(Token.DANGER),
         UNSERVED(Token.DANGER),
+        /** An outage for which the story has no step; see {@link JudgedOutage}. */
+        OUTAGE(Token.DANGER),
         SERVED(Token.OK);
 
         public final Token colour;

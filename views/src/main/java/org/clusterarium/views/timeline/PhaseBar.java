@@ -96,13 +96,14 @@ final class PhaseBar {
         if (isStale || hasNewEvents(moment, end) || !phasesTimeline.equals(moment.timeline())) {
             phasesTimeline = moment.timeline();
             phasesTimeline.ifPresent(timeline -> {
-                phases = Phase.of(timeline, end);
+                List<Phase> told = Phase.of(timeline, end);
+                phases = viewModel.judgedOutage().overlay(told);
                 // count from the same moment as the story, even if the bar leaves out its first steps
-                incidentStartMicros = phases.size() > 1
+                incidentStartMicros = told.size() > 1
                         ? OptionalLong.of(FailoverStory.wholeStartMicros(
                                 timeline,
                                 FailoverStory.latestStartMicros(timeline, end)
-                                        .orElse(phases.get(1).fromMicros())))
+                                        .orElse(told.get(1).fromMicros())))
                         : OptionalLong.empty();
             });
         }

@@ -9,6 +9,7 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.ShownMoments;
@@ -39,6 +40,7 @@ public final class TimelineViewModel {
 
     private final MomentViewModel moment;
     private final SelectionViewModel selection;
+    private final JudgedOutage judgedOutage = new JudgedOutage();
     private TimeWindow window = new TimeWindow(0, FIRST_SPAN_MICROS);
     private boolean isPanned;
     private IntConsumer onBeyondRange = direction -> {};
@@ -57,6 +59,7 @@ public final class TimelineViewModel {
             history = chosen.map(deployment -> new LaneHistory(deployment.timeline(), moment::shardsAt));
             lanesKey = new LanesKey(window, -1, -1);
             lanes = List.of();
+            judgedOutage.forget();
             isPanned = false;
             if (moment.isRecording()) {
                 chosen.map(Deployment::timeline).ifPresent(past -> window = TimeWindow.around(past));
@@ -67,6 +70,18 @@ public final class TimelineViewModel {
                 isPanned = false;
             }
         });
+    }
+
+    /** Notes the verdict on the moment shown. Only that on the present of real servers counts: a lab has a client that sees its outages. */
+    public void noteVerdict(HealthState state) {
+        if (moment.live().get()
+                && moment.deployment().get().flatMap(Deployment::remote).isPresent()) {
+            judgedOutage.note(moment.snapshot().get().timeMicros(), state == HealthState.OUTAGE);
+        }
+    }
+
+    JudgedOutage judgedOutage() {
+        return judgedOutage;
     }
 
     public MomentViewModel moment() {

@@ -251,4 +251,26 @@ class PhaseTest {
                 .extracting(Phase::kind)
                 .containsExactly(Kind.HEALTHY, Kind.SUSPECTED);
     }
+
+    @Test
+    void anOutageThatOnlyTheVerdictKnowsIsDrawnButOneThatTheStoryTellsIsNot() {
+        JudgedOutage judged = new JudgedOutage();
+        judged.note(20_000_000, true);
+        judged.note(30_000_000, false);
+        List<Phase> told = List.of(
+                new Phase(Kind.BEFORE, 0, 19_000_000),
+                new Phase(Kind.REFUSED, 19_000_000, 28_000_000),
+                new Phase(Kind.SERVED, 28_000_000, 40_000_000));
+
+        assertThat(judged.overlay(List.of(new Phase(Kind.CALM, 0, 40_000_000))))
+                .containsExactly(
+                        new Phase(Kind.BEFORE, 0, 20_000_000),
+                        new Phase(Kind.OUTAGE, 20_000_000, 30_000_000),
+                        new Phase(Kind.SERVED, 30_000_000, 40_000_000));
+        assertThat(judged.overlay(told)).isEqualTo(told);
+        assertThat(judged.overlay(List.of(
+                        new Phase(Kind.HEALTHY, 0, 50_000_000), new Phase(Kind.SILENT, 50_000_000, 60_000_000))))
+                .extracting(Phase::kind)
+                .containsExactly(Kind.BEFORE, Kind.SILENT);
+    }
 }

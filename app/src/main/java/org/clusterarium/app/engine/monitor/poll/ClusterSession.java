@@ -302,7 +302,9 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
                 ? ChangeDetector.between(latest, snapshot, poller.sinceMicros())
                 : ChangeDetector.inLab(latest, snapshot);
-        changes.forEach(timeline::append);
+        changes.stream()
+                .filter(change -> !ChangeDetector.isOwnRoleAgain(change, timeline))
+                .forEach(timeline::append);
         int covered = snapshot.health().coveredSlots().size();
         if (covered != latest.health().coveredSlots().size()) {
             // date the change back to its earliest cause: a master may have stopped before this poll

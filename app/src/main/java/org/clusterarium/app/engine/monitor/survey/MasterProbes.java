@@ -48,7 +48,7 @@ public final class MasterProbes {
 
     /** Matches a paused client in CLIENT LIST: one that is blocked, but not by a command that waits for data, replicas or the threads of a module. */
     static final Pattern PAUSED = Pattern.compile(
-            "(?m)^(?=.* flags=\\S*b)(?!.* cmd=(b[lrz]\\w+|xread\\w*|wait\\w*|migrate|debug|module|shutdown|client|\\w+\\.\\w+|(?i:vadd|vsim))\\b).* cmd=\\w");
+            "(?m)^(?=.* flags=\\S*b)(?!.* cmd=(b[lrz]\\w+|xread\\w*|wait\\w*|migrate|debug|module|shutdown|client|cluster|s?flush\\w*|\\w+\\.\\w+|(?i:vadd|vsim))\\b).* cmd=\\w");
 
     /** Matches INFO commandstats if CLIENT PAUSE may have been run. Servers before 7.0 count all subcommands of CLIENT as one. */
     private static final Pattern PAUSED_ONCE = Pattern.compile("(?m)^cmdstat_client(\\|pause)?:");
@@ -134,7 +134,7 @@ public final class MasterProbes {
         NodeAddress node = master.address();
         boolean listsPausedClient =
                 known.contains(WriteObstacle.CLIENTS_WAIT) && replyMatches(questions, node, PAUSED, "CLIENT", "LIST");
-        if (!listsPausedClient && !isPausedByProbe(questions, node)) {
+        if (listsPausedClient ? letsProbePass(questions, node) : !isPausedByProbe(questions, node)) {
             return known;
         }
         Set<WriteObstacle> all = EnumSet.of(WriteObstacle.PAUSED);
@@ -147,6 +147,19 @@ public final class MasterProbes {
         return replyMatches(questions, node, PAUSED_ONCE, "INFO", "commandstats")
                 && canPauseWrites(questions, node)
                 && isHeldBack(questions, node);
+    }
+
+    /** Whether the server runs the probe script, which no pause allows. Servers keep adding commands that block their client for reasons of their own. */
+    private static boolean letsProbePass(NodeQueries questions, NodeAddress node) {
+        return canPauseWrites(questions, node)
+                && questions
+                        .sendOnSeparateConnection(node, AclRights.script("ping"))
+                        .thenApply(reply -> reply.answered()
+                                && !(reply instanceof NodeReply.Error || reply instanceof NodeReply.Nil))
+                        .exceptionally(refused -> false)
+                        .toCompletableFuture()
+                        .completeOnTimeout(false, PROBE_HEAD_START_MILLIS, TimeUnit.MILLISECONDS)
+                        .join();
     }
 
     private static boolean canPauseWrites(NodeQueries questions, NodeAddress node) {

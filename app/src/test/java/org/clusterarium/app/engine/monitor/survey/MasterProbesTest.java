@@ -27,6 +27,10 @@ class MasterProbesTest {
         assertThat(isPaused("N", "set")).isFalse();
         assertThat(isPaused("b", "blpop")).isFalse();
         assertThat(isPaused("b", "xreadgroup")).isFalse();
+        assertThat(isPaused("b", "cluster|setslot"))
+                .as("Valkey waits for its replicas")
+                .isFalse();
+        assertThat(isPaused("b", "flushall")).isFalse();
     }
 
     /** Redis 8 searches on threads of its own: else each busy cluster with an index would be called an outage. */
