@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.clusterarium.model.check.Health.HealthState;
@@ -37,6 +38,12 @@ final class MastersWithoutReplica {
             }
         }
         Symptom.endWhere(symptoms, id -> !serving.contains(id) || now.hasLinkedReplica(id), changeMicros);
+        // after a planned failover, the old master is seen as a replica only a moment later
+        Symptom.endWhere(
+                symptoms,
+                id -> !Objects.requireNonNull(symptoms.get(id)).isCertain()
+                        && now.replicasOf(id).findAny().isPresent(),
+                changeMicros);
         if (losses.stream().allMatch(Symptom::isCertain)) {
             // without a lost server, late answers can show both sides of a planned failover as masters
             symptoms.values().stream()
