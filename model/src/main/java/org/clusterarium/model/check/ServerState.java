@@ -235,8 +235,11 @@ public record ServerState(
         return usedMemoryBytes() + syncStatistics().unfilledBacklogBytes();
     }
 
-    /** Whether this master refuses writes with this value of {@code min-replicas-to-write}. */
+    /** Whether this master refuses writes with this value of {@code min-replicas-to-write}. A poll decides that itself, and is newer. */
     public boolean lacksReplicas(long wanted) {
+        if (status.isPresent()) {
+            return status.get().obstacles().contains(WriteObstacle.REPLICAS);
+        }
         return info.filter(reply -> reply.goodReplicas() >= 0 && reply.goodReplicas() < wanted)
                 .isPresent();
     }

@@ -26,6 +26,7 @@ import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeId;
@@ -52,6 +53,13 @@ public final class HealthRules {
                 findings,
                 polled,
                 evidence.servers.map(ClusterObservation::views).orElse(List.of())));
+        // the polls of real servers probe for pauses themselves, and a survey with a slow server can be many seconds
+        // old
+        evidence.polled
+                .filter(any -> evidence.wantsAdvice)
+                .ifPresent(polled -> findings.removeIf(finding -> finding instanceof ServiceFinding.ClientsPaused paused
+                        && Stream.ofNullable(polled.now().nodes().get(paused.master()))
+                                .noneMatch(status -> status.obstacles().contains(WriteObstacle.PAUSED))));
         correctForRefusingMasters(findings, evidence);
         findings.addAll(findingsOfStoredState(evidence));
         findings.addAll(evidence.strayKeys);

@@ -11,7 +11,6 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.RemoteConnection;
-import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.watch.Deployment;
@@ -154,10 +153,7 @@ public final class Monitor {
     }
 
     private long pauseMicros(DeploymentSnapshot now, HealthState state, boolean isAttended) {
-        if (!judge.isUpToDate(now) || shared.isRequested()) {
-            return MIN_PAUSE_MICROS;
-        } else if (now.refusals().containsValue(WriteObstacle.PAUSED)) {
-            // without a write, only a survey sees the end of a pause
+        if (!judge.isUpToDate(now)) {
             return MIN_PAUSE_MICROS;
         } else if (isMigrating()) {
             return TROUBLE_PAUSE_MICROS;

@@ -9,6 +9,7 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /** Compares two recorded states of a deployment. They can be seconds apart, or a whole night in which nothing was recorded. */
@@ -64,16 +65,16 @@ final class TopologyChanges {
         }
         TopologyChanges both = new TopologyChanges(before.topology(), now.topology());
         for (ClusterNode master : now.topology().masters()) {
-            NodeStatus former = before.nodes()
-                    .get(both.formerMasterOf(master)
-                            .filter(old -> !isStillMaster(old.address(), now))
-                            .orElse(master)
-                            .id());
+            NodeId formerId = both.formerMasterOf(master)
+                    .filter(old -> !isStillMaster(old.address(), now))
+                    .orElse(master)
+                    .id();
+            NodeStatus former = before.nodes().get(formerId);
             NodeStatus status = now.nodes().get(master.id());
             if (former != null
                     && status != null
                     && status.hasLostKeysOf(former.keys())
-                    && hasShard(master, before, now)
+                    && hasShard(master, before.topology().slotsOf(formerId), now)
                     && !isReplaced(master, status.keys(), now)) {
                 changes.add(new Change.ShardEmptied(
                         before.timeMicros(), now.timeMicros(), master.address(), former.keys(), status.keys()));
@@ -113,13 +114,10 @@ final class TopologyChanges {
     }
 
     /** Whether a master still has all slots that it had. Keys that have left with their slots are not lost. */
-    private static boolean hasShard(ClusterNode master, DeploymentSnapshot before, DeploymentSnapshot now) {
+    private static boolean hasShard(ClusterNode master, SlotSet formerSlots, DeploymentSnapshot now) {
         return !now.topology().has(Capability.SLOTS)
                 || !master.slots().isEmpty()
-                        && before.topology()
-                                .slotsOf(master.id())
-                                .minus(master.slots())
-                                .isEmpty();
+                        && formerSlots.minus(master.slots()).isEmpty();
     }
 
     /** The master whose place a node has taken. A replica that was only detached from its master has taken none. */

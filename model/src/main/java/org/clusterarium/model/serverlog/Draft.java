@@ -8,8 +8,12 @@ import java.util.Set;
 
 /** An outcome while its causes and its evidence are collected. */
 final class Draft {
-    static final Comparator<Draft> WORST_FIRST =
-            Comparator.comparing((Draft draft) -> draft.result.kind()).thenComparing(draft -> draft.isPlanned);
+    /** A planned failover stops no client, so it ranks below all that does. Of two outages, the longer one is worse. */
+    static final Comparator<Draft> WORST_FIRST = Comparator.comparing((Draft draft) ->
+                    draft.isPlanned && draft.result.number() == 0 ? Claim.Kind.CANNOT_WRITE : draft.result.kind())
+            .thenComparing(draft -> draft.isPlanned)
+            .thenComparingLong(
+                    draft -> draft.result.kind() == Claim.Kind.CLUSTER_WAS_DOWN ? -draft.result.number() : 0);
 
     final Claim result;
     final long startMicros;

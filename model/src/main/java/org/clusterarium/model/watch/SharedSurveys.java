@@ -11,7 +11,6 @@ import org.clusterarium.model.plan.ClusterSurvey;
 /** The latest survey of one deployment. All monitors of the deployment share it, so a second monitor costs the servers nothing. Thread-safe. */
 public final class SharedSurveys {
     private volatile Optional<Run> latest = Optional.empty();
-    private volatile boolean isRequested;
 
     /**
      * One survey, running or over.
@@ -26,19 +25,8 @@ public final class SharedSurveys {
         return latest;
     }
 
-    /** Asks the monitors for an early survey, because something has changed that no snapshot shows. */
-    public void request() {
-        isRequested = true;
-    }
-
-    /** Whether {@link #request} was called since the latest survey began. */
-    public boolean isRequested() {
-        return isRequested;
-    }
-
     /** Begins a survey. Never blocks. */
     public Run start(Inspection servers, DeploymentSnapshot now, boolean countsKeys) {
-        isRequested = false;
         Set<Measure> measures = countsKeys ? Set.of(Measure.KEYS) : Set.of();
         Run run = new Run(now, countsKeys, servers.survey(measures).toCompletableFuture());
         latest = Optional.of(run);

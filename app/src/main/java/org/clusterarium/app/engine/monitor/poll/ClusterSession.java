@@ -52,7 +52,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private final TopologyPoller poller;
     private final SlotRounds slots;
     private final NodePolls polls;
-    private final PauseCounts pauses;
+    private final PauseWatch pauses;
     private final SharedSurveys surveys = new SharedSurveys();
     private final SurveyedRefusals refusals = new SurveyedRefusals(surveys);
     private final NodeGauge vitals;
@@ -107,7 +107,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
             poller.noticeHangs();
         }
         this.polls = new NodePolls(gateway, plan);
-        this.pauses = new PauseCounts(polls::ask, surveys::request);
+        this.pauses = new PauseWatch(gateway, plan, poller::refresh);
         this.vitals = () -> polls.vitals(latest);
         this.slots = new SlotRounds(gateway, () -> latest().topology(), plan.reachable(), nowMicros);
     }
@@ -131,7 +131,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     public void hideWhile(BooleanSupplier condition) {
         isHidden = condition;
         poller.hideWhile(() -> condition.getAsBoolean()
-                && !refusals.isAnyPaused()
+                && !pauses.isAnyPaused()
                 && sentinels.get().all().stream().allMatch(SentinelReports.SentinelReport::answers));
     }
 
@@ -292,12 +292,9 @@ public final class ClusterSession implements Deployment, AutoCloseable {
             timeline.shrink(Math.clamp(recent, 1, HIDDEN_SNAPSHOTS), HIDDEN_MESSAGES);
         } else {
             polls.pollLinks(polled);
-            // the client of a lab writes all the time, and so shows a pause
-            if (identity.kind() == DeploymentKind.REMOTE) {
-                pauses.poll(polled);
-            }
         }
-        DeploymentSnapshot linked = refusals.addTo(polled).withLinks(polls.links());
+        DeploymentSnapshot linked = refusals.addTo(pauses.addTo(polled, identity.kind() == DeploymentKind.REMOTE))
+                .withLinks(polls.links());
         DeploymentSnapshot snapshot = SentinelViews.withSentinels(linked, sentinels.get(), latest.topology());
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
                 ? ChangeDetector.between(latest, snapshot, poller.sinceMicros())

@@ -52,7 +52,7 @@ final class NodePolls {
         this.plan = plan;
     }
 
-    CompletionStage<List<NodeReply>> ask(ClusterNode node, List<NodeCommand> questions) {
+    private CompletionStage<List<NodeReply>> ask(ClusterNode node, List<NodeCommand> questions) {
         return gateway.sendAll(plan.reachable().apply(node.id(), node.address()).withoutBus(), questions);
     }
 

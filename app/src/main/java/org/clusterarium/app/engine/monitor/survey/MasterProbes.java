@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.ExchangeListener;
 import org.clusterarium.model.check.ServerState.RepeatedImport;
 import org.clusterarium.model.deployment.AclRights;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -131,15 +132,24 @@ public final class MasterProbes {
         if (known.contains(WriteObstacle.PAUSED) || known.contains(WriteObstacle.UNTOLD)) {
             return known;
         }
-        NodeAddress node = master.address();
-        boolean listsPausedClient =
-                known.contains(WriteObstacle.CLIENTS_WAIT) && replyMatches(questions, node, PAUSED, "CLIENT", "LIST");
-        if (listsPausedClient ? letsProbePass(questions, node) : !isPausedByProbe(questions, node)) {
+        if (!isPaused(questions, master.address(), known.contains(WriteObstacle.CLIENTS_WAIT))) {
             return known;
         }
         Set<WriteObstacle> all = EnumSet.of(WriteObstacle.PAUSED);
         all.addAll(known);
         return all;
+    }
+
+    /**
+     * Whether a master holds back writes. False also if it does not answer.
+     *
+     * @param hasBlockedClients as its INFO says
+     */
+    public static boolean isPaused(ClusterGateway gateway, NodeAddress node, boolean hasBlockedClients) {
+        NodeQueries questions = new NodeQueries(gateway, ExchangeListener.NONE);
+        return hasBlockedClients && replyMatches(questions, node, PAUSED, "CLIENT", "LIST")
+                ? !letsProbePass(questions, node)
+                : isPausedByProbe(questions, node);
     }
 
     /** Probes with a script, but only a server that can pause writes and may have run CLIENT PAUSE. On older ones a migration would take it for a client's. */

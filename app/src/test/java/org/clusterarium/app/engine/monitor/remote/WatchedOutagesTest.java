@@ -306,20 +306,16 @@ class WatchedOutagesTest {
     }
 
     @Test
-    void aPauseForWhichNoClientWaitsCausesASurvey() {
+    void aPauseForWhichNoClientWaitsIsSeenFromStartToEndWithoutASurvey() {
         try (RedisProcess server = RedisProcess.start();
                 RemoteSession session = open(server)) {
-            long openedMicros = session.nowMicros();
-            Await.until("the counts were read twice", () -> session.latest().timeMicros() > openedMicros + 4_000_000);
-            assertThat(session.surveys().orElseThrow().isRequested()).isFalse();
+            assertThat(session.latest().refusals()).isEmpty();
 
             server.send("CLIENT", "PAUSE", "600000", "WRITE");
+            Await.until("a snapshot has it", () -> session.latest().refusals().containsValue(WriteObstacle.PAUSED));
+            server.send("CLIENT", "UNPAUSE");
 
-            Await.until(
-                    "a survey is requested",
-                    () -> session.surveys().orElseThrow().isRequested());
-            assertThat(findings(session)).anyMatch(ServiceFinding.ClientsPaused.class::isInstance);
-            assertThat(session.surveys().orElseThrow().isRequested()).isFalse();
+            Await.until("it is gone", () -> session.latest().refusals().isEmpty());
         }
     }
 }

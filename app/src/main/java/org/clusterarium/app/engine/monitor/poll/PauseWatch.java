@@ -1,0 +1,159 @@
+package org.clusterarium.app.engine.monitor.poll;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.clusterarium.app.engine.monitor.survey.MasterProbes;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * Adds {@link WriteObstacle#PAUSED} to the snapshots. Most servers do not report CLIENT PAUSE WRITE, so a master is probed when there is a sign of it: clients begin to
+ * wait, or its count of CLIENT PAUSE commands changes. Each master is probed on its own, because a survey waits for the slowest server. Thread-safe; no method blocks.
+ */
+final class PauseWatch {
+    private static final NodeCommand COUNTS = NodeCommand.of("INFO", "commandstats");
+    private static final Pattern CALLS = Pattern.compile("(?m)^cmdstat_client(\\|pause)?:calls=\\d+");
+    private static final long COUNT_MICROS = 2_000_000;
+    /** With more masters the counts are read less often, so that the number of questions per second does not grow. */
+    private static final int MASTERS_PER_COUNT = 10;
+    /** Servers before 7.0 count all subcommands of CLIENT as one, also those of each new connection. Their counts cause a probe no more often than this. */
+    private static final long VAGUE_COUNT_MICROS = 15_000_000;
+    /** Workers begin to wait for jobs all the time, and a probe lists all clients. */
+    private static final long PROBE_MICROS = 3_000_000;
+
+    private static final long PAUSED_PROBE_MICROS = 1_000_000;
+    /** The length of the PING that a master sends to its replicas, also during a pause. */
+    private static final int PING_BYTES = 14;
+
+    private final ClusterGateway gateway;
+    private final PollPlan plan;
+    private final Runnable changed;
+    private final Map<NodeId, Master> masters = new HashMap<>();
+    private long countedMicros = Long.MIN_VALUE / 2;
+
+    private static final class Master {
+        /** Its status when the probe began that found the pause; empty if it is not paused. */
+        Optional<NodeStatus> paused = Optional.empty();
+
+        List<String> calls = List.of();
+        boolean hadBlockedClients;
+        boolean hasSign;
+        boolean isProbed;
+        long probedMicros = Long.MIN_VALUE / 2;
+    }
+
+    /** @param changed called when the next snapshot would differ, or would begin a probe */
+    PauseWatch(ClusterGateway gateway, PollPlan plan, Runnable changed) {
+        this.gateway = gateway;
+        this.plan = plan;
+        this.changed = changed;
+    }
+
+    /**
+     * Returns the snapshot with the pauses that are known, and begins the probes that are due.
+     *
+     * @param readsCounts false if a client writes all the time, and so shows each pause
+     */
+    synchronized DeploymentSnapshot addTo(DeploymentSnapshot polled, boolean readsCounts) {
+        List<ClusterNode> answering = polled.topology().masters().stream()
+                .filter(master -> polled.answers(master.id()))
+                .toList();
+        masters.keySet().retainAll(answering.stream().map(ClusterNode::id).collect(Collectors.toSet()));
+        long now = polled.timeMicros();
+        boolean areCountsDue =
+                readsCounts && now - countedMicros >= COUNT_MICROS * Math.ceilDiv(answering.size(), MASTERS_PER_COUNT);
+        countedMicros = areCountsDue ? now : countedMicros;
+        for (ClusterNode node : answering) {
+            NodeStatus status = Objects.requireNonNull(polled.nodes().get(node.id()));
+            NodeAddress address =
+                    plan.reachable().apply(node.id(), node.address()).withoutBus();
+            Master master = masters.computeIfAbsent(node.id(), first -> new Master());
+            if (areCountsDue && !status.obstacles().contains(WriteObstacle.UNTOLD)) {
+                gateway.send(address, COUNTS)
+                        .thenAccept(reply -> reply.text().ifPresent(text -> noteCounts(master, text, now)));
+            }
+            if (isProbeDue(master, status, now)) {
+                probe(master, address, status, now);
+            }
+        }
+        if (!isAnyPaused()) {
+            return polled;
+        }
+        Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(polled.nodes());
+        masters.forEach((id, master) -> master.paused.ifPresent(
+                any -> nodes.computeIfPresent(id, (same, status) -> status.with(WriteObstacle.PAUSED))));
+        return polled.withNodes(nodes);
+    }
+
+    /** Whether a master is paused. Heartbeats cannot see the end of a pause. */
+    synchronized boolean isAnyPaused() {
+        return masters.values().stream().anyMatch(master -> master.paused.isPresent());
+    }
+
+    private static boolean isProbeDue(Master master, NodeStatus status, long nowMicros) {
+        boolean hasBlockedClients = status.obstacles().contains(WriteObstacle.CLIENTS_WAIT);
+        master.hasSign |= hasBlockedClients && !master.hadBlockedClients;
+        master.hadBlockedClients = hasBlockedClients;
+        if (master.paused.filter(before -> hasWritten(before, status)).isPresent()) {
+            // that ends the pause, unless the write came just before it
+            master.paused = Optional.empty();
+            master.hasSign = true;
+            master.probedMicros = Long.MIN_VALUE / 2;
+        }
+        long sinceProbe = nowMicros - master.probedMicros;
+        return !master.isProbed
+                && !status.obstacles().contains(WriteObstacle.PAUSED)
+                && (master.paused.isPresent()
+                        ? sinceProbe >= PAUSED_PROBE_MICROS
+                        : master.hasSign && sinceProbe >= PROBE_MICROS);
+    }
+
+    private static boolean hasWritten(NodeStatus before, NodeStatus now) {
+        return (now.replicationOffset() - before.replicationOffset()) % PING_BYTES != 0 || now.keys() != before.keys();
+    }
+
+    private synchronized void noteCounts(Master master, String commandStats, long nowMicros) {
+        List<String> calls =
+                CALLS.matcher(commandStats).results().map(MatchResult::group).toList();
+        boolean isVague = calls.stream().anyMatch(line -> !line.contains("|"));
+        if (!calls.equals(master.calls) && (!isVague || nowMicros - master.probedMicros >= VAGUE_COUNT_MICROS)) {
+            master.calls = calls;
+            master.hasSign = true;
+            changed.run();
+        }
+    }
+
+    private void probe(Master master, NodeAddress address, NodeStatus status, long nowMicros) {
+        master.isProbed = true;
+        master.hasSign = false;
+        master.probedMicros = nowMicros;
+        boolean hasBlockedClients = master.hadBlockedClients;
+        CompletableFuture.supplyAsync(
+                        () -> MasterProbes.isPaused(gateway, address, hasBlockedClients), Thread::startVirtualThread)
+                .exceptionally(closed -> false)
+                .thenAccept(isPaused -> noteProbe(master, Optional.of(status).filter(any -> isPaused)));
+    }
+
+    private synchronized void noteProbe(Master master, Optional<NodeStatus> paused) {
+        boolean hasChanged = paused.isPresent() != master.paused.isPresent();
+        master.isProbed = false;
+        master.paused = paused;
+        if (hasChanged) {
+            changed.run();
+        }
+    }
+}
