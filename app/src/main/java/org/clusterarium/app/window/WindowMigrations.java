@@ -154,7 +154,8 @@ final class WindowMigrations implements Migrations, AutoCloseable {
 
         /** Creates a new service each time: a service reads the migration record only once, and each switchover changes it. */
         private MigrationService service() {
-            return new MigrationService(access.migrations(), source.side(), target.side());
+            return new MigrationService(access.migrations(), source.side(), target.side())
+                    .withJournals(access.journals());
         }
 
         private void requireOperating() {

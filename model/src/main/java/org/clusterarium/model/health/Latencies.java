@@ -63,6 +63,8 @@ public final class Latencies {
     /** Reads the polls of the 20 seconds up to a moment of the deployment's clock. */
     public void update(CommandLog log, ClusterTopology topology, long nowMicros) {
         List<CommandLog.Entry> polls = log.latest(true).stream()
+                // the only script among the polls is the probe for a pause, which is meant to wait
+                .filter(entry -> !entry.line().startsWith("EVAL "))
                 .filter(entry -> entry.watching() && entry.timeMicros() >= nowMicros - RECENT_MICROS)
                 .toList();
         Map<NodeId, List<Answer>> answers = byId(answers(polls), topology);

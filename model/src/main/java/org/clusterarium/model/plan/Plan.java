@@ -179,7 +179,9 @@ public record Plan(
         CONFIGURE,
         /** Changes at Sentinels. */
         SENTINEL,
-        UNDO
+        UNDO,
+        /** The switch of a migration. It has no plan, but the history lists it like an operation. */
+        MIGRATION
     }
 
     /**

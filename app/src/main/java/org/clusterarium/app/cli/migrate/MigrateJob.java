@@ -53,7 +53,8 @@ final class MigrateJob {
 
     /** Returns 0 after the switch, or when the user has stopped it. */
     int run(Side source, Side target) {
-        MigrationService service = new MigrationService(command.environment.migrations(), source, target);
+        MigrationService service = new MigrationService(command.environment.migrations(), source, target)
+                .withJournals(command.environment.journals());
         if (command.finish) {
             return finish(() -> service.finish(command.reopen));
         } else if (service.earlier().isPresent() != command.resume && !command.dryRun) {

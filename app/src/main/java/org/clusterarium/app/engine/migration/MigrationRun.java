@@ -12,8 +12,12 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.SystemCommands;
+import org.clusterarium.app.engine.monitor.survey.WallClock;
+import org.clusterarium.app.engine.operation.run.PastSwitches;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.Migration;
@@ -47,6 +51,7 @@ public final class MigrationRun implements Migration {
     private final MigrationFolder folder;
     private final Set<Kind> accepted;
     private final Runnable permission;
+    private final Consumer<PastSwitches.Switched> onSwitch;
     private final Progress progress = new Progress();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final AtomicReference<@Nullable SwitchRequest> pendingSwitch = new AtomicReference<>();
@@ -81,7 +86,9 @@ public final class MigrationRun implements Migration {
             Side to,
             MigrationPreview preview,
             Set<Kind> accepted,
-            Runnable permission) {
+            Runnable permission,
+            Consumer<PastSwitches.Switched> onSwitch) {
+        this.onSwitch = onSwitch;
         this.folder = folder;
         this.permission = permission;
         this.from = new WriteAccess(from, folder.record().from().name(), folder);
@@ -193,6 +200,15 @@ public final class MigrationRun implements Migration {
         return false;
     }
 
+    private void recordSwitch(long beganMicros) {
+        onSwitch.accept(new PastSwitches.Switched(
+                beganMicros,
+                WallClock.micros(),
+                from.side().name() + " → " + to.side().name(),
+                Stream.concat(from.side().nodes().stream(), to.side().nodes().stream())
+                        .toList()));
+    }
+
     private void switchNow(Direction current, SwitchRequest wanted) {
         MigrationPreview now =
                 MigrationPreview.of(InventoryReader.of(from.side()), InventoryReader.of(to.side()), true);
@@ -208,7 +224,9 @@ public final class MigrationRun implements Migration {
                 });
         Switch change = new Switch(current, from, to, folder, now.from());
         boolean hasWayBack = now.from().writeStop().usesRights();
+        long beganMicros = WallClock.micros();
         change.run(wanted.redirect, hasWayBack && now.to().refusedReplication().isEmpty());
+        recordSwitch(beganMicros);
         reportSwitchChecks(current, now);
         WriteAccess left = from;
         from = to;

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.run.PastSwitches;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.MigrationException;
 import org.clusterarium.model.migration.MigrationPreview;
@@ -32,6 +34,7 @@ public final class MigrationService {
     private final Optional<MigrationRecord> earlier;
     private final Side from;
     private final Side to;
+    private Consumer<PastSwitches.Switched> onSwitch = switched -> {};
 
     /**
      * If the migration has begun earlier, the order of the sides does not matter: the record knows which one the applications use.
@@ -52,6 +55,12 @@ public final class MigrationService {
         this.from = isAsGiven ? source : target;
         this.to = isAsGiven ? target : source;
         earlier.ifPresent(this::recognise);
+    }
+
+    /** Makes the history list the switches of this migration, by saving them in this folder of journals. Returns this service. */
+    public MigrationService withJournals(Path journals) {
+        onSwitch = switched -> PastSwitches.save(journals, switched);
+        return this;
     }
 
     static Path newFolder(Path root, String name) {
@@ -140,7 +149,7 @@ public final class MigrationService {
         }
         MigrationFolder folder = takeFolder(lasting);
         recognise(folder.record());
-        MigrationRun run = new MigrationRun(folder, from, to, preview, all, permission);
+        MigrationRun run = new MigrationRun(folder, from, to, preview, all, permission, onSwitch);
         run.limit(keysPerSecond);
         return run;
     }

@@ -30,6 +30,7 @@ import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 
 /** One of the two deployments of a migration. Any thread may use it. */
 public final class Side {
@@ -44,6 +45,7 @@ public final class Side {
     private volatile List<String> recordedPlaces = List.of();
     private volatile boolean hasSentinels;
     private volatile Layout lastLayout = new Layout(false, List.of(), List.of());
+    private volatile List<NodeId> nodes = List.of();
 
     /**
      * @param sshServer the SSH server in front of the deployment, or empty; behind it, the same address can be a different server
@@ -99,7 +101,13 @@ public final class Side {
             knownServers.clear();
         }
         knownServers.addAll(layout.servers());
+        nodes = answers.stream().flatMap(answer -> answer.id().stream()).toList();
         return layout;
+    }
+
+    /** The servers that answered the last poll. */
+    List<NodeId> nodes() {
+        return nodes;
     }
 
     /** Asks each master for its {@code run_id}, because the survey of a cluster does not include it. */

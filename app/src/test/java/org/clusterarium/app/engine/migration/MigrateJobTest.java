@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.operation.run.PastOperations;
 import org.clusterarium.app.support.Commands;
+import org.clusterarium.model.history.Change;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +88,10 @@ class MigrateJobTest {
                             + MigrationServers.words(cluster.ask("ACL", "USERS")))
                     .isEqualTo("(default)(default)");
             assertThat(folder.resolve("state/migrations")).isEmptyDirectory();
+            assertThat(new PastOperations(folder.resolve("state/operations"))
+                            .find(Set.of(AddressId.of(old.masters().getFirst())), 0, Long.MAX_VALUE))
+                    .extracting(Change.Operated::kind)
+                    .containsExactly(PlanKind.MIGRATION, PlanKind.MIGRATION);
         }
     }
 

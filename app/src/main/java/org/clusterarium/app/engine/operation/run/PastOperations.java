@@ -39,11 +39,12 @@ public final class PastOperations implements HistoryStore.OperationSource {
     public List<Change.Operated> find(Set<NodeId> nodes, long fromMicros, long toMicros) throws IOException {
         List<Path> journals = new ArrayList<>(OperationJournals.in(folder));
         journals.addAll(OperationJournals.in(folder.resolve(JournalFile.ARCHIVE)));
-        return journals.stream()
+        Stream<Change.Operated> planned = journals.stream()
                 .filter(journal -> journal.toFile().lastModified() >= fromMicros / 1_000)
                 .map(journal -> known.compute(journal, PastOperations::summary))
                 .filter(summary -> !Collections.disjoint(summary.nodes(), nodes))
-                .flatMap(summary -> summary.operation().stream())
+                .flatMap(summary -> summary.operation().stream());
+        return Stream.concat(planned, PastSwitches.find(folder, nodes).stream())
                 .filter(operation -> operation.toMicros() >= fromMicros && operation.fromMicros() < toMicros)
                 .distinct()
                 .toList();
