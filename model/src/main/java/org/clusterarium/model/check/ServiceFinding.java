@@ -130,6 +130,11 @@ public sealed interface ServiceFinding extends Finding {
         }
     }
 
+    /** The client of a lab cannot write, although no node reports a reason. */
+    @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
+    @WireName("LabClientRefused")
+    record LabClientRefused() implements ServiceFinding {}
+
     /** INFO is denied to this user, so refused writes or broken replication on these servers would go unnoticed. */
     @Judgement(area = Area.SERVICE, state = HealthState.UNKNOWN, remedy = Remedy.REPAIR)
     @WireName("FiguresHidden")

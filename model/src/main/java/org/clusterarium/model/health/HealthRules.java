@@ -12,6 +12,7 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.FenceCheck;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.HealthCheck;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
@@ -43,6 +44,9 @@ public final class HealthRules {
     /** A cluster takes back the FAIL of a master with slots after twice the node timeout, which is 15 s by default. */
     private static final long FAIL_UNDO_MICROS = 30_000_000;
 
+    /** The client of a lab finds a new master within this time. */
+    private static final long CLIENT_RETRY_MICROS = 2_500_000;
+
     private HealthRules() {}
 
     /** Returns all findings, in the order of the checks. {@link Health#of} sorts them and gives the state. */
@@ -61,6 +65,9 @@ public final class HealthRules {
                         && Stream.ofNullable(polled.now().nodes().get(paused.master()))
                                 .noneMatch(status -> status.obstacles().contains(WriteObstacle.PAUSED))));
         correctForRefusingMasters(findings, evidence);
+        evidence.polled
+                .filter(polled -> hasUnexplainedRefusal(findings, polled))
+                .ifPresent(any -> findings.add(new ServiceFinding.LabClientRefused()));
         findings.addAll(findingsOfStoredState(evidence));
         findings.addAll(evidence.strayKeys);
         evidence.slowNodes.forEach((node, slowness) -> findings.add(slowNode(node, slowness)));
@@ -92,6 +99,20 @@ public final class HealthRules {
                                 .isPresent()
                 ? new ServiceFinding.DiskRefused(disk.node(), false)
                 : finding);
+    }
+
+    /** Whether a lab's client has been refused for a while, although all nodes run and nothing else is found or has happened. A changed ACL does that. */
+    private static boolean hasUnexplainedRefusal(List<Finding> findings, HealthEvidence.Polled polled) {
+        DeploymentSnapshot now = polled.now();
+        long sinceMicros = now.timeMicros() - CLIENT_RETRY_MICROS;
+        return now.probe().outages().stream()
+                        .anyMatch(outage -> outage.toMicros().isEmpty() && outage.fromMicros() <= sinceMicros)
+                && findings.stream()
+                        .noneMatch(finding ->
+                                finding.state() == HealthState.OUTAGE || finding.state() == HealthState.UNKNOWN)
+                && now.nodes().keySet().stream().allMatch(now::answers)
+                && polled.timeline().events(sinceMicros, now.timeMicros() + 1).isEmpty()
+                && LastingFaults.at(polled.timeline(), now.timeMicros()).all().isEmpty();
     }
 
     static Finding slowNode(NodeId node, Latencies.Slowness slowness) {

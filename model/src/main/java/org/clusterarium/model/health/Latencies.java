@@ -64,7 +64,7 @@ public final class Latencies {
     public void update(CommandLog log, ClusterTopology topology, long nowMicros) {
         List<CommandLog.Entry> polls = log.latest(true).stream()
                 // the only script among the polls is the probe for a pause, which is meant to wait
-                .filter(entry -> !entry.line().startsWith("EVAL "))
+                .filter(entry -> !entry.line().contains(" EVAL "))
                 .filter(entry -> entry.watching() && entry.timeMicros() >= nowMicros - RECENT_MICROS)
                 .toList();
         Map<NodeId, List<Answer>> answers = byId(answers(polls), topology);

@@ -51,6 +51,11 @@ public final class ReplicationAssembler {
         return assembleWithout(members, removed);
     }
 
+    /** Keeps these servers although they have never answered, because Sentinels watch them. */
+    public void confirm(List<NodeAddress> servers) {
+        servers.forEach(server -> hearsay.remove(AddressId.of(server)));
+    }
+
     private boolean isMember(NodeObservation answer) {
         return answer.shape() != Shape.STANDALONE
                 || answer.info().keys() > 0

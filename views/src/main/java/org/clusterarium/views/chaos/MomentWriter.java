@@ -1,5 +1,6 @@
 package org.clusterarium.views.chaos;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -70,7 +71,7 @@ public final class MomentWriter {
         return FailoverStory.latest(timeline, nowMicros).stream()
                 .flatMap(story -> story.steps().stream())
                 .filter(step -> step.kind() == StoryKind.RETURNED_EMPTY && nowMicros - step.timeMicros() <= LOSS_MICROS)
-                .reduce((earlier, later) -> later)
+                .max(Comparator.comparingLong(step -> Math.abs(step.needed() - step.count())))
                 .map(step -> messages.get(
                         "moment.emptied",
                         step.subject().map(names::of).orElse(""),

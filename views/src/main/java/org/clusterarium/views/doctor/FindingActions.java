@@ -59,6 +59,7 @@ final class FindingActions {
             case MembershipFinding.NodeFailed f
             when cluster.slotsOf(f.node()).isEmpty() -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.node()));
             case MembershipFinding.NotAsked _, ServiceFinding.FiguresHidden _ -> showPage("connection");
+            case ServiceFinding.LabClientRefused _ -> showPage("console");
             case MembershipFinding.SlowNode f -> showPage("slowlog");
             case PlacementFinding.SlotsUneven f -> openWizard(WizardKind.REBALANCE, Optional.empty());
             case PlacementFinding.OneHost f -> openWizard(WizardKind.ADD_NODE, Optional.empty());

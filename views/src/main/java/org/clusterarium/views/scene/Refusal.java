@@ -19,7 +19,9 @@ enum Refusal {
     PAUSED,
     COMMANDS,
     CONNECTIONS,
-    READ_ONLY;
+    READ_ONLY,
+    /** The client of a lab is refused, and no node tells why. */
+    UNEXPLAINED;
 
     /** The masters that refuse writes, each with one reason. The reasons that polls prove come first; findings add further masters. */
     static Map<NodeId, Refusal> at(Moment moment) {
@@ -32,7 +34,21 @@ enum Refusal {
             }
         }
         moment.findings().forEach(finding -> add(finding, all));
+        if (moment.findings().stream().anyMatch(ServiceFinding.LabClientRefused.class::isInstance)) {
+            snapshot.topology().masters().stream()
+                    .filter(master -> refusesClient(master, snapshot))
+                    .forEach(master -> all.putIfAbsent(master.id(), UNEXPLAINED));
+        }
         return all;
+    }
+
+    private static boolean refusesClient(ClusterNode master, DeploymentSnapshot snapshot) {
+        return snapshot.topology().isServing(master)
+                && snapshot.probe().outages().stream()
+                        .anyMatch(outage -> outage.toMicros().isEmpty()
+                                && (master.slots().isEmpty()
+                                        || master.slots()
+                                                .contains(outage.slots().first())));
     }
 
     private static boolean isUncovered(ClusterNode master, DeploymentSnapshot snapshot) {

@@ -32,14 +32,21 @@ final class JudgedOutage {
         fromMicros = OptionalLong.empty();
     }
 
-    /** Returns the phases with the outage. They stay as they are if they show trouble around its start, or later. */
+    /** Returns the phases with the outage. They stay as they are if they show trouble around its start, or well after its end. */
     List<Phase> overlay(List<Phase> phases) {
         long end = phases.getLast().toMicros();
         long from = fromMicros.orElse(end);
+        // an outage that was there at the first poll is told only from its next step on
+        long to = phases.stream()
+                .filter(phase -> isTrouble(phase) && phase.fromMicros() > from + VERDICT_LAG_MICROS)
+                .mapToLong(Phase::fromMicros)
+                .reduce(Math.min(end, toMicros.orElse(end)), Math::min);
         boolean isTold = phases.stream()
-                .anyMatch(phase -> isTrouble(phase)
-                        && phase.toMicros() > from - VERDICT_LAG_MICROS
-                        && (phase.toMicros() > from || toMicros.orElse(end) - from < VERDICT_LAG_MICROS));
+                .filter(JudgedOutage::isTrouble)
+                .anyMatch(phase -> phase.fromMicros() > from + VERDICT_LAG_MICROS
+                        ? phase.fromMicros() > to + VERDICT_LAG_MICROS
+                        : phase.toMicros() > from
+                                || phase.toMicros() > from - VERDICT_LAG_MICROS && to - from < VERDICT_LAG_MICROS);
         if (from >= end || isTold) {
             // the time before the latest failure was not free of failures if it holds an earlier outage
             return phases.stream()
@@ -52,7 +59,7 @@ final class JudgedOutage {
         List<Phase> before = phases.size() > 1
                 ? phases
                 : List.of(new Phase(Phase.Kind.BEFORE, phases.getFirst().fromMicros(), end));
-        Phase outage = new Phase(Phase.Kind.OUTAGE, from, Math.min(end, toMicros.orElse(end)));
+        Phase outage = new Phase(Phase.Kind.OUTAGE, from, to);
         return Outages.cover(before, outage, (phase, micros) -> true);
     }
 

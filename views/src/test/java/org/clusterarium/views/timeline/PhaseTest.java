@@ -269,6 +269,10 @@ class PhaseTest {
                         new Phase(Kind.SERVED, 30_000_000, 40_000_000));
         assertThat(judged.overlay(told)).isEqualTo(told);
         assertThat(judged.overlay(List.of(
+                        new Phase(Kind.BEFORE, 20_000_000, 28_000_000),
+                        new Phase(Kind.SUSPECTED, 28_000_000, 30_000_000))))
+                .contains(new Phase(Kind.OUTAGE, 20_000_000, 28_000_000));
+        assertThat(judged.overlay(List.of(
                         new Phase(Kind.HEALTHY, 0, 50_000_000), new Phase(Kind.SILENT, 50_000_000, 60_000_000))))
                 .extracting(Phase::kind)
                 .containsExactly(Kind.BEFORE, Kind.SILENT);

@@ -76,6 +76,7 @@ final class RemoteAssembler {
                         .anyMatch(trouble -> trouble.kind().isUnreached() && isAt(trouble, replica)));
         List<NodeObservation> own = MemberViews.withoutRemoved(MemberViews.withoutStrangers(answers, seeds, members));
         forgotten.update(own, sentinels);
+        replication.confirm(sentinels.servers());
         List<NodeObservation> seen = replication.assembleWithout(own, nonMembers());
         learnRoutesFrom(seen);
         return NodeObservation.inGroups(seen, sentinels);

@@ -43,6 +43,13 @@ class RefusalStoryTest {
     }
 
     @Test
+    void aLabWhoseClientHasLostItsRightsIsNotHealthy() {
+        send("A", NodeCommand.of("ACL", "SETUSER", "default", "-@write"));
+
+        assertThat(headline()).isEqualTo("The client of this lab cannot write");
+    }
+
+    @Test
     void oneReplicaIsTooFewWhereTwoAreWanted() {
         set("A", "min-replicas-to-write", "1");
         assertThat(story()).isEmpty();

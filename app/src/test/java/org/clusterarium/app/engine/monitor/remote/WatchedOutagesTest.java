@@ -26,11 +26,13 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.health.Latencies;
 import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.topology.AddressId;
@@ -316,6 +318,26 @@ class WatchedOutagesTest {
             server.send("CLIENT", "UNPAUSE");
 
             Await.until("it is gone", () -> session.latest().refusals().isEmpty());
+        }
+    }
+
+    @Test
+    void theProbesOfAPauseDoNotCountAsLateAnswers() {
+        try (RedisProcess server = RedisProcess.start();
+                RemoteSession session = open(server)) {
+            server.send("CLIENT", "PAUSE", "600000", "WRITE");
+            Await.until("a snapshot has it", () -> session.latest().refusals().containsValue(WriteObstacle.PAUSED));
+            List<CommandLog.Entry> probes = session.commandLog().latest(true).stream()
+                    .filter(entry -> entry.watching() && entry.line().contains("EVAL"))
+                    .toList();
+            server.send("CLIENT", "UNPAUSE");
+            CommandLog onlyProbes = withPolls -> probes;
+            Latencies latencies = new Latencies();
+
+            latencies.update(onlyProbes, session.latest().topology(), session.nowMicros());
+
+            assertThat(probes).isNotEmpty();
+            assertThat(latencies.latest()).isEmpty();
         }
     }
 }
