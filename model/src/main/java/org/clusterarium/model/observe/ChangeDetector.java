@@ -182,7 +182,7 @@ public final class ChangeDetector {
                 }
                 events.add(new TraceEvent.Promoted(
                         now.timeMicros(), node.id(), earlier.masterId().get(), node.configEpoch()));
-            } else if (answers(now, node.id())) {
+            } else if (answers(now, node.id()) && !isOnlyNamed(node)) {
                 masterOf(now, node)
                         .filter(master -> !answers(before, node.id())
                                 || !masterOf(before, earlier).equals(Optional.of(master)))
@@ -191,6 +191,11 @@ public final class ChangeDetector {
             }
         }
         events.addAll(followers);
+    }
+
+    /** Whether a server outside a cluster has never answered. Its role is then only what the Sentinels plan for it. */
+    private boolean isOnlyNamed(ClusterNode node) {
+        return !now.topology().has(Capability.BUS) && now.nodes().containsKey(node.id()) && !now.answers(node.id());
     }
 
     /** Returns a node's master, falling back to its own view. A master without slots knows first that it has become a replica; peers learn it from its next ping. */
