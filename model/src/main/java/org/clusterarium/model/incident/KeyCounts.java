@@ -10,20 +10,30 @@ import java.util.Set;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /** Remembers how many keys each failed master had, and compares that with the count of the master that serves its shard next. */
 final class KeyCounts {
     /** A restarted master with at least this share of its keys has lost none: some expire while it is down. */
     private static final double KEPT_SHARE = 0.9;
 
-    private final Map<NodeId, Long> formerKeys = new HashMap<>();
+    private final Map<NodeId, Former> formerKeys = new HashMap<>();
     private final Set<NodeId> restarted = new HashSet<>();
+
+    private record Former(long keys, SlotSet slots, String runId) {
+        /** Whether the keys have left in an ordinary way: the same process still runs, or slots were moved meanwhile. */
+        boolean explainsFewerKeys(ClusterNode node, NodeStatus now) {
+            return !runId.isEmpty() && runId.equals(now.runId())
+                    || !slots.minus(node.slots()).isEmpty();
+        }
+    }
 
     /** Remembers the count of a master's last answer. */
     void remember(NodeId master, PollResult before) {
         NodeStatus status = before.snapshot().nodes().get(master);
         if (status != null && status.keys() > 0) {
-            formerKeys.putIfAbsent(master, status.keys());
+            formerKeys.putIfAbsent(
+                    master, new Former(status.keys(), before.topology().slotsOf(master), status.runId()));
         }
     }
 
@@ -44,9 +54,11 @@ final class KeyCounts {
         for (ClusterNode node : now.topology().nodes()) {
             NodeStatus status = now.snapshot().nodes().get(node.id());
             if (formerKeys.containsKey(node.id()) && status != null && status.hasKeyCount() && !now.isLost(node)) {
-                long former = formerKeys.remove(node.id());
+                Former last = formerKeys.remove(node.id());
+                long former = last.keys();
                 boolean isRolledBack = restarted.contains(node.id()) && status.keys() < KEPT_SHARE * former;
-                if (now.topology().isServing(node) && (isRolledBack || status.hasLostKeysOf(former))) {
+                if (now.topology().isServing(node)
+                        && (isRolledBack || status.hasLostKeysOf(former) && !last.explainsFewerKeys(node, status))) {
                     losses.add(new IncidentFact.KeysLost(changeMicros, node.id(), status.keys(), former));
                 }
             }

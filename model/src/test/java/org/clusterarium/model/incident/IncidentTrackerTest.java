@@ -1233,4 +1233,18 @@ class IncidentTrackerTest {
                 .noneMatch(IncidentFact.ReplicaFailed.class::isInstance);
         assertThat(only().isRefusing()).isTrue();
     }
+
+    @Test
+    void aMasterWhoseKeysWereMovedDuringItsSilenceHasLostNone() {
+        runIds.put(M1, "same");
+        keys.put(M1, 1_000L);
+        poll(30);
+        dead = Set.of(M1);
+        poll(4);
+        dead = Set.of();
+        keys.put(M1, 0L);
+        poll(10);
+
+        assertThat(only().hasLostKeys()).isFalse();
+    }
 }

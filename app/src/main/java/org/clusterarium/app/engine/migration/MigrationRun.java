@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.SystemCommands;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
-import org.clusterarium.app.engine.operation.run.PastSwitches;
 import org.clusterarium.model.migration.Inventory;
 import org.clusterarium.model.migration.Layout;
 import org.clusterarium.model.migration.Migration;
@@ -28,6 +27,7 @@ import org.clusterarium.model.migration.MigrationStatus.Phase;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.SwitchRecord;
 import org.clusterarium.model.migration.WriteStop;
 import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.topology.NodeAddress;
@@ -51,7 +51,7 @@ public final class MigrationRun implements Migration {
     private final MigrationFolder folder;
     private final Set<Kind> accepted;
     private final Runnable permission;
-    private final Consumer<PastSwitches.Switched> onSwitch;
+    private final Consumer<SwitchRecord> onSwitch;
     private final Progress progress = new Progress();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final AtomicReference<@Nullable SwitchRequest> pendingSwitch = new AtomicReference<>();
@@ -87,7 +87,7 @@ public final class MigrationRun implements Migration {
             MigrationPreview preview,
             Set<Kind> accepted,
             Runnable permission,
-            Consumer<PastSwitches.Switched> onSwitch) {
+            Consumer<SwitchRecord> onSwitch) {
         this.onSwitch = onSwitch;
         this.folder = folder;
         this.permission = permission;
@@ -201,7 +201,7 @@ public final class MigrationRun implements Migration {
     }
 
     private void recordSwitch(long beganMicros) {
-        onSwitch.accept(new PastSwitches.Switched(
+        onSwitch.accept(new SwitchRecord(
                 beganMicros,
                 WallClock.micros(),
                 from.side().name() + " → " + to.side().name(),

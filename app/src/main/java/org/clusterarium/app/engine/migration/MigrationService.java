@@ -20,6 +20,7 @@ import org.clusterarium.model.migration.MigrationRecord;
 import org.clusterarium.model.migration.Notice;
 import org.clusterarium.model.migration.Notice.Kind;
 import org.clusterarium.model.migration.PositionKeys;
+import org.clusterarium.model.migration.SwitchRecord;
 import org.clusterarium.model.topology.HashSlot;
 
 /** Previews, starts and finishes the migration between two deployments. All methods block, and throw a {@link MigrationException} on failure. */
@@ -34,7 +35,7 @@ public final class MigrationService {
     private final Optional<MigrationRecord> earlier;
     private final Side from;
     private final Side to;
-    private Consumer<PastSwitches.Switched> onSwitch = switched -> {};
+    private Consumer<SwitchRecord> onSwitch = switched -> {};
 
     /**
      * If the migration has begun earlier, the order of the sides does not matter: the record knows which one the applications use.

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.storage.AtomicFile;
 import org.clusterarium.app.engine.storage.OwnerOnly;
 import org.clusterarium.model.history.Change;
+import org.clusterarium.model.migration.SwitchRecord;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.text.RecordFile;
@@ -23,28 +24,20 @@ import org.slf4j.LoggerFactory;
 /** Keeps when migrations have switched, for the history. The files of a migration are deleted when it is finished, so these lie beside the journals. */
 public final class PastSwitches {
     private static final String FOLDER = "switches";
-    private static final RecordFile<Switched> FORMAT =
-            new RecordFile<>("Switch", Switched.class, new TextLimits(1 << 20, 100_000, 0));
+    private static final RecordFile<SwitchRecord> FORMAT =
+            new RecordFile<>("Switch", SwitchRecord.class, new TextLimits(1 << 20, 100_000, 0));
 
     private PastSwitches() {}
 
-    /**
-     * One switch. Times are microseconds of Unix time.
-     *
-     * @param route the names of the two deployments, in the direction of the switch
-     * @param nodes the servers of both
-     */
-    public record Switched(long fromMicros, long toMicros, String route, List<NodeId> nodes) {}
-
     /** Saves a switch. A failure is only logged, because the switch itself has succeeded. */
-    public static void save(Path journals, Switched one) {
+    public static void save(Path journals, SwitchRecord one) {
         StringBuilder text = new StringBuilder();
         try {
             FORMAT.write(one, text);
             AtomicFile.write(
                     OwnerOnly.folder(journals.resolve(FOLDER)).resolve(Long.toString(one.fromMicros())),
                     text.toString().getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             LoggerFactory.getLogger(PastSwitches.class)
                     .warn("The history will lack the switch {}: {}", one.route(), e.toString());
         }
@@ -66,7 +59,7 @@ public final class PastSwitches {
         }
     }
 
-    private static Optional<Switched> read(Path file) {
+    private static Optional<SwitchRecord> read(Path file) {
         try {
             return Optional.of(FORMAT.read(new StringReader(Files.readString(file))));
         } catch (IOException | MalformedTextException unreadable) {
