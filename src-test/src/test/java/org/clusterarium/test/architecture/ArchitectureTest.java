@@ -3,14 +3,19 @@ package org.clusterarium.test.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.ReferencedClassObject;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.test.Repository;
 import org.junit.jupiter.api.Test;
@@ -161,5 +166,24 @@ class ArchitectureTest {
                         Repository.root().resolve(module).resolve("target").resolve(kind))
                 .filter(Files::isDirectory)
                 .toList();
+    }
+
+    /** Tests run on the class path. On the module path of the built program, the model can read only the records of packages that are open to it. */
+    @Test
+    void theModelCanReadEveryRecordThatTheAppSaves() throws IOException {
+        String module = Files.readString(Repository.root().resolve("app/src/main/java/module-info.java"));
+
+        assertThat(MAIN.stream()
+                        .filter(type -> type.getPackageName().startsWith(ROOT + "app"))
+                        .filter(type -> type.getFields().stream()
+                                .anyMatch(field -> field.getRawType().isEquivalentTo(RecordFile.class)))
+                        .flatMap(type -> type.getReferencedClassObjects().stream())
+                        .map(ReferencedClassObject::getValue)
+                        .filter(JavaClass::isRecord)
+                        .map(JavaClass::getPackageName))
+                .isNotEmpty()
+                .allMatch(name -> name.startsWith(ROOT + "model")
+                        || module.matches("(?s).*(opens|exports) " + Pattern.quote(name)
+                                + "\\s+to[^;]*org.clusterarium.model.*"));
     }
 }
