@@ -147,6 +147,11 @@ public final class Monitor {
         if (deployment.clock().isPresent() && !isAttended) {
             return false;
         }
+        if (!hasSeenServers && !isAnswering(now) && sinceSurveyMicros < MIN_PAUSE_MICROS) {
+            // the first answers take longer than a poll on a busy computer, and a survey without them would report that
+            // no server answers
+            return false;
+        }
         boolean isFirst = judge.latest().isEmpty() && failure.isEmpty() || !hasSeenServers && isAnswering(now);
         return isFirst
                 || sinceSurveyMicros >= MIN_PAUSE_MICROS && sinceSurveyMicros >= pauseMicros(now, state, isAttended);

@@ -292,6 +292,10 @@ final class ServerActors {
     }
 
     private Phrase replicaNote(ClusterNode node) {
+        if (snapshot.topology().masters().isEmpty() && !snapshot.topology().has(Capability.SLOTS)) {
+            // servers that only follow each other can be up to date, but take no write
+            return words.phrase(Token.DANGER, Refusal.READ_ONLY.key() + ".note");
+        }
         return status(node).map(this::replicationLinkNote).orElse(Phrase.NONE);
     }
 

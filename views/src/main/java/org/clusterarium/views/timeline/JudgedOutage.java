@@ -2,6 +2,7 @@ package org.clusterarium.views.timeline;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The latest period in which the verdict on real servers was an outage. The story knows only some causes of an outage, and the verdict knows all. So the bar draws
@@ -32,38 +33,40 @@ final class JudgedOutage {
         fromMicros = OptionalLong.empty();
     }
 
-    /** Returns the phases with the outage. They stay as they are if they show trouble around its start, or well after its end. */
+    /** Returns the phases with the outage. One that ended well before the latest trouble is left out, like all earlier incidents. */
     List<Phase> overlay(List<Phase> phases) {
         long end = phases.getLast().toMicros();
         long from = fromMicros.orElse(end);
-        // an outage that was there at the first poll is told only from its next step on
-        long to = phases.stream()
-                .filter(phase -> isTrouble(phase) && phase.fromMicros() > from + VERDICT_LAG_MICROS)
-                .mapToLong(Phase::fromMicros)
-                .reduce(Math.min(end, toMicros.orElse(end)), Math::min);
-        boolean isTold = phases.stream()
-                .filter(JudgedOutage::isTrouble)
-                .anyMatch(phase -> phase.fromMicros() > from + VERDICT_LAG_MICROS
-                        ? phase.fromMicros() > to + VERDICT_LAG_MICROS
-                        : phase.toMicros() > from
-                                || phase.toMicros() > from - VERDICT_LAG_MICROS && to - from < VERDICT_LAG_MICROS);
-        if (from >= end || isTold) {
-            // the time before the latest failure was not free of failures if it holds an earlier outage
-            return phases.stream()
-                    .map(phase ->
-                            phase.kind() == Phase.Kind.HEALTHY && firstMicros < phase.toMicros() - VERDICT_LAG_MICROS
-                                    ? new Phase(Phase.Kind.BEFORE, phase.fromMicros(), phase.toMicros())
-                                    : phase)
-                    .toList();
+        long to = Math.min(end, toMicros.orElse(end));
+        List<Phase> troubles = phases.stream().filter(JudgedOutage::isTrouble).toList();
+        List<Phase> all = phases.stream().map(this::withoutFalseCalm).toList();
+        if (from >= to || troubles.stream().limit(1).anyMatch(first -> first.fromMicros() > to + VERDICT_LAG_MICROS)) {
+            return all;
         }
-        List<Phase> before = phases.size() > 1
-                ? phases
-                : List.of(new Phase(Phase.Kind.BEFORE, phases.getFirst().fromMicros(), end));
-        Phase outage = new Phase(Phase.Kind.OUTAGE, from, to);
-        return Outages.cover(before, outage, (phase, micros) -> true);
+        // beside a phase that tells the outage, a short overlap is only the lag of the verdict
+        boolean isTold = troubles.stream()
+                .anyMatch(phase ->
+                        phase.toMicros() > from - VERDICT_LAG_MICROS && phase.fromMicros() < to + VERDICT_LAG_MICROS);
+        return Outages.cover(
+                all,
+                new Phase(Phase.Kind.OUTAGE, from, to),
+                (phase, any) -> !isTrouble(phase)
+                        && (!isTold
+                                || Math.min(to, phase.toMicros()) - Math.max(from, phase.fromMicros())
+                                        >= VERDICT_LAG_MICROS));
     }
 
+    /** Renames a phase that claims to be free of failures, although it holds an outage. */
+    private Phase withoutFalseCalm(Phase phase) {
+        boolean isFalse = phase.kind() == Phase.Kind.CALM && firstMicros < phase.toMicros()
+                || phase.kind() == Phase.Kind.HEALTHY && firstMicros < phase.toMicros() - VERDICT_LAG_MICROS;
+        return isFalse ? new Phase(Phase.Kind.BEFORE, phase.fromMicros(), phase.toMicros()) : phase;
+    }
+
+    /** Whether a phase shows a failure that lasts. A restart and a loss of keys name only how a phase began. */
     private static boolean isTrouble(Phase phase) {
-        return !phase.kind().looksWell() && phase.kind() != Phase.Kind.BEFORE;
+        return !phase.kind().looksWell()
+                && !Set.of(Phase.Kind.BEFORE, Phase.Kind.RESTARTED, Phase.Kind.EMPTIED)
+                        .contains(phase.kind());
     }
 }

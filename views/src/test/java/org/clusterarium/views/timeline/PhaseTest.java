@@ -277,4 +277,17 @@ class PhaseTest {
                 .extracting(Phase::kind)
                 .containsExactly(Kind.BEFORE, Kind.SILENT);
     }
+
+    @Test
+    void theBarIsNotGreenWhileAnotherCauseKeepsTheOutageGoing() {
+        JudgedOutage judged = new JudgedOutage();
+        judged.note(20_000_000, true);
+
+        assertThat(judged.overlay(List.of(
+                        new Phase(Kind.BEFORE, 0, 19_000_000),
+                        new Phase(Kind.REFUSED, 19_000_000, 24_000_000),
+                        new Phase(Kind.SERVED, 24_000_000, 30_000_000))))
+                .extracting(Phase::kind)
+                .containsExactly(Kind.BEFORE, Kind.REFUSED, Kind.OUTAGE);
+    }
 }

@@ -26,12 +26,12 @@ import org.clusterarium.model.topology.NodeId;
  */
 final class PauseWatch {
     private static final NodeCommand COUNTS = NodeCommand.of("INFO", "commandstats");
+    /** Servers before 7.0 count all subcommands of CLIENT as one, so each new connection causes a probe. */
     private static final Pattern CALLS = Pattern.compile("(?m)^cmdstat_client(\\|pause)?:calls=\\d+");
+
     private static final long COUNT_MICROS = 2_000_000;
     /** With more masters the counts are read less often, so that the number of questions per second does not grow. */
     private static final int MASTERS_PER_COUNT = 10;
-    /** Servers before 7.0 count all subcommands of CLIENT as one, also those of each new connection. Their counts cause a probe no more often than this. */
-    private static final long VAGUE_COUNT_MICROS = 15_000_000;
     /** Workers begin to wait for jobs all the time, and a probe lists all clients. */
     private static final long PROBE_MICROS = 3_000_000;
 
@@ -84,7 +84,7 @@ final class PauseWatch {
             Master master = masters.computeIfAbsent(node.id(), first -> new Master());
             if (areCountsDue && !status.obstacles().contains(WriteObstacle.UNTOLD)) {
                 gateway.send(address, COUNTS)
-                        .thenAccept(reply -> reply.text().ifPresent(text -> noteCounts(master, text, now)));
+                        .thenAccept(reply -> reply.text().ifPresent(text -> noteCounts(master, text)));
             }
             if (isProbeDue(master, status, now)) {
                 probe(master, address, status, now);
@@ -126,11 +126,10 @@ final class PauseWatch {
         return (now.replicationOffset() - before.replicationOffset()) % PING_BYTES != 0 || now.keys() != before.keys();
     }
 
-    private synchronized void noteCounts(Master master, String commandStats, long nowMicros) {
+    private synchronized void noteCounts(Master master, String commandStats) {
         List<String> calls =
                 CALLS.matcher(commandStats).results().map(MatchResult::group).toList();
-        boolean isVague = calls.stream().anyMatch(line -> !line.contains("|"));
-        if (!calls.equals(master.calls) && (!isVague || nowMicros - master.probedMicros >= VAGUE_COUNT_MICROS)) {
+        if (!calls.equals(master.calls)) {
             master.calls = calls;
             master.hasSign = true;
             changed.run();
