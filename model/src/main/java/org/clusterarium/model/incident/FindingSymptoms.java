@@ -212,7 +212,10 @@ final class FindingSymptoms {
 
     /** Whether a planned failover, seen through answers of different moments, can still explain a finding. */
     private boolean mayStillBeHandover(Finding finding, Symptom symptom, long nowMicros) {
+        // over a slow link, the probe for a pause reports it after its end
         boolean isStepOfHandover = finding instanceof ReplicationFinding.ReplicaLinkDown
+                        || finding instanceof ServiceFinding.ClientsPaused
+                                && symptom.sinceMicros() - lastPromotionMicros < Incident.MAX_HANDOVER_MICROS
                 ? symptom.sinceMicros() - lastPromotionMicros < Incident.MAX_HANDOVER_MICROS
                 : (isInIncident || finding instanceof SlotFinding.SlotsClaimedTwice) && Incident.mayBeHandover(finding);
         long micros = nowMicros - symptom.sinceMicros();

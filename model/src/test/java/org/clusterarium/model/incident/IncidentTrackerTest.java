@@ -1247,4 +1247,18 @@ class IncidentTrackerTest {
 
         assertThat(only().hasLostKeys()).isFalse();
     }
+
+    @ParameterizedTest
+    @CsvSource({"4, 0", "12, 1"})
+    void aPauseThatIsReportedAfterAPromotionMustOutlastAPlannedFailover(int seconds, int incidents) {
+        ClusterNode master = server(1, Optional.empty());
+        ClusterNode successor = server(2, Optional.empty());
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));
+        poll(30);
+        topology = topology.with(List.of(server(1, Optional.of(successor.id())), successor));
+        findings = List.of(new ServiceFinding.ClientsPaused(master.id()));
+        poll(seconds);
+
+        assertThat(tracker.incidents()).hasSize(incidents);
+    }
 }

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +94,10 @@ final class NodeLink {
             longestPause = shorter(limits.longestRetry(), MAX_RECONNECT_DELAY);
         } else {
             notBeforeNanos = nanoTime.getAsLong() + pause.toNanos();
-            pause = shorter(pause.multipliedBy(2), longestPause);
+            // a refused connection costs the host almost nothing, and a master that returns can begin a split brain
+            boolean isRefused = FailureText.kind(failure) == TroubleKind.REFUSED;
+            pause = shorter(
+                    pause.multipliedBy(2), isRefused ? shorter(longestPause, MAX_RECONNECT_DELAY) : longestPause);
         }
         if (closed && connection != null) {
             connection.closeAsync();

@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,12 +14,14 @@ class NodeLinkTest {
     private int attempts;
 
     @ParameterizedTest
-    @CsvSource({"true, 20", "false, 2"})
-    void aNodeThatWasReachedBeforeIsTriedTwiceASecond(boolean wasConnected, int attemptsInTenSeconds) {
+    @CsvSource({"true, false, 20", "true, true, 20", "false, false, 2", "false, true, 20"})
+    void aNodeThatWasReachedBeforeOrWhoseHostAnswersIsTriedTwiceASecond(
+            boolean wasConnected, boolean isRefused, int attemptsInTenSeconds) {
         NodeLink link = new NodeLink(
                 () -> {
                     attempts++;
-                    return CompletableFuture.failedStage(new ConnectException());
+                    return CompletableFuture.failedStage(
+                            isRefused ? new ConnectException() : new NoRouteToHostException());
                 },
                 wasConnected,
                 GatewayOptions.GatewayLimits.REMOTE,
