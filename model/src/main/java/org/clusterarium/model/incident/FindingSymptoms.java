@@ -213,11 +213,13 @@ final class FindingSymptoms {
     /** Whether a planned failover, seen through answers of different moments, can still explain a finding. */
     private boolean mayStillBeHandover(Finding finding, Symptom symptom, long nowMicros) {
         // over a slow link, the probe for a pause reports it after its end
-        boolean isStepOfHandover = finding instanceof ReplicationFinding.ReplicaLinkDown
-                        || finding instanceof ServiceFinding.ClientsPaused
-                                && symptom.sinceMicros() - lastPromotionMicros < Incident.MAX_HANDOVER_MICROS
-                ? symptom.sinceMicros() - lastPromotionMicros < Incident.MAX_HANDOVER_MICROS
-                : (isInIncident || finding instanceof SlotFinding.SlotsClaimedTwice) && Incident.mayBeHandover(finding);
+        boolean followsPromotion = symptom.sinceMicros() - lastPromotionMicros < Incident.MAX_HANDOVER_MICROS;
+        boolean isStepOfHandover = followsPromotion
+                        && (finding instanceof ReplicationFinding.ReplicaLinkDown
+                                || finding instanceof ServiceFinding.ClientsPaused)
+                || (isInIncident || finding instanceof SlotFinding.SlotsClaimedTwice)
+                        && !(finding instanceof ReplicationFinding.ReplicaLinkDown)
+                        && Incident.mayBeHandover(finding);
         long micros = nowMicros - symptom.sinceMicros();
         return isStepOfHandover && micros < Incident.MAX_HANDOVER_MICROS
                 || mayBeMixOfMoments(finding) && micros < MAX_MIX_MICROS;
