@@ -9,8 +9,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Stands between a client and a server and writes down what the client sends. */
@@ -22,6 +24,7 @@ public final class TcpProxy implements AutoCloseable {
 
     private volatile String awaited = "";
     private volatile Runnable interruption = () -> {};
+    private volatile Supplier<Duration> delays = () -> Duration.ZERO;
 
     private TcpProxy(SocketAddress target, int port) throws IOException {
         this.target = target;
@@ -66,6 +69,11 @@ public final class TcpProxy implements AutoCloseable {
         awaited = word;
     }
 
+    /** From now on, holds back each piece of an answer for the next of these times. The answer thus shows an earlier moment. */
+    public void delayAnswers(Supplier<Duration> times) {
+        delays = times;
+    }
+
     private void heard(String text) {
         if (!awaited.isEmpty() && text.contains(awaited)) {
             awaited = "";
@@ -101,7 +109,7 @@ public final class TcpProxy implements AutoCloseable {
     private void copy(SocketChannel from, SocketChannel to, boolean record) {
         try (from;
                 to) {
-            ByteBuffer buffer = ByteBuffer.allocate(8192);
+            ByteBuffer buffer = ByteBuffer.allocate(1 << 18);
             // a word can begin in one read and end in the next
             String text = "";
             while (from.read(buffer) >= 0) {
@@ -114,13 +122,15 @@ public final class TcpProxy implements AutoCloseable {
                     text = text.substring(text.length() - begun)
                             + new String(buffer.array(), 0, buffer.limit(), StandardCharsets.ISO_8859_1);
                     heard(text);
+                } else {
+                    Thread.sleep(delays.get());
                 }
                 while (buffer.hasRemaining()) {
                     to.write(buffer);
                 }
                 buffer.clear();
             }
-        } catch (IOException closed) {
+        } catch (IOException | InterruptedException closed) {
             // one side hung up: so does the other
         }
     }

@@ -44,6 +44,11 @@ public sealed interface ServiceFinding extends Finding {
     @WireName("ClientsPaused")
     record ClientsPaused(NodeId master) implements ServiceFinding {}
 
+    /** The master answers writes with NOPERM: no user may write, or it accepts no write and keeps refusing those that arrive. */
+    @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
+    @WireName("AclRefusesWrites")
+    record AclRefusesWrites(NodeId master) implements ServiceFinding {}
+
     /** Outside a cluster: all servers that answer are replicas, and answer writes with READONLY. */
     @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.DECIDE)
     @WireName("NoMaster")

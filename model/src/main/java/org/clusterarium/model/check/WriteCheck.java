@@ -34,7 +34,7 @@ public final class WriteCheck {
     /** The settings key of a node that a migration has made read-only: "true" if it refused a write recently, else "false". Absent for other nodes. */
     public static final String READ_ONLY_AND_WRITTEN = "migration-denies-writes";
 
-    /** Obstacles that are not counted as write refusals: they do not block writes, or they block more than writes. */
+    /** Obstacles that are not counted as write refusals: they do not block writes, they block more than writes, or they depend on the user. */
     private static final Set<WriteObstacle> NO_REFUSALS = Set.of(
             WriteObstacle.CLIENTS_WAIT,
             WriteObstacle.CONNECTIONS,
@@ -42,7 +42,8 @@ public final class WriteCheck {
             WriteObstacle.LOADING,
             WriteObstacle.UNTOLD,
             WriteObstacle.AOF_REWRITE,
-            WriteObstacle.AOF_MISSING);
+            WriteObstacle.AOF_MISSING,
+            WriteObstacle.ACL);
 
     /** Errors that a server gives to every client. */
     private static final Set<TroubleKind> OF_ALL_CLIENTS =
@@ -158,6 +159,9 @@ public final class WriteCheck {
         if (refusals.contains(WriteObstacle.PAUSED)) {
             findings.add(new ServiceFinding.ClientsPaused(master));
         }
+        if (facts.obstacles().contains(WriteObstacle.ACL)) {
+            findings.add(new ServiceFinding.AclRefusesWrites(master));
+        }
         if (refusals.contains(WriteObstacle.MEMORY)) {
             findings.add(new ServiceFinding.MemoryFull(master, facts.usedMemoryBytes()));
         } else if ("noeviction".equals(observation.settingsOf(master).get("maxmemory-policy"))
@@ -224,6 +228,11 @@ public final class WriteCheck {
                             // drop Refuses too: Sentinels get the same error even with the right password
                             all.removeIf(finding -> finding instanceof SentinelFinding.Refuses refused
                                     && refused.server().equals(node.id()));
+                            // a master that refuses commands still runs, so nothing may advise replacing it
+                            all.removeIf(
+                                    finding -> finding instanceof ServiceFinding.NoMaster && topology.isServing(node)
+                                            || finding instanceof MembershipFinding.MasterSilent silent
+                                                    && silent.master().equals(node.id()));
                             all.add(refusal(node, topology, trouble.detail()));
                         });
             }

@@ -103,6 +103,9 @@ public final class CommandPolicy {
             Map.entry("CLIENT", Set.of("UNBLOCK", "UNPAUSE")),
             Map.entry("COMMANDLOG", Set.of("RESET")),
             Map.entry("CONFIG", Set.of("RESETSTAT", "REWRITE", "SET")),
+            // servers refuse to kill a script or function that has written
+            Map.entry("FUNCTION", Set.of("KILL")),
+            Map.entry("SCRIPT", Set.of("KILL")),
             Map.entry("HOTKEYS", Set.of("RESET", "START", "STOP")),
             Map.entry("LATENCY", Set.of("RESET")),
             Map.entry("SENTINEL", Set.of("FAILOVER", "FLUSHCONFIG", "MONITOR", "REMOVE", "RESET", "SET")),

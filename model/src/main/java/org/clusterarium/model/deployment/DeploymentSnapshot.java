@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.BusLink;
 import org.clusterarium.model.topology.ClusterNode;
@@ -85,19 +86,31 @@ public record DeploymentSnapshot(
                         .allMatch(view -> view.memberCount() == topology.nodes().size());
     }
 
-    /** The masters that clients use, and that answer but refuse writes or new clients, as far as polls prove it; each with one reason. */
+    /** The masters that clients use, and that refuse writes or new clients, as far as polls prove it; each with one reason. One that refuses the polls too does not count as answering. */
     public Map<NodeId, WriteObstacle> refusals() {
         Map<NodeId, WriteObstacle> all = new LinkedHashMap<>();
         for (ClusterNode master : topology.masters()) {
             NodeStatus status = nodes.get(master.id());
-            if (status != null && status.reachable() && topology.isServing(master) && !sentinels.haveReplaced(master)) {
-                Stream.concat(WriteObstacle.PROVEN.stream(), Stream.of(WriteObstacle.NO_CONNECTIONS))
+            if (status != null && topology.isServing(master) && !sentinels.haveReplaced(master)) {
+                Stream.concat(
+                                WriteObstacle.PROVEN.stream(),
+                                Stream.of(WriteObstacle.NO_CONNECTIONS, WriteObstacle.ACL, WriteObstacle.BUSY))
                         .filter(status.obstacles()::contains)
                         .findFirst()
                         .ifPresent(reason -> all.put(master.id(), reason));
             }
         }
         return all;
+    }
+
+    /** Returns a snapshot in which each node that meets the condition has one more obstacle; this one if no node does. */
+    public DeploymentSnapshot withObstacle(WriteObstacle obstacle, Predicate<NodeStatus> condition) {
+        if (nodes.values().stream().noneMatch(condition)) {
+            return this;
+        }
+        Map<NodeId, NodeStatus> changed = new LinkedHashMap<>(nodes);
+        changed.replaceAll((id, status) -> condition.test(status) ? status.with(obstacle) : status);
+        return withNodes(changed);
     }
 
     /** The masters that answer from another process than the last one known at an earlier poll. */

@@ -29,7 +29,11 @@ public enum WriteObstacle {
     /** {@link #SNAPSHOT} at a server whose settings are known to stop writes then. INFO alone cannot show this. */
     MISCONF,
     /** All connections of {@code maxclients} are taken, so new clients are refused. Connected ones still write. */
-    NO_CONNECTIONS;
+    NO_CONNECTIONS,
+    /** No user may write, or the ACL keeps refusing every write that arrives: NOPERM. INFO alone cannot show this. */
+    ACL,
+    /** A script runs too long, and the server answers all other commands with BUSY. It then counts as not reachable. */
+    BUSY;
 
     /** The obstacles that are sure to stop writes. */
     public static final List<WriteObstacle> PROVEN =

@@ -12,6 +12,7 @@ import org.clusterarium.model.incident.Incident;
  * The latest status of one monitored deployment.
  *
  * @param sinceMicros when it entered this state, as far as observed; by the deployment's clock
+ * @param mayBeOlder whether the state was there when watching began, so that its true start is unknown
  * @param snapshot the snapshot that was judged
  * @param day the last 24 hours
  * @param incidents recent incidents seen by this program, the oldest first
@@ -22,6 +23,7 @@ public record DeploymentStatus(
         String name,
         HealthVerdict verdict,
         long sinceMicros,
+        boolean mayBeOlder,
         DeploymentSnapshot snapshot,
         Figures figures,
         List<DayLog.Slice> day,
@@ -41,7 +43,7 @@ public record DeploymentStatus(
             List<DayLog.Slice> day,
             List<Incident> incidents,
             List<Incident> recorded) {
-        this(name, verdict, sinceMicros, snapshot, figures, day, incidents, recorded, List.of());
+        this(name, verdict, sinceMicros, false, snapshot, figures, day, incidents, recorded, List.of());
     }
 
     /** Returns observed and recorded incidents without duplicates, the oldest first. */

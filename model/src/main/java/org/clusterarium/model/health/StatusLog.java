@@ -24,11 +24,16 @@ public final class StatusLog {
     /** A finding follows the first answer within this time. */
     private static final long POLLS_MICROS = 3_000_000;
 
+    /** The first survey and the first probes can take this long to find what was there before. */
+    private static final long FIRST_CHECKS_MICROS = 6_000_000;
+
     private final DayLog day = new DayLog();
     private final Map<String, StatusLog> masters = new HashMap<>();
     private Optional<HealthState> state = Optional.empty();
     private long sinceMicros;
     private long stateChangeMicros;
+    private long firstMicros = Long.MAX_VALUE;
+    private boolean mayBeOlder;
     /** When the state changed, or when the unknown state just before it began. A failure within that time can be proven much later. */
     private long doubtMicros;
     /** Whether the present state has lasted for some polls, and no server has answered. */
@@ -93,8 +98,13 @@ public final class StatusLog {
             noMasterMicros = now.timeMicros();
         }
         day.note(now.timeMicros(), next, figures.commandsPerSecond());
+        firstMicros = Math.min(firstMicros, now.timeMicros());
         if (!state.equals(Optional.of(next))) {
             enter(next, now.timeMicros());
+            // polls see at once that a server has stopped
+            mayBeOlder = lastKnown.isEmpty()
+                    || now.timeMicros() - firstMicros <= FIRST_CHECKS_MICROS
+                            && now.nodes().keySet().stream().allMatch(now::answers);
         }
         wasSilent |= SnapshotCheck.isSilent(now) && now.timeMicros() - stateChangeMicros >= POLLS_MICROS;
         // backdate the state to the start of its incident, because the verdict comes seconds after the failure.
@@ -110,7 +120,9 @@ public final class StatusLog {
                     .filter(end -> end > earliestMicros && stateChangeMicros - end <= MAX_RECOVERY_DELAY_MICROS)
                     .forEach(end -> sinceMicros = Math.min(stateChangeMicros, end));
         }
-        return new DeploymentStatus(name, verdict, sinceMicros, now, figures, day.slices(), incidents, recorded, parts);
+
+        return new DeploymentStatus(
+                name, verdict, sinceMicros, mayBeOlder, now, figures, day.slices(), incidents, recorded, parts);
     }
 
     /** When the present outage of an incident began, which can be long after the incident. In the future while the incident does not tell. */

@@ -61,6 +61,7 @@ final class FindingSymptoms {
                         case ServiceFinding.MemoryFull full -> Optional.of(full.master());
                         case ServiceFinding.TooFewReplicas few -> Optional.of(few.master());
                         case ServiceFinding.ClientsPaused paused -> Optional.of(paused.master());
+                        case ServiceFinding.AclRefusesWrites denied -> Optional.of(denied.master());
                         case ServiceFinding.DiskRefused disk -> Optional.of(disk.node());
                         default -> Optional.empty();
                     });

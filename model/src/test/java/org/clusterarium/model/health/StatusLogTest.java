@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class StatusLogTest {
     private static final long SECOND = 1_000_000;
     private final StatusLog log = new StatusLog();
+    private DeploymentStatus last;
     private List<IncidentFact> facts = List.of(new IncidentFact.WritesRefused(10 * SECOND, 0, OptionalLong.empty()));
 
     /** Returns the second since which the state is said to last. An incident has begun at second 10. */
@@ -25,14 +26,13 @@ class StatusLogTest {
         Incident open = new Incident(10 * SECOND, OptionalLong.empty(), HealthState.OUTAGE, facts, Map.of());
         HealthVerdict verdict = new HealthVerdict(
                 new Health(state, List.of(), List.of()), AlarmSuppression.NONE, false, OptionalLong.empty());
-        return log.note(
-                                "shop",
-                                Sample.snapshot(second * SECOND, Sample.healthy()),
-                                Optional.empty(),
-                                verdict,
-                                second > 10 ? List.of(open) : List.of())
-                        .sinceMicros()
-                / SECOND;
+        last = log.note(
+                "shop",
+                Sample.snapshot(second * SECOND, Sample.healthy()),
+                Optional.empty(),
+                verdict,
+                second > 10 ? List.of(open) : List.of());
+        return last.sinceMicros() / SECOND;
     }
 
     @Test
@@ -102,5 +102,15 @@ class StatusLogTest {
         since(11, HealthState.UNKNOWN);
 
         assertThat(since(300, HealthState.OUTAGE)).isEqualTo(10);
+    }
+
+    @Test
+    void onlyAStateThatWasThereAtTheStartMayBeOlder() {
+        since(1, HealthState.UNKNOWN);
+        since(9, HealthState.OUTAGE);
+        assertThat(last.mayBeOlder()).isTrue();
+        since(20, HealthState.HEALTHY);
+        since(60, HealthState.OUTAGE);
+        assertThat(last.mayBeOlder()).isFalse();
     }
 }

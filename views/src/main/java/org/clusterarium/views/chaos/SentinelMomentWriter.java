@@ -53,6 +53,9 @@ final class SentinelMomentWriter {
         Optional<ClusterNode> lost = shown.topology().masters().stream()
                 .filter(master -> !shown.answers(master.id())
                         && !shown.topology().replicasOf(master.id()).isEmpty())
+                // a master that refuses the polls still runs, and only Sentinels would replace it
+                .filter(master -> !shown.refusals().containsKey(master.id())
+                        || !shown.sentinels().isEmpty())
                 .findFirst();
         if (lost.isPresent()) {
             return ofLost(lost.get(), timeline, shown, nowMicros, names);
@@ -69,7 +72,8 @@ final class SentinelMomentWriter {
             // show Sentinel events only if a master is cut off: the cut of another host starts no failover
             return hasMaster(cutOff, shown)
                     ? new MomentSentence(
-                            lastSentinelSentence(timeline, shown, nowMicros).orElse(cut), "")
+                            lastSentinelSentence(timeline, shown, nowMicros).orElse(cut),
+                            afterAnySplitVote(timeline, shown, nowMicros))
                     : new MomentSentence(cut, served(shown, masters, names).now());
         }
         return served(shown, masters, names);
@@ -150,6 +154,14 @@ final class SentinelMomentWriter {
         return lastSentinelSentence(timeline, shown, nowMicros)
                 .map(now -> new MomentSentence(now, afterSplitVote(timeline, reports, watched.get(), nowMicros)))
                 .orElseGet(() -> new MomentSentence(silent, isUnnoticed ? messages.get("moment.group.waiting") : ""));
+    }
+
+    private String afterAnySplitVote(Timeline timeline, DeploymentSnapshot shown, long nowMicros) {
+        return shown.topology().masters().stream()
+                .flatMap(master -> shown.sentinels().nameOf(master.address()).stream())
+                .findFirst()
+                .map(name -> afterSplitVote(timeline, shown.sentinels(), name, nowMicros))
+                .orElse("");
     }
 
     /** What follows an election that no Sentinel has won; empty unless the latest is one. */

@@ -41,12 +41,15 @@ final class FindingActions {
             case ReplicationFinding.SeveralMasters f -> demoteOneMaster(f.masters(), cluster, keys);
             case SentinelFinding f -> ofSentinels(f);
             case ServiceFinding.ClientsPaused f -> send(f.master(), "CLIENT UNPAUSE", "");
+            // only the user can decide who gets which rights
+            case ServiceFinding.AclRefusesWrites f -> send(f.master(), "ACL LIST", "");
             case ServiceFinding.DiskRefused f -> send(f.node(), "BGSAVE", "");
             case ServiceFinding.AofRewriteFailed f -> send(f.node(), "BGREWRITEAOF", "");
             case SlotFinding.ImportRepeats f -> send(f.node(), "CLUSTER MIGRATION CANCEL", "ID " + f.task());
             case ServiceFinding.ClientsAlmostFull _, ServiceFinding.ClientsRefused _ -> configure("maxclients");
             case ServiceFinding.RefusesCommands f
-            when f.error().startsWith("BUSY") -> send(f.node(), "SCRIPT KILL", "");
+            when f.error().startsWith("BUSY") ->
+                send(f.node(), f.error().contains("FUNCTION KILL") ? "FUNCTION KILL" : "SCRIPT KILL", "");
             case ServiceFinding.MemoryAlmostFull _,
                     ServiceFinding.MemoryFull _,
                     ConfigurationFinding.NoMemoryLimit _,
@@ -76,7 +79,8 @@ final class FindingActions {
 
     private static Optional<FindingAction> ofSentinels(SentinelFinding finding) {
         return switch (finding) {
-            case SentinelFinding.NoFitReplica _ -> openWizard(WizardKind.ADD_NODE, Optional.empty());
+            case SentinelFinding.NoFitReplica f
+            when f.replicas().isEmpty() -> openWizard(WizardKind.ADD_NODE, Optional.empty());
             case SentinelFinding.RestartsEmpty _ -> configure("appendonly");
             case SentinelFinding.DownAfterShort _ -> showPage("slowlog");
             case SentinelFinding.Dead f -> forgetDead(f.master());

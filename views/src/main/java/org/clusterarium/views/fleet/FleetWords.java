@@ -134,7 +134,8 @@ final class FleetWords {
     String since(FleetRow row) {
         return row.status()
                 .map(status -> texts.get(
-                        "since", time(status.sinceMicros(), status.snapshot().timeMicros())))
+                        status.mayBeOlder() && status.state() != HealthState.HEALTHY ? "sinceOrEarlier" : "since",
+                        time(status.sinceMicros(), status.snapshot().timeMicros())))
                 .orElse("");
     }
 

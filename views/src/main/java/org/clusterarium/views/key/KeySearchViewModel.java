@@ -8,8 +8,10 @@ import java.util.concurrent.Executor;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.key.KeySearch;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.words.NodeNames;
 
 /** Searches keys by name pattern, and publishes the matches until the search ends or the user stops it. */
 public final class KeySearchViewModel {
@@ -147,5 +149,13 @@ public final class KeySearchViewModel {
                 state.set(now);
             }
         }
+    }
+
+    /** Names a node as the picture does in a lab or simulation, and else by its address. */
+    String nameOf(NodeAddress node) {
+        boolean isReal = moment.deployment().get().flatMap(Deployment::remote).isPresent();
+        return isReal
+                ? node.hostAndPort()
+                : NodeNames.of(moment.snapshot().get()).ofHostAndPort(node.hostAndPort());
     }
 }

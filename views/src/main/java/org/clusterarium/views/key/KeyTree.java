@@ -23,6 +23,7 @@ import org.clusterarium.model.investigate.Table;
 import org.clusterarium.model.key.KeyDetails;
 import org.clusterarium.model.key.KeyId;
 import org.clusterarium.model.key.KeySearch.Match;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.page.ShareBar;
@@ -47,7 +48,7 @@ final class KeyTree extends TreeTableView<KeyRow> {
     private boolean isRenewing;
 
     /** @param onChoose gets the key that the user has chosen */
-    KeyTree(Locale language, Consumer<KeyId> onChoose) {
+    KeyTree(Locale language, Function<NodeAddress, String> nodeNames, Consumer<KeyId> onChoose) {
         super(new TreeItem<>());
         words = new KeyWords(language);
         headings = new InvestigationWords(language);
@@ -58,7 +59,7 @@ final class KeyTree extends TreeTableView<KeyRow> {
         setShowRoot(false);
         setPlaceholder(new Label(""));
         setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_ALL_COLUMNS);
-        addColumns();
+        addColumns(nodeNames);
         getSelectionModel().selectedItemProperty().subscribe(item -> {
             if (!isRenewing) {
                 chosen().flatMap(KeyRow::found).ifPresent(key -> onChoose.accept(key.key()));
@@ -72,13 +73,13 @@ final class KeyTree extends TreeTableView<KeyRow> {
         });
     }
 
-    private void addColumns() {
+    private void addColumns(Function<NodeAddress, String> nodeNames) {
         add("key", 340, row -> row.name() + (row.found().isEmpty() ? "*" : ""), Comparator.comparing(KeyRow::name));
         add("type", 110, this::type, Comparator.comparingLong(KeyRow::keys).thenComparing(this::type));
         add("bytes", 210, row -> row.bytes() > 0 ? quantities.bytes(row.bytes()) : Quantities.UNKNOWN, BY_SIZE);
         add("expires", 120, row -> row.facts().map(words::expiry).orElse(""), Comparator.comparingLong(KeyTree::ttl));
         Function<KeyRow, String> node =
-                row -> row.found().map(key -> key.node().hostAndPort()).orElse("");
+                row -> row.found().map(key -> nodeNames.apply(key.node())).orElse("");
         add(
                 "slot",
                 100,

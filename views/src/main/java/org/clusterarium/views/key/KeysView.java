@@ -42,7 +42,7 @@ public final class KeysView extends StackPane {
         this.key = search.chosen();
         texts = Messages.of(KeyDetailsView.class, "Key", language);
         words = new KeyWords(language);
-        tree = new KeyTree(language, chosen -> key.open(chosen.name(), chosen.database()));
+        tree = new KeyTree(language, search::nameOf, chosen -> key.open(chosen.name(), chosen.database()));
         page = new PageView(tree, language);
         details = new KeyDetailsView(key, language);
         pattern.setId("key-pattern");

@@ -20,6 +20,7 @@ enum Refusal {
     COMMANDS,
     CONNECTIONS,
     READ_ONLY,
+    ACL,
     /** The client of a lab is refused, and no node tells why. */
     UNEXPLAINED;
 
@@ -57,13 +58,14 @@ enum Refusal {
                 && snapshot.health().coveredSlots().and(master.slots()).isEmpty();
     }
 
-    private static Refusal of(WriteObstacle proven) {
+    static Refusal of(WriteObstacle proven) {
         return switch (proven) {
             case MEMORY -> MEMORY;
             case REPLICAS -> REPLICAS;
             case APPEND_ONLY_FILE, MISCONF -> DISK;
             case PAUSED -> PAUSED;
             case NO_CONNECTIONS -> CONNECTIONS;
+            case ACL -> ACL;
             default -> COMMANDS;
         };
     }

@@ -235,6 +235,13 @@ final class ServerActors {
     }
 
     private Phrase downNote(ClusterNode node) {
+        Optional<Refusal> refusal = status(node)
+                .filter(known -> !known.reachable())
+                .flatMap(known -> known.obstacles().stream().findFirst())
+                .map(Refusal::of);
+        if (refusal.isPresent()) {
+            return words.phrase(Token.DANGER, refusal.get().key() + ".note");
+        }
         return switch (status(node).map(NodeStatus::process).orElse(ProcessState.UNKNOWN)) {
             case KILLED -> words.phrase(Token.DANGER, "note.off");
             case PAUSED -> words.phrase(Token.WARN, "note.paused");

@@ -2,18 +2,28 @@ package org.clusterarium.views.shell;
 
 import java.util.Locale;
 import java.util.Optional;
+import org.clusterarium.model.deployment.CommandPolicy;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.text.QuotedWords;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.doctor.FindingAction;
 import org.clusterarium.views.sentinel.SentinelPlans;
+import org.clusterarium.views.words.Messages;
 
 /** Carries out what the button of a finding says. */
 final class FindingButtons {
     private final WindowViewModel window;
     private final WizardDialogs wizards;
     private final LabControl lab;
+    private final Runnable operate;
+    private final Messages texts;
     private final SentinelPlans plans;
 
-    FindingButtons(WindowViewModel window, WizardDialogs wizards, LabControl lab, Locale language) {
+    /** @param operate switches the connection to OPERATE mode, or asks for its name first */
+    FindingButtons(WindowViewModel window, WizardDialogs wizards, LabControl lab, Runnable operate, Locale language) {
+        this.operate = operate;
+        texts = Messages.of(WindowView.class, "Shell", language);
         this.window = window;
         this.wizards = wizards;
         this.lab = lab;
@@ -39,11 +49,32 @@ final class FindingButtons {
             case FindingAction.Page it -> window.navigation().show(it.id(), it.rows());
             case FindingAction.Staged it -> plans.plan(it.planner());
             case FindingAction.Heal it -> lab.inject(it.repair());
-            case FindingAction.Command it ->
-                window.moment().snapshot().get().topology().node(it.server()).ifPresent(server -> {
-                    window.navigation().show("console");
-                    window.console().enterAt(server.address(), it.line());
-                });
+            case FindingAction.Command it -> send(it);
+        }
+    }
+
+    private void send(FindingAction.Command command) {
+        if (window.moment().mode() == ConnectionMode.OBSERVE
+                && !CommandPolicy.permits(
+                        ConnectionMode.OBSERVE, NodeCommand.ofBytes(QuotedWords.bytes(command.line())))) {
+            Notice.Step step = new Notice.Step(texts.get("finding.operate"), () -> operateAndSend(command));
+            window.showNotice(new Notice(
+                    Notice.Severity.INFO, texts.get("finding.observes", command.subject()), Optional.of(step)));
+            return;
+        }
+        window.moment().snapshot().get().topology().node(command.server()).ifPresent(server -> {
+            window.navigation().show("console");
+            window.console().enterAt(server.address(), command.line());
+        });
+    }
+
+    private void operateAndSend(FindingAction.Command command) {
+        if (window.moment().mode() == ConnectionMode.OBSERVE) {
+            operate.run();
+        }
+        // a production connection first asks for its name
+        if (window.moment().mode() == ConnectionMode.OPERATE) {
+            send(command);
         }
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.views.timeline.Phase.Kind;
@@ -35,10 +36,12 @@ final class Outages {
         StoryStep firstStep = null;
         for (StoryStep step : steps) {
             if (firstStep == null && begins(kind, step)) {
-                found.add(new Phase(kind, step.timeMicros(), endMicros));
+                boolean refusesConnections = step.obstacle().equals(Optional.of(WriteObstacle.NO_CONNECTIONS));
+                found.add(new Phase(refusesConnections ? Kind.NO_CONNECTIONS : kind, step.timeMicros(), endMicros));
                 firstStep = step;
             } else if (firstStep != null && ends(kind, firstStep, step)) {
-                found.add(new Phase(kind, found.removeLast().fromMicros(), step.timeMicros()));
+                Phase begun = found.removeLast();
+                found.add(new Phase(begun.kind(), begun.fromMicros(), step.timeMicros()));
                 firstStep = null;
             }
         }

@@ -62,6 +62,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         /** The kinds from here on come from {@link Outages}. */
         SPLIT(Token.DANGER),
         REFUSED(Token.DANGER),
+        NO_CONNECTIONS(Token.DANGER),
         UNSERVED(Token.DANGER),
         /** An outage for which the story has no step; see {@link JudgedOutage}. */
         OUTAGE(Token.DANGER),
@@ -321,7 +322,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             case "+sdown" -> Optional.of(Kind.SUSPECTED);
             case "+odown" -> Optional.of(Kind.FAILED);
             case "+try-failover", "+vote-for-leader" -> Optional.of(Kind.ELECTION);
-            case "+elected-leader" -> Optional.of(Kind.PROMOTION);
+            case "+selected-slave" -> Optional.of(Kind.PROMOTION);
             case "+promoted-slave", "+switch-master" -> Optional.of(Kind.PROMOTED);
             case "-failover-abort-no-good-slave" -> Optional.of(Kind.STUCK);
             case "-sdown" -> Optional.of(Kind.ANSWERS);

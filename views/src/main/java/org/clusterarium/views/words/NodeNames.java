@@ -143,7 +143,11 @@ public final class NodeNames {
 
     /** The name of the node to which an error such as {@code MOVED 866 10.0.0.1:7000} sends the client; its address if it is unknown. */
     public String ofRedirection(String error) {
-        String address = error.substring(error.lastIndexOf(' ') + 1);
+        return ofHostAndPort(error.substring(error.lastIndexOf(' ') + 1));
+    }
+
+    /** The name of the server at {@code host:port}; that text if the server is unknown. */
+    public String ofHostAndPort(String address) {
         return snapshot.topology().nodes().stream()
                 .filter(node -> node.address().hostAndPort().equals(address))
                 .map(node -> of(node.id()))

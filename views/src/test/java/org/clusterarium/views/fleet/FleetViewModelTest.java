@@ -212,7 +212,7 @@ class FleetViewModelTest {
 
     private static DeploymentStatus named(String name, DeploymentStatus of, List<DeploymentStatus> masters) {
         return new DeploymentStatus(
-                name, of.verdict(), 0, of.snapshot(), of.figures(), List.of(), List.of(), List.of(), masters);
+                name, of.verdict(), 0, false, of.snapshot(), of.figures(), List.of(), List.of(), List.of(), masters);
     }
 
     private static Incident incident(long start, HealthState worst) {

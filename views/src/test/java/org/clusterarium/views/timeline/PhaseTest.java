@@ -48,7 +48,7 @@ class PhaseTest {
                 "+sdown",
                 "+try-failover",
                 "+odown",
-                "+elected-leader",
+                "+selected-slave",
                 "+switch-master",
                 "+sdown",
                 "-sdown");
@@ -65,6 +65,18 @@ class PhaseTest {
                         new Phase(Kind.PROMOTION, 6, 7),
                         new Phase(Kind.PROMOTED, 7, 9),
                         new Phase(Kind.ANSWERS, 9, 20));
+    }
+
+    @Test
+    void aLeaderThatFindsNoReplicaBeginsNoPromotion() {
+        List<StoryStep> steps = List.of(
+                said("+try-failover", "", 1),
+                said("+elected-leader", "", 2),
+                said("-failover-abort-no-good-slave", "", 3));
+
+        assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 9), steps))
+                .extracting(Phase::kind)
+                .containsExactly(Kind.HEALTHY, Kind.ELECTION, Kind.STUCK);
     }
 
     @Test

@@ -95,7 +95,9 @@ final class TransferChecks {
                                 LOADING,
                                 UNTOLD,
                                 AOF_REWRITE,
-                                AOF_MISSING -> PlanObstacle.WRITES_PAUSED;
+                                AOF_MISSING,
+                                ACL,
+                                BUSY -> PlanObstacle.WRITES_PAUSED;
                     },
                     node);
         });

@@ -17,6 +17,7 @@ import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.history.Metric;
 import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
@@ -53,6 +54,9 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private final SlotRounds slots;
     private final NodePolls polls;
     private final PauseWatch pauses;
+    private final AclWatch acl;
+    private final PollPlan plan;
+    private volatile Supplier<List<Trouble>> troubles = List::of;
     private final SharedSurveys surveys = new SharedSurveys();
     private final SurveyedRefusals refusals = new SurveyedRefusals(surveys);
     private final NodeGauge vitals;
@@ -100,6 +104,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         this.name = identity::name;
         this.timeline = identity.timeline();
         this.gateway = gateway;
+        this.plan = plan;
         this.nowMicros = nowMicros;
         this.poller = new TopologyPoller(gateway, plan, nowMicros, surroundings, this::publish);
         if (identity.kind() == DeploymentKind.REMOTE) {
@@ -107,7 +112,8 @@ public final class ClusterSession implements Deployment, AutoCloseable {
             poller.noticeHangs();
         }
         this.polls = new NodePolls(gateway, plan);
-        this.pauses = new PauseWatch(gateway, plan, poller::refresh);
+        this.acl = new AclWatch(gateway, refusals::showsAcl, poller::refresh);
+        this.pauses = new PauseWatch(gateway, plan, acl, poller::refresh);
         this.vitals = () -> polls.vitals(latest);
         this.slots = new SlotRounds(gateway, () -> latest().topology(), plan.reachable(), nowMicros);
     }
@@ -138,6 +144,11 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     /** Adds the reports of the Sentinels to each further snapshot. */
     public void watchedBy(Supplier<SentinelReports> reports) {
         sentinels = reports;
+    }
+
+    /** Sets the source of the errors with which servers refuse the polls. */
+    public void setTroubleSupplier(Supplier<List<Trouble>> current) {
+        troubles = current;
     }
 
     /** Sets a supplier for the name, so that the name can change, for example with the language of the window. */
@@ -283,6 +294,12 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         return slots.census(latest);
     }
 
+    /** Adds the reasons for refused writes that INFO does not show. */
+    private DeploymentSnapshot withObstacles(DeploymentSnapshot polled) {
+        DeploymentSnapshot probed = acl.addTo(pauses.addTo(polled, identity.kind() == DeploymentKind.REMOTE));
+        return RefusedPolls.addTo(refusals.addTo(probed), troubles.get(), plan);
+    }
+
     private void publish(DeploymentSnapshot polled) {
         if (isHidden.getAsBoolean()) {
             // forget the bus links: they are not polled while hidden, and would look current later
@@ -293,8 +310,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         } else {
             polls.pollLinks(polled);
         }
-        DeploymentSnapshot linked = refusals.addTo(pauses.addTo(polled, identity.kind() == DeploymentKind.REMOTE))
-                .withLinks(polls.links());
+        DeploymentSnapshot linked = withObstacles(polled).withLinks(polls.links());
         DeploymentSnapshot snapshot = SentinelViews.withSentinels(linked, sentinels.get(), latest.topology());
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
                 ? ChangeDetector.between(latest, snapshot, poller.sinceMicros())

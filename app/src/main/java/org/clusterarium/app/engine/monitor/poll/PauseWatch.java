@@ -1,7 +1,6 @@
 package org.clusterarium.app.engine.monitor.poll;
 
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,12 +9,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.MasterProbes;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.investigate.CommandStatistics;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -25,7 +25,7 @@ import org.clusterarium.model.topology.NodeId;
  * wait, or its count of CLIENT PAUSE commands changes. Each master is probed on its own, because a survey waits for the slowest server. Thread-safe; no method blocks.
  */
 final class PauseWatch {
-    private static final NodeCommand COUNTS = NodeCommand.of("INFO", "commandstats");
+
     /** Servers before 7.0 count all subcommands of CLIENT as one, so each new connection causes a probe. */
     private static final Pattern CALLS = Pattern.compile("(?m)^cmdstat_client(\\|pause)?:calls=\\d+");
 
@@ -41,6 +41,7 @@ final class PauseWatch {
 
     private final ClusterGateway gateway;
     private final PollPlan plan;
+    private final AclWatch acl;
     private final Runnable changed;
     private final Map<NodeId, Master> masters = new HashMap<>();
     private long countedMicros = Long.MIN_VALUE / 2;
@@ -56,8 +57,12 @@ final class PauseWatch {
         long probedMicros = Long.MIN_VALUE / 2;
     }
 
-    /** @param changed called when the next snapshot would differ, or would begin a probe */
-    PauseWatch(ClusterGateway gateway, PollPlan plan, Runnable changed) {
+    /**
+     * @param acl gets the counts of commands too
+     * @param changed called when the next snapshot would differ, or would begin a probe
+     */
+    PauseWatch(ClusterGateway gateway, PollPlan plan, AclWatch acl, Runnable changed) {
+        this.acl = acl;
         this.gateway = gateway;
         this.plan = plan;
         this.changed = changed;
@@ -83,20 +88,19 @@ final class PauseWatch {
                     plan.reachable().apply(node.id(), node.address()).withoutBus();
             Master master = masters.computeIfAbsent(node.id(), first -> new Master());
             if (areCountsDue && !status.obstacles().contains(WriteObstacle.UNTOLD)) {
-                gateway.send(address, COUNTS)
-                        .thenAccept(reply -> reply.text().ifPresent(text -> noteCounts(master, text)));
+                gateway.send(address, CommandStatistics.QUESTION)
+                        .thenAccept(reply -> reply.text().ifPresent(text -> {
+                            noteCounts(master, text);
+                            acl.noteCounts(node.id(), address, reply);
+                        }));
             }
             if (isProbeDue(master, status, now)) {
                 probe(master, address, status, now);
             }
         }
-        if (!isAnyPaused()) {
-            return polled;
-        }
-        Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(polled.nodes());
-        masters.forEach((id, master) -> master.paused.ifPresent(
-                any -> nodes.computeIfPresent(id, (same, status) -> status.with(WriteObstacle.PAUSED))));
-        return polled.withNodes(nodes);
+        return polled.withObstacle(
+                WriteObstacle.PAUSED,
+                status -> Stream.ofNullable(masters.get(status.id())).anyMatch(master -> master.paused.isPresent()));
     }
 
     /** Whether a master is paused. Heartbeats cannot see the end of a pause. */
@@ -143,8 +147,10 @@ final class PauseWatch {
         boolean hasBlockedClients = master.hadBlockedClients;
         CompletableFuture.supplyAsync(
                         () -> MasterProbes.isPaused(gateway, address, hasBlockedClients), Thread::startVirtualThread)
-                .exceptionally(closed -> false)
-                .thenAccept(isPaused -> noteProbe(master, Optional.of(status).filter(any -> isPaused)));
+                .exceptionally(closed -> Optional.empty())
+                .thenAccept(result -> result.ifPresentOrElse(
+                        isPaused -> noteProbe(master, Optional.of(status).filter(any -> isPaused)),
+                        () -> noteFailure(master)));
     }
 
     private synchronized void noteProbe(Master master, Optional<NodeStatus> paused) {
@@ -154,5 +160,11 @@ final class PauseWatch {
         if (hasChanged) {
             changed.run();
         }
+    }
+
+    /** Keeps what is known, and probes again. */
+    private synchronized void noteFailure(Master master) {
+        master.isProbed = false;
+        master.hasSign = true;
     }
 }

@@ -1,12 +1,12 @@
 package org.clusterarium.app.engine.monitor.poll;
 
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -24,18 +24,20 @@ final class SurveyedRefusals {
     /** The servers that accept writes after a failed snapshot, by the settings of the last survey. By default, servers do not. */
     private final Set<NodeId> tolerant = new HashSet<>();
 
+    private final Set<NodeId> withAcl = ConcurrentHashMap.newKeySet();
+
     SurveyedRefusals(SharedSurveys surveys) {
         this.surveys = surveys;
     }
 
     DeploymentSnapshot addTo(DeploymentSnapshot polled) {
         readNewSurvey();
-        if (polled.nodes().values().stream().noneMatch(this::isMisconfigured)) {
-            return polled;
-        }
-        Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(polled.nodes());
-        nodes.replaceAll((id, status) -> isMisconfigured(status) ? status.with(WriteObstacle.MISCONF) : status);
-        return polled.withNodes(nodes);
+        return polled.withObstacle(WriteObstacle.MISCONF, this::isMisconfigured);
+    }
+
+    /** Whether the last survey could read the ACL of a server. Any thread may call this. */
+    boolean showsAcl(NodeId node) {
+        return withAcl.contains(node);
     }
 
     private boolean isMisconfigured(NodeStatus status) {
@@ -53,6 +55,15 @@ final class SurveyedRefusals {
         lastRun = run;
         ClusterObservation seen = run.get().result().join().observation();
         for (NodeId node : seen.facts().keySet()) {
+            if (seen.settingsOf(node).isEmpty()) {
+                // a server that was busy has told no settings, so the earlier ones still count
+                continue;
+            }
+            if (seen.settingsOf(node).containsKey(ConfigurationCheck.USERS)) {
+                withAcl.add(node);
+            } else {
+                withAcl.remove(node);
+            }
             if (WriteCheck.stopsWritesOnSnapshotError(seen.settingsOf(node))) {
                 tolerant.remove(node);
             } else {

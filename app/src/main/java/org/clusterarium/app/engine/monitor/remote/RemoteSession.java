@@ -138,6 +138,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                         answers -> witness.note(assembler.complete(answers, watch.latest()))),
                 WallClock::micros,
                 () -> Surroundings.REMOTE);
+        cluster.setTroubleSupplier(listeners.troubles()::now);
         cluster.watchedBy(watch::latest);
         cluster.onSnapshot(this::onSnapshot);
         SessionAccess place = new SessionAccess(gateway, logins.servers(), new Guide(seeds), WallClock::micros);

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.monitor.survey;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -68,6 +69,9 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** Adds to a {@link Survey} what checks and plans need: the configuration of the nodes, and what their slots hold. Blocks, and asks all nodes in parallel. */
 public final class Inspector {
+    /** A refused write counts for this long as a sign that a client still tries to write. */
+    private static final Duration STILL_WRITTEN = Duration.ofMinutes(1);
+
     private final ClusterGateway gateway;
     private final AddressMap routes;
     private final LongSupplier nowMicros;
@@ -266,7 +270,7 @@ public final class Inspector {
         long maxMemoryBytes = number(configuration.getOrDefault("maxmemory", ""));
         boolean sharesOpenSlots = replicasHoldSlotsOpen && MasterProbes.sharesOpenSlots(queries, node);
         Set<WriteObstacle> obstacles = self.isMaster()
-                ? MasterProbes.obstacles(queries, answer)
+                ? MasterProbes.obstacles(queries, answer, configuration.containsKey(ConfigurationCheck.USERS))
                 : answer.info().obstacles();
         // two known defects of certain versions
         long hiddenKeys = ofClusterMaster
@@ -318,7 +322,7 @@ public final class Inspector {
             if (all.stream().anyMatch(user -> MigrationUsers.originalOf(user).isPresent())) {
                 configuration.put(
                         WriteCheck.READ_ONLY_AND_WRITTEN,
-                        Boolean.toString(MasterProbes.hasDeniedWrites(queries, node)));
+                        Boolean.toString(new AclProbes(queries, node).hasDeniedWrites(STILL_WRITTEN)));
             }
             String users = all.stream()
                     // a migration creates its users again after a failover

@@ -1,14 +1,14 @@
 package org.clusterarium.app.engine.monitor.survey;
 
-import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
@@ -62,9 +62,6 @@ public final class MasterProbes {
     /** CLUSTER INFO fields that show a running atomic slot migration or its cleanup. During these, keys are hidden on purpose. */
     private static final List<String> ACTIVE_TASK_FIELDS =
             List.of("cluster_slot_migration_active_tasks", "cluster_slot_migration_active_trim_running");
-
-    /** A refused write counts for this long as a sign that a client still tries to write. */
-    private static final double DENIED_SECONDS = 60;
 
     /** How long the probe script may take to reach the server. Its connection closes after a second. */
     private static final long PROBE_HEAD_START_MILLIS = 500;
@@ -126,30 +123,42 @@ public final class MasterProbes {
         return ACTIVE_TASK_FIELDS.stream().anyMatch(task -> state.number(task).orElse(0) > 0);
     }
 
-    /** Returns what keeps this master from accepting writes. A pause must be probed: most servers do not report it, and blocked clients may just wait for data (BLPOP). */
-    static Set<WriteObstacle> obstacles(NodeQueries questions, NodeObservation master) {
-        Set<WriteObstacle> known = master.info().obstacles();
-        if (known.contains(WriteObstacle.PAUSED) || known.contains(WriteObstacle.UNTOLD)) {
-            return known;
+    /**
+     * Returns what keeps this master from accepting writes. A pause must be probed: most servers do not report it, and blocked clients may just wait for data (BLPOP).
+     *
+     * @param showsAcl whether this user may read the ACL. The server logs each refusal
+     */
+    static Set<WriteObstacle> obstacles(NodeQueries questions, NodeObservation master, boolean showsAcl) {
+        Set<WriteObstacle> all = new HashSet<>(master.info().obstacles());
+        if (!all.contains(WriteObstacle.PAUSED)
+                && !all.contains(WriteObstacle.UNTOLD)
+                && isPaused(questions, master.address(), all.contains(WriteObstacle.CLIENTS_WAIT))
+                        .orElse(false)) {
+            all.add(WriteObstacle.PAUSED);
         }
-        if (!isPaused(questions, master.address(), known.contains(WriteObstacle.CLIENTS_WAIT))) {
-            return known;
+        if (showsAcl && new AclProbes(questions, master.address()).forbidsAllWrites()) {
+            all.add(WriteObstacle.ACL);
         }
-        Set<WriteObstacle> all = EnumSet.of(WriteObstacle.PAUSED);
-        all.addAll(known);
         return all;
     }
 
     /**
-     * Whether a master holds back writes. False also if it does not answer.
+     * Whether a master holds back writes; empty if it has left a question unanswered.
      *
      * @param hasBlockedClients as its INFO says
      */
-    public static boolean isPaused(ClusterGateway gateway, NodeAddress node, boolean hasBlockedClients) {
-        NodeQueries questions = new NodeQueries(gateway, ExchangeListener.NONE);
-        return hasBlockedClients && replyMatches(questions, node, PAUSED, "CLIENT", "LIST")
+    public static Optional<Boolean> isPaused(ClusterGateway gateway, NodeAddress node, boolean hasBlockedClients) {
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        NodeQueries questions = new NodeQueries(gateway, new ExchangeListener() {
+            @Override
+            public void answered(Exchange exchange, NodeReply reply) {
+                hasFailed.compareAndSet(false, !reply.answered());
+            }
+        });
+        boolean isPaused = hasBlockedClients && replyMatches(questions, node, PAUSED, "CLIENT", "LIST")
                 ? !letsProbePass(questions, node)
                 : isPausedByProbe(questions, node);
+        return hasFailed.get() ? Optional.empty() : Optional.of(isPaused);
     }
 
     /** Probes with a script, but only a server that can pause writes and may have run CLIENT PAUSE. On older ones a migration would take it for a client's. */
@@ -177,29 +186,6 @@ public final class MasterProbes {
                         .map(question -> questions.ask(node, question))
                         .toList())
                 .has(Ability.PAUSE_WRITES);
-    }
-
-    /** Whether the ACL of a server has refused a write command within the last minute. False also if the server does not report it. */
-    static boolean hasDeniedWrites(NodeQueries questions, NodeAddress node) {
-        List<NodeCommand> aboutDenied = questions.ask(node, List.of(NodeCommand.of("ACL", "LOG"))).stream()
-                .flatMap(reply -> reply.items().stream())
-                .map(NodeReply::fields)
-                .filter(entry -> field(entry, "reason").equals("command") && isRecent(field(entry, "age-seconds")))
-                .map(entry -> NodeCommand.of("COMMAND", "INFO", field(entry, "object")))
-                .toList();
-        // the flags of a command are the only list in its description that can hold this word
-        return questions.ask(node, aboutDenied).stream()
-                .flatMap(reply -> reply.items().stream())
-                .flatMap(description -> description.items().stream())
-                .anyMatch(part -> part.items().contains(NodeReply.Text.of("write")));
-    }
-
-    private static String field(Map<String, NodeReply> entry, String name) {
-        return entry.getOrDefault(name, new NodeReply.Nil()).name().orElse("");
-    }
-
-    private static boolean isRecent(String seconds) {
-        return seconds.matches("[0-9]+(\\.[0-9]+)?") && Double.parseDouble(seconds) < DENIED_SECONDS;
     }
 
     private static boolean replyMatches(

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
@@ -30,6 +31,8 @@ import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.Verdict;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.Latencies;
@@ -48,6 +51,8 @@ import org.clusterarium.views.chaos.MomentWriter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Outages that polls alone do not show, or that look worse than they are. */
 @Tag("slow")
@@ -93,6 +98,66 @@ class WatchedOutagesTest {
                     "it is gone",
                     () -> findings(session).stream().noneMatch(ServiceFinding.ClientsPaused.class::isInstance));
             assertThat(session.latest().refusals()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6", "REDIS_7"})
+    void aMasterOnWhichNoUserMayWriteIsAnOutage(TestServer version) {
+        try (TestDeployment single = TestDeployment.replicated(version, 0);
+                RemoteSession session = open(single.server(0))) {
+            RedisProcess server = single.server(0);
+            findings(session);
+            server.send("ACL", "SETUSER", "default", "-@write");
+            Await.until("a snapshot has it", () -> session.latest().refusals().containsValue(WriteObstacle.ACL));
+            assertThat(findings(session)).anyMatch(ServiceFinding.AclRefusesWrites.class::isInstance);
+
+            server.send("ACL", "SETUSER", "queue", "on", "nopass", "~*", "+lpush");
+            Await.until("one user may write", () -> session.latest().refusals().isEmpty());
+            assertThat(findings(session)).noneMatch(ServiceFinding.AclRefusesWrites.class::isInstance);
+        }
+    }
+
+    @Test
+    void aMasterThatRefusesAllWritesOfItsOnlyWriterIsAnOutageUntilItAcceptsOne() {
+        try (RedisProcess server = RedisProcess.start();
+                RemoteSession session = open(server)) {
+            findings(session);
+            server.send("ACL", "SETUSER", "admin", "on", "nopass", "~*", "+@all");
+            server.send("ACL", "SETUSER", "default", "-set");
+            Await.until("a snapshot has it", () -> {
+                server.send("SET", "cart", "lamp");
+                return session.latest().refusals().containsValue(WriteObstacle.ACL);
+            });
+
+            Await.until("another command writes", () -> {
+                server.send("SET", "cart", "lamp");
+                server.send("INCR", "visits");
+                return session.latest().refusals().isEmpty();
+            });
+        }
+    }
+
+    @Test
+    void aMasterThatRunsAScriptIsBusyAndNotGoneAndTheConsoleCanKillTheScript() throws IOException {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1, "--lua-time-limit", "100");
+                RemoteSession session = open(pair.server(0));
+                Socket client = new Socket(
+                        pair.server(0).address().host(),
+                        pair.server(0).address().port())) {
+            Await.until(
+                    "both are known", () -> session.latest().topology().nodes().size() == 2);
+            client.getOutputStream().write("EVAL 'while true do end' 0\r\n".getBytes(StandardCharsets.US_ASCII));
+            Await.until("a snapshot has it", () -> session.latest().refusals().containsValue(WriteObstacle.BUSY));
+            assertThat(findings(session))
+                    .anyMatch(ServiceFinding.RefusesCommands.class::isInstance)
+                    .noneMatch(ServiceFinding.NoMaster.class::isInstance);
+            assertThat(Verdict.of(ConnectionMode.OPERATE, NodeCommand.of("SCRIPT", "KILL"), Set.of()))
+                    .as("a busy server cannot describe its commands")
+                    .isEqualTo(Verdict.ASK);
+
+            pair.send(0, "SCRIPT", "KILL");
+            Await.until("it is over", () -> session.latest().refusals().isEmpty());
         }
     }
 

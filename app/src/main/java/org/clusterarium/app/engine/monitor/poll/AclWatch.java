@@ -1,0 +1,135 @@
+package org.clusterarium.app.engine.monitor.poll;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.monitor.survey.AclProbes;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.investigate.CommandStatistics;
+import org.clusterarium.model.migration.WriteCommands;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * Adds {@link WriteObstacle#ACL} to the snapshots. The counts of commands give the signs: someone has changed the ACL, or a master refuses commands. Only then is its
+ * ACL read. Thread-safe; no method blocks.
+ */
+final class AclWatch {
+    /** Servers before 7.0 count all subcommands of ACL as one. */
+    private static final Set<String> CHANGES = Set.of("acl", "acl|setuser", "acl|deluser", "acl|load");
+
+    /** One refused write is a mistake of a client. It takes refusals in this many counts in a row. */
+    private static final int MIN_REFUSING_COUNTS = 2;
+
+    /** An older entry of the ACL log does not explain the latest refusals. */
+    private static final Duration RECENT = Duration.ofSeconds(10);
+
+    private final ClusterGateway gateway;
+    private final Predicate<NodeId> showsAcl;
+    private final Runnable changed;
+    private final Map<NodeId, Master> masters = new ConcurrentHashMap<>();
+
+    /**
+     * @param showsAcl whether this user may read the ACL of a server, which logs each refusal
+     * @param changed called when the next snapshot would differ
+     */
+    AclWatch(ClusterGateway gateway, Predicate<NodeId> showsAcl, Runnable changed) {
+        this.gateway = gateway;
+        this.showsAcl = showsAcl;
+        this.changed = changed;
+    }
+
+    /** Takes a master's reply to {@link CommandStatistics#QUESTION}. */
+    void noteCounts(NodeId id, NodeAddress address, NodeReply counts) {
+        if (!showsAcl.test(id)) {
+            return;
+        }
+        Master master = masters.computeIfAbsent(id, first -> new Master());
+        if (master.isJudged.compareAndSet(false, true)) {
+            CompletableFuture.runAsync(() -> master.judge(address, counts), Thread::startVirtualThread)
+                    .whenComplete((done, closed) -> master.isJudged.set(false));
+        }
+    }
+
+    DeploymentSnapshot addTo(DeploymentSnapshot polled) {
+        masters.keySet()
+                .removeIf(id ->
+                        polled.topology().node(id).filter(ClusterNode::isMaster).isEmpty());
+        return polled.withObstacle(
+                WriteObstacle.ACL,
+                status -> status.reachable()
+                        && Stream.ofNullable(masters.get(status.id())).anyMatch(master -> master.refuses));
+    }
+
+    private static long sum(
+            List<CommandStatistics> counts, Predicate<String> commands, ToLongFunction<CommandStatistics> figure) {
+        return counts.stream()
+                .filter(one -> commands.test(one.command()))
+                .mapToLong(figure)
+                .sum();
+    }
+
+    /** Only the thread that has set {@link #isJudged} uses the fields that are not volatile. */
+    private final class Master {
+        final AtomicBoolean isJudged = new AtomicBoolean();
+        volatile boolean refuses;
+
+        private List<CommandStatistics> last = List.of();
+        private Optional<WriteCommands> writes = Optional.empty();
+        private long changes = -1;
+        private int refusingCounts;
+        private boolean forbidsAll;
+
+        void judge(NodeAddress address, NodeReply reply) {
+            AclProbes probes = new AclProbes(gateway, address);
+            List<CommandStatistics> counts = CommandStatistics.parse(address, reply);
+            refusingCounts = refusesAllWrites(counts, probes) ? refusingCounts + 1 : 0;
+            last = counts;
+            if (sum(counts, CHANGES::contains, CommandStatistics::calls) != changes) {
+                readRules(counts, probes);
+            }
+            boolean refusesNow = forbidsAll
+                    || refusingCounts >= MIN_REFUSING_COUNTS && probes.hasDeniedWrites(RECENT) && !probes.isFenced();
+            if (refusesNow != refuses) {
+                refuses = refusesNow;
+                changed.run();
+            }
+        }
+
+        private void readRules(List<CommandStatistics> counts, AclProbes probes) {
+            forbidsAll = probes.forbidsAllWrites();
+            // before 7.0 that question itself counts as a change
+            boolean hasCountedItself =
+                    counts.stream().noneMatch(one -> one.command().contains("|"));
+            changes = sum(counts, CHANGES::contains, CommandStatistics::calls) + (hasCountedItself ? 1 : 0);
+        }
+
+        /** Whether the master has refused writes since the last count, for any reason, and has run none. */
+        private boolean refusesAllWrites(List<CommandStatistics> counts, AclProbes probes) {
+            if (last.isEmpty() || growth(counts, any -> true, CommandStatistics::refused) <= 0) {
+                return false;
+            }
+            writes = writes.or(probes::writeCommands);
+            return writes.filter(known -> growth(counts, known::contains, CommandStatistics::refused) > 0
+                            && growth(counts, known::contains, CommandStatistics::calls) == 0)
+                    .isPresent();
+        }
+
+        private long growth(
+                List<CommandStatistics> counts, Predicate<String> commands, ToLongFunction<CommandStatistics> figure) {
+            return sum(counts, commands, figure) - sum(last, commands, figure);
+        }
+    }
+}

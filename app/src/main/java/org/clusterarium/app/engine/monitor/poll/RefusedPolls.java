@@ -1,0 +1,39 @@
+package org.clusterarium.app.engine.monitor.poll;
+
+import java.util.List;
+import java.util.Map;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
+import org.clusterarium.model.deployment.WriteObstacle;
+
+/** Marks the servers that refuse the polls with an error that all clients get. Without that, they would look like dead ones. */
+final class RefusedPolls {
+    private static final Map<TroubleKind, WriteObstacle> OBSTACLES = Map.of(
+            TroubleKind.BUSY, WriteObstacle.BUSY,
+            TroubleKind.LOADING, WriteObstacle.LOADING,
+            TroubleKind.TOO_MANY_CLIENTS, WriteObstacle.NO_CONNECTIONS);
+
+    private RefusedPolls() {}
+
+    /** @param troubles with the addresses at which the servers are reached */
+    static DeploymentSnapshot addTo(DeploymentSnapshot polled, List<Trouble> troubles, PollPlan plan) {
+        DeploymentSnapshot marked = polled;
+        for (Trouble trouble : troubles) {
+            WriteObstacle obstacle = OBSTACLES.get(trouble.kind());
+            if (obstacle != null) {
+                marked = marked.withObstacle(
+                        obstacle,
+                        status -> !status.reachable()
+                                && polled.topology()
+                                        .node(status.id())
+                                        .map(node -> plan.reachable()
+                                                .apply(node.id(), node.address())
+                                                .hostAndPort())
+                                        .filter(trouble.node().hostAndPort()::equals)
+                                        .isPresent());
+            }
+        }
+        return marked;
+    }
+}

@@ -1,0 +1,86 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.ExchangeListener;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.migration.MigrationUsers;
+import org.clusterarium.model.migration.WriteCommands;
+import org.clusterarium.model.topology.NodeAddress;
+
+/** Asks a server whether its ACL refuses writes. All methods block, and return false if the server does not tell. */
+public final class AclProbes {
+    private static final WriteCommands NONE_KNOWN = new WriteCommands(new NodeReply.Nil());
+
+    private final NodeQueries questions;
+    private final NodeAddress node;
+
+    /** @param gateway not closed by this class */
+    public AclProbes(ClusterGateway gateway, NodeAddress node) {
+        this.questions = new NodeQueries(gateway, ExchangeListener.NONE);
+        this.node = node;
+    }
+
+    /** Whether the rules of every enabled user forbid all write commands. False if a migration has done that on purpose. */
+    public boolean forbidsAllWrites() {
+        List<String> users = ask(NodeCommand.of("ACL", "LIST")).items().stream()
+                .flatMap(line -> line.text().stream())
+                .filter(line -> line.matches("user \\S+ (.* )?on .*"))
+                // a selector grants rights that the other rules of its user cannot take away
+                .flatMap(line -> Stream.of(line.split("[()]", -1)))
+                .toList();
+        // the table of all commands is large, and most rules show without it that they permit writes
+        if (users.isEmpty() || users.stream().anyMatch(NONE_KNOWN::mayBePermittedBy) || isFenced()) {
+            return false;
+        }
+        return writeCommands()
+                .filter(writes -> users.stream().noneMatch(writes::mayBePermittedBy))
+                .isPresent();
+    }
+
+    /** The commands that write on this server; empty if it does not list them. */
+    public Optional<WriteCommands> writeCommands() {
+        return Optional.of(ask(NodeCommand.of("COMMAND")))
+                .filter(table -> !table.items().isEmpty())
+                .map(WriteCommands::new);
+    }
+
+    /** Whether a migration has made the server read-only. */
+    public boolean isFenced() {
+        return ask(NodeCommand.of("ACL", "USERS")).items().stream()
+                .flatMap(user -> user.name().stream())
+                .anyMatch(MigrationUsers::contains);
+    }
+
+    /** Whether the ACL has refused a write command within this time. */
+    public boolean hasDeniedWrites(Duration within) {
+        List<NodeCommand> aboutDenied = ask(NodeCommand.of("ACL", "LOG")).items().stream()
+                .map(NodeReply::fields)
+                .filter(entry ->
+                        field(entry, "reason").equals("command") && isWithin(field(entry, "age-seconds"), within))
+                .map(entry -> NodeCommand.of("COMMAND", "INFO", field(entry, "object")))
+                .toList();
+        // the flags of a command are the only list in its description that can hold this word
+        return questions.ask(node, aboutDenied).stream()
+                .flatMap(reply -> reply.items().stream())
+                .flatMap(description -> description.items().stream())
+                .anyMatch(part -> part.items().contains(NodeReply.Text.of("write")));
+    }
+
+    private NodeReply ask(NodeCommand question) {
+        return questions.ask(node, question);
+    }
+
+    private static String field(Map<String, NodeReply> entry, String name) {
+        return entry.getOrDefault(name, new NodeReply.Nil()).name().orElse("");
+    }
+
+    private static boolean isWithin(String seconds, Duration limit) {
+        return seconds.matches("[0-9]+(\\.[0-9]+)?") && Double.parseDouble(seconds) < limit.toSeconds();
+    }
+}
