@@ -52,11 +52,13 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
     /**
      * Whether a shared claim is only a slot migration. Masters never answer at the same instant, so one can still claim slots that the other already has.
      * All claimants must see each other as live masters; those settle a claim with their next message. That excludes a failover that the old master has missed.
+     * It is also no rivalry if the old master has stepped down since its answer.
      */
     static boolean isHandover(DeploymentSnapshot snapshot, Collection<NodeId> claimants) {
-        return claimants.stream()
-                .allMatch(claimant ->
-                        seesAsMasters(snapshot.views().getOrDefault(claimant, ClusterTopology.EMPTY), claimants));
+        return hasOlderSteppedDown(snapshot, claimants)
+                || claimants.stream()
+                        .allMatch(claimant -> seesAsMasters(
+                                snapshot.views().getOrDefault(claimant, ClusterTopology.EMPTY), claimants));
     }
 
     /**
@@ -71,6 +73,23 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
                 && SlotCheck.check(earlier.views(), MergedView.of(earlier.views())).stream()
                         .noneMatch(then -> then instanceof SlotFinding.SlotsClaimedTwice old
                                 && !old.slots().and(claim.slots()).isEmpty());
+    }
+
+    /** Whether any node knows the older of two claimants as a replica of the newer. Only the older one itself can have told it so. */
+    private static boolean hasOlderSteppedDown(DeploymentSnapshot snapshot, Collection<NodeId> claimants) {
+        List<NodeId> byEpoch = claimants.stream()
+                .sorted(Comparator.comparingLong(node -> ownEpoch(snapshot, node)))
+                .toList();
+        return byEpoch.size() == 2
+                && ownEpoch(snapshot, byEpoch.getFirst()) < ownEpoch(snapshot, byEpoch.getLast())
+                && snapshot.views().entrySet().stream()
+                        .filter(view -> snapshot.answers(view.getKey()))
+                        .anyMatch(view -> view.getValue().follows(byEpoch.getFirst(), byEpoch.getLast())
+                                // a view from before an earlier failover has the same roles, but not yet this epoch
+                                && view.getValue()
+                                        .node(byEpoch.getLast())
+                                        .filter(newer -> newer.configEpoch() == ownEpoch(snapshot, newer.id()))
+                                        .isPresent());
     }
 
     private static boolean seesAsMasters(ClusterTopology view, Collection<NodeId> claimants) {

@@ -7,8 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.incident.Incident;
+import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.topology.NodeId;
 
 /**
  * Decides when to notify: once when an incident begins, and once when it ends. If a risk outlasts its outage, the end of the outage is announced too. An incident is announced again when it becomes an outage,
@@ -68,6 +72,7 @@ public final class NotificationPolicy {
     }
 
     private Optional<Notification> ofOpenIncident(Key key, Incident incident, DeploymentStatus now) {
+        adoptAlarm(key, incident, now);
         HealthState state = stateToAnnounce(incident, now);
         boolean isNews = state == HealthState.OUTAGE ? announced.get(key) != state : !announced.containsKey(key);
         Optional<HealthState> worse = relapse(key, incident, now)
@@ -84,6 +89,31 @@ public final class NotificationPolicy {
         return hasOutageEnded(key, incident, now) && cleared.add(key)
                 ? Optional.of(new Notification(Notification.Kind.RECOVERED, now.name(), now.state(), incident))
                 : Optional.empty();
+    }
+
+    /** If an announced outage has ended during a sleep, the incident that shows its failover takes over the alarm. Only the all-clear is then due. */
+    private void adoptAlarm(Key key, Incident incident, DeploymentStatus now) {
+        if (announced.containsKey(key) || !incident.hadUnseenOutage() || incident.hasLostKeys()) {
+            return;
+        }
+        now.incidents().stream()
+                .filter(old -> old.endMicros().isPresent() && !old.isResolved() && old.hasOngoingOutage())
+                .filter(old -> failedMasters(old).containsAll(failedMasters(incident)))
+                .map(old -> new Key(now.name(), old.startMicros()))
+                .filter(old -> announced.get(old) == HealthState.OUTAGE)
+                .findFirst()
+                .ifPresent(old -> {
+                    forget(old);
+                    announced.put(key, HealthState.OUTAGE);
+                    servedSinceMicros.put(key, now.snapshot().timeMicros() - SERVED_DELAY_MICROS + CALM_DELAY_MICROS);
+                });
+    }
+
+    private static Set<NodeId> failedMasters(Incident incident) {
+        return incident.facts().stream()
+                .flatMap(fact ->
+                        fact instanceof IncidentFact.MasterFailed failed ? Stream.of(failed.master()) : Stream.empty())
+                .collect(Collectors.toSet());
     }
 
     /** Whether an announced outage has been over for a while, although a risk keeps its incident open. */

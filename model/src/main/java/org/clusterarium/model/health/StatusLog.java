@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ServiceFinding;
@@ -34,6 +35,10 @@ public final class StatusLog {
     private long stateChangeMicros;
     private long firstMicros = Long.MAX_VALUE;
     private boolean mayBeOlder;
+
+    /** Since when there was a risk, if an operation hides it. */
+    private OptionalLong riskBeforeMaintenance = OptionalLong.empty();
+
     /** When the state changed, or when the unknown state just before it began. A failure within that time can be proven much later. */
     private long doubtMicros;
     /** Whether the present state has lasted for some polls, and no server has answered. */
@@ -142,6 +147,10 @@ public final class StatusLog {
     }
 
     private void enter(HealthState next, long nowMicros) {
+        OptionalLong riskSince = riskBeforeMaintenance;
+        riskBeforeMaintenance = next == HealthState.MAINTENANCE && state.equals(Optional.of(HealthState.AT_RISK))
+                ? OptionalLong.of(sinceMicros)
+                : OptionalLong.empty();
         if (state.filter(before -> before != HealthState.UNKNOWN).isPresent()) {
             lastKnown = state;
             earliestMicros = sinceMicros;
@@ -161,6 +170,9 @@ public final class StatusLog {
         wasSilent = false;
         stateChangeMicros = nowMicros;
         sinceMicros = resumesRisk ? earliestMicros : nowMicros;
+        if (next == HealthState.AT_RISK) {
+            sinceMicros = riskSince.orElse(sinceMicros);
+        }
         state = Optional.of(next);
     }
 

@@ -38,6 +38,11 @@ public sealed interface Change {
     record MasterReplaced(long fromMicros, long toMicros, NodeAddress successor, NodeAddress former)
             implements Change {}
 
+    /** In a cluster: a replica has left a master that still serves slots, and follows another one. */
+    @WireName("ReplicaMoved")
+    record ReplicaMoved(long fromMicros, long toMicros, NodeAddress replica, NodeAddress master, NodeAddress former)
+            implements Change {}
+
     @WireName("NodeAdded")
     record NodeAdded(long fromMicros, long toMicros, NodeAddress node) implements Change {}
 

@@ -60,8 +60,11 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         List<Change.Operated> operations = history.operations(deployment, earliest - SHORTLY_BEFORE_MICROS, toMicros);
         List<Change> changes = new ArrayList<>();
         // merge last: a sum over two operations would lie within neither of them
-        seenChanges(history, deployment, fromMicros, toMicros).stream()
-                .filter(change -> operations.stream().noneMatch(operation -> explains(operation, change))
+        List<Change> seen = seenChanges(history, deployment, fromMicros, toMicros);
+        seen.stream()
+                .filter(change -> operations.stream()
+                                .noneMatch(operation ->
+                                        explains(operation, change) && !isFurtherFailover(operation, change, seen))
                         && !isSumOf(operations, change))
                 .filter(change -> incidents.stream()
                         .noneMatch(incident -> reportsTakeover(incident, change)
@@ -150,10 +153,34 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
     }
 
     private static boolean explains(Change.Operated operation, Change change) {
-        return operation.kind() != PlanKind.CONFIGURE
+        return canCause(operation.kind(), change)
                 && operation.fromMicros() - MAX_POLL_GAP_MICROS <= change.fromMicros()
                 && operation.fromMicros() - CLOCK_ERROR_MICROS <= change.toMicros()
                 && change.toMicros() <= operation.toMicros() + POLL_LAG_MICROS;
+    }
+
+    /** Whether a kind of operation makes such changes. Another client can make any change at the same time. */
+    private static boolean canCause(PlanKind kind, Change change) {
+        return switch (kind) {
+            case CONFIGURE, BACKUP, IMPORT -> false;
+            // a replica migrates by itself to a master that gets its first slots
+            case RESHARD, REBALANCE -> change instanceof Change.SlotsMoved || change instanceof Change.ReplicaMoved;
+            // a poll in the middle of a failover can show it as a move of slots
+            case FAILOVER -> change instanceof Change.MasterReplaced || change instanceof Change.SlotsMoved;
+            case ADD_NODE, REPLICATE -> !(change instanceof Change.MasterReplaced);
+            case CREATE, REMOVE_NODE, MAINTENANCE, FIX, RESTORE, SENTINEL, UNDO, MIGRATION -> true;
+        };
+    }
+
+    /** Whether a master was replaced after a planned failover had ended, although the replacement that it made was seen before. */
+    private static boolean isFurtherFailover(Change.Operated operation, Change change, List<Change> seen) {
+        return operation.kind() == PlanKind.FAILOVER
+                && change instanceof Change.MasterReplaced
+                && change.toMicros() > operation.toMicros()
+                && seen.stream()
+                        .anyMatch(other -> other instanceof Change.MasterReplaced
+                                && other.toMicros() < change.toMicros()
+                                && explains(operation, other));
     }
 
     /** Whether the operations within a gap have moved exactly the slots that moved in it. */

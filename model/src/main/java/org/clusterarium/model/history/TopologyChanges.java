@@ -37,6 +37,7 @@ final class TopologyChanges {
             if (before.node(node.id()).isEmpty()) {
                 changes.add(new Change.NodeAdded(fromMicros, toMicros, node.address()));
             }
+            both.moveOf(node, fromMicros, toMicros).ifPresent(changes::add);
             SlotSet had = before.slotsOf(former.map(ClusterNode::id).orElse(node.id()));
             moved = moved.plus(node.slots().minus(had).and(before.assignedSlots()));
         }
@@ -118,6 +119,19 @@ final class TopologyChanges {
         return !now.topology().has(Capability.SLOTS)
                 || !master.slots().isEmpty()
                         && formerSlots.minus(master.slots()).isEmpty();
+    }
+
+    /** The move of a replica to another shard. One that follows the successor of its master has not moved. */
+    private Optional<Change> moveOf(ClusterNode node, long fromMicros, long toMicros) {
+        Optional<ClusterNode> master = node.masterId().flatMap(now::node);
+        return before.node(node.id())
+                .flatMap(ClusterNode::masterId)
+                .flatMap(now::node)
+                .filter(former -> !former.slots().isEmpty())
+                .flatMap(former -> master.filter(
+                                other -> !other.equals(former) && !other.slots().isEmpty())
+                        .map(other -> new Change.ReplicaMoved(
+                                fromMicros, toMicros, node.address(), other.address(), former.address())));
     }
 
     /** The master whose place a node has taken. A replica that was only detached from its master has taken none. */

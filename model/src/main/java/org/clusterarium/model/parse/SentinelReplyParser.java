@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.MasterReport;
@@ -103,10 +104,15 @@ public final class SentinelReplyParser {
                 fields.getOrDefault("role-reported", "").equals("master"));
     }
 
-    /** Returns the age of the last INFO reply. Before the first one, {@code info-refresh} is 0, so {@code role-reported-time} gives the waiting time. */
+    /**
+     * Returns the age of the last INFO reply. Before the first one, {@code role-reported-time} gives the waiting time. {@code info-refresh} is then 0, or in Redis 6.0
+     * the time since 1970.
+     */
     private static long infoAge(Map<String, String> fields) {
         long age = number(fields, "info-refresh");
-        return age == 0 && fields.getOrDefault("runid", "").isEmpty() ? number(fields, "role-reported-time") : age;
+        boolean hasNoInfo =
+                age == 0 && fields.getOrDefault("runid", "").isEmpty() || age > TimeUnit.DAYS.toMillis(10 * 365);
+        return hasNoInfo ? number(fields, "role-reported-time") : age;
     }
 
     private static InstanceReport instance(Map<String, String> fields) {

@@ -94,6 +94,36 @@ class SnapshotCheckTest {
         assertThat(check(split)).anyMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
     }
 
+    @Test
+    void theLateAnswerOfAMasterThatHasSteppedDownIsNoSplitBrain() {
+        DeploymentSnapshot planned = askedLater(Sample.R2, withElected(Sample.returned()));
+        assertThat(RivalOwners.of(planned).slots()).isEmpty();
+        assertThat(check(planned)).noneMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
+
+        DeploymentSnapshot split = askedLater(Sample.R2, withElected(Sample.failedOver()));
+        assertThat(check(split)).anyMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
+    }
+
+    /** Gives R2 the higher epoch of an election. */
+    private static ClusterTopology withElected(ClusterTopology view) {
+        return view.with(view.nodes().stream()
+                .map(node -> node.id().equals(Sample.R2)
+                        ? new ClusterNode(
+                                node.id(),
+                                node.address(),
+                                "",
+                                node.flags(),
+                                node.masterId(),
+                                0,
+                                0,
+                                2,
+                                true,
+                                node.slots(),
+                                List.of())
+                        : node)
+                .toList());
+    }
+
     private static DeploymentSnapshot askedLater(NodeId node, ClusterTopology view) {
         DeploymentSnapshot seen = snapshot(Sample.healthy(), Set.of(), ProcessState.UNKNOWN);
         Map<NodeId, NodeStatus> nodes = new TreeMap<>(seen.nodes());

@@ -31,7 +31,7 @@ class NotificationPolicyTest {
         return new Incident(0, OptionalLong.of(SECOND), HealthState.OUTAGE, List.of(), Map.of());
     }
 
-    private List<String> at(int second, HealthState state, Incident incident) {
+    private List<String> at(int second, HealthState state, Incident... incidents) {
         DeploymentSnapshot now = Sample.snapshot(second * SECOND, Sample.healthy());
         HealthVerdict standing =
                 new HealthVerdict(new Health(state, List.of(), List.of()), suppression, false, OptionalLong.empty());
@@ -43,7 +43,7 @@ class NotificationPolicyTest {
                         now,
                         Figures.of(now, Optional.empty()),
                         List.of(),
-                        List.of(incident),
+                        List.of(incidents),
                         List.of()))
                 .stream()
                 .map(news -> news.kind() + " " + news.state())
@@ -191,5 +191,33 @@ class NotificationPolicyTest {
 
         assertThat(at(14, HealthState.UNKNOWN, silent)).isEmpty();
         assertThat(at(15, HealthState.UNKNOWN, silent)).containsExactly("WORSE UNKNOWN");
+    }
+
+    @Test
+    void anAnnouncedOutageThatEndsDuringASleepIsNotAnnouncedAgain() {
+        Incident before = new Incident(
+                0,
+                OptionalLong.empty(),
+                HealthState.OUTAGE,
+                List.of(
+                        new IncidentFact.MasterFailed(0, Sample.M1),
+                        new IncidentFact.WritesRefused(0, 100, OptionalLong.empty())),
+                Map.of());
+        long woke = 60 * SECOND;
+        Incident after = new Incident(
+                woke,
+                OptionalLong.empty(),
+                HealthState.OUTAGE,
+                List.of(
+                        new IncidentFact.Gap(woke, SECOND),
+                        new IncidentFact.MasterFailed(woke, Sample.M1),
+                        new IncidentFact.TookOver(woke, Sample.R1, Sample.M1)),
+                Map.of());
+
+        assertThat(at(1, HealthState.OUTAGE, before)).containsExactly("WORSE OUTAGE");
+        assertThat(at(60, HealthState.AT_RISK, before.interrupted(SECOND), after))
+                .isEmpty();
+        assertThat(at(65, HealthState.AT_RISK, before.interrupted(SECOND), after))
+                .containsExactly("RECOVERED AT_RISK");
     }
 }

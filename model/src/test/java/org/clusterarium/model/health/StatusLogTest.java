@@ -113,4 +113,11 @@ class StatusLogTest {
         since(60, HealthState.OUTAGE);
         assertThat(last.mayBeOlder()).isFalse();
     }
+
+    @Test
+    void aRiskGoesOnAfterAnOperation() {
+        since(1, HealthState.AT_RISK);
+        since(20, HealthState.MAINTENANCE);
+        assertThat(since(90, HealthState.AT_RISK)).isEqualTo(1);
+    }
 }

@@ -125,4 +125,23 @@ class SentinelReplyParserTest {
         assertThatThrownBy(() -> SentinelReplyParser.replicas(list("ip", "h", "port", "99999")))
                 .isInstanceOf(MalformedReplyException.class);
     }
+
+    @Test
+    void aReplicaThatRedis6HasNeverReadWaitsOnlySinceItWasListed() {
+        NodeReply replicas = list(
+                "ip",
+                "127.0.0.52",
+                "port",
+                "6379",
+                "flags",
+                "slave",
+                "info-refresh",
+                "1798561396134",
+                "role-reported-time",
+                "3000");
+
+        assertThat(SentinelReplyParser.replicas(replicas))
+                .extracting(ReplicaReport::infoMillis)
+                .containsExactly(3_000L);
+    }
 }

@@ -55,12 +55,17 @@ final class Testbed implements AutoCloseable {
                             hidden.sentinels().get(i).address()),
                     sentinels);
         }
+        if (sentinels.isEmpty()) {
+            // bind now: while the servers start, their connections or another program could take these ports
+            for (Server server : servers) {
+                relay.listen(server, true);
+            }
+        }
         all.forEach(this::boot);
         commands = CommandTable.parse(servers.getFirst().require("COMMAND"), new NodeReply.Nil());
         if (sentinels.isEmpty()) {
             for (Server server : servers) {
                 server.identified(server.require("CLUSTER", "MYID").exact());
-                relay.listen(server, true);
             }
             LabFormation.form(
                     ClusterLayout.plan(addresses.nodes(), options.replicas()), LabTransport.PLAIN, (address, id) -> {});

@@ -142,9 +142,10 @@ public final class HistoryWords {
         }
         if (incident.refusalMicros().isPresent()) {
             return text(
-                    "headline.refused",
+                    incident.outages().size() > 1 ? "headline.several" : "headline.refused",
                     when,
-                    incidents.lengthOf(incident, incident.refusalMicros().getAsLong()));
+                    incidents.lengthOf(incident, incident.refusalMicros().getAsLong()),
+                    incident.outages().size());
         }
         if (incident.isRefusing()) {
             return text(incident.endMicros().isEmpty() ? "headline.refusing" : "headline.stopped", when);

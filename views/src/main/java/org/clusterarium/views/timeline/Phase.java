@@ -209,17 +209,21 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         // without injected faults, failures in quick succession form one story, and each passes through the phases
         // again
         int firstOfFailure = 0;
+        // a master that an earlier failure has replaced can stay away, and does not prolong the next one
+        Set<NodeId> replaced = Set.of();
         for (StoryStep step : steps) {
             boolean isPromoted = phases.stream().skip(firstOfFailure).anyMatch(phase -> phase.kind == Kind.PROMOTED);
             boolean mayBeFormerMaster = isPromoted && isAboutReplica(step);
             if (losesMaster && isReplicaOrSentinelSdown(step) && !mayBeFormerMaster) {
                 continue;
             }
+            Set<NodeId> lostBefore = Set.copyOf(lost);
             if (isNewLoss(step, lost)
                     && phases.stream().skip(firstOfFailure).anyMatch(phase -> isRecovery(phase.kind))) {
                 firstOfFailure = phases.size();
+                replaced = lostBefore;
             }
-            if (kind(step).equals(Optional.of(Kind.ANSWERS)) && !lost.isEmpty() && !isPromoted) {
+            if (kind(step).equals(Optional.of(Kind.ANSWERS)) && !replaced.containsAll(lost) && !isPromoted) {
                 // one node answers again, but the failure goes on
                 continue;
             }

@@ -175,6 +175,12 @@ public final class IncidentWords {
             case Change.MasterReplaced c ->
                 texts.get(
                         "change.master", c.successor().hostAndPort(), c.former().hostAndPort());
+            case Change.ReplicaMoved c ->
+                texts.get(
+                        "change.replica",
+                        c.replica().hostAndPort(),
+                        c.master().hostAndPort(),
+                        c.former().hostAndPort());
             case Change.NodeAdded c -> texts.get("change.added", c.node().hostAndPort());
             case Change.NodeRemoved c -> texts.get("change.removed", c.node().hostAndPort());
             case Change.NodesReturned c ->

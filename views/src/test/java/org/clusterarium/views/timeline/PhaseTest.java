@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.clusterarium.model.Sample;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.trace.StoryKind;
@@ -301,5 +303,34 @@ class PhaseTest {
                         new Phase(Kind.SERVED, 24_000_000, 30_000_000))))
                 .extracting(Phase::kind)
                 .containsExactly(Kind.BEFORE, Kind.REFUSED, Kind.OUTAGE);
+    }
+
+    @Test
+    void aReplacedMasterThatStaysAwayDoesNotProlongTheNextFailure() {
+        List<StoryStep> steps = List.of(
+                about(StoryKind.SILENT, 1, Sample.M1),
+                about(StoryKind.PROMOTED, 2, Sample.M1),
+                about(StoryKind.SILENT, 3, Sample.M2),
+                step(StoryKind.NO_MAJORITY, 4, 1),
+                about(StoryKind.ANSWERS, 5, Sample.M2));
+
+        assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 9), steps)).last().isEqualTo(new Phase(Kind.ANSWERS, 5, 9));
+    }
+
+    private static StoryStep about(StoryKind kind, long micros, NodeId node) {
+        return new StoryStep(
+                kind,
+                micros,
+                micros,
+                Optional.of(node),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                0,
+                0,
+                0);
     }
 }

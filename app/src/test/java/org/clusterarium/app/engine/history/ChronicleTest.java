@@ -395,4 +395,22 @@ class ChronicleTest {
         assertThat(read().incidents().getFirst().facts().getFirst())
                 .isEqualTo(new IncidentFact.OwnChange(START, PlanKind.CONFIGURE, "maxmemory 1mb", 0));
     }
+
+    @Test
+    void aFailoverByAnotherClientIsListedAlthoughAnOperationHasJustEnded() throws IOException {
+        long second = 1_000_000;
+        store.put("shop", state(START, FIRST, SECOND));
+        store.put("shop", state(START + 2 * second, SECOND, FIRST));
+        store.put("shop", state(START + 6 * second, FIRST, SECOND));
+
+        operations.add(new Change.Operated(START, START + second, PlanKind.RESHARD, true, "", 100));
+        assertThat(read().changes())
+                .filteredOn(Change.MasterReplaced.class::isInstance)
+                .hasSize(2);
+
+        operations.set(0, new Change.Operated(START, START + second, PlanKind.FAILOVER, true, "", 0));
+        assertThat(read().changes())
+                .filteredOn(Change.MasterReplaced.class::isInstance)
+                .containsExactly(new Change.MasterReplaced(START + 2 * second, START + 6 * second, FIRST, SECOND));
+    }
 }
