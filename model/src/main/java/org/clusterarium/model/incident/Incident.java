@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
@@ -112,9 +113,13 @@ public record Incident(
     }
 
     private Optional<IncidentFact> longerSilence() {
+        boolean hasOtherOutage = isRefusing()
+                || hasLostKeys()
+                || silence().isPresent()
+                || facts.stream().anyMatch(fact -> isOutageFinding(fact) || fact instanceof IncidentFact.TookOver);
         return facts.stream()
                 .filter(fact -> fact instanceof IncidentFact.NoAnswer
-                        && closedMicros(fact) > refusalMicros().orElse(Long.MAX_VALUE))
+                        && closedMicros(fact) > refusalMicros().orElse(hasOtherOutage ? Long.MAX_VALUE : 0))
                 .max(Comparator.comparingLong(Incident::closedMicros));
     }
 
@@ -174,15 +179,29 @@ public record Incident(
         return fact instanceof IncidentFact.NewFinding found && found.finding().state() == HealthState.OUTAGE;
     }
 
-    /** The moment by which people know the incident: the start of a {@linkplain #longerSilenceMicros longer silence}, of its {@link #outage}, or else its own. */
+    /**
+     * The moment by which people know the incident: the start of a {@linkplain #longerSilenceMicros longer silence} or of its {@link #outage}. Without those, it is the
+     * time of the worst fact that a longer risk contains, or else its own start.
+     */
     public long headlineMicros() {
-        return longerSilence().or(this::outage).map(IncidentFact::timeMicros).orElse(startMicros);
+        return longerSilence()
+                .or(this::outage)
+                .or(() -> first(IncidentFact.KeysLost.class::isInstance))
+                .or(this::silence)
+                .or(() -> first(fact -> isOutageFinding(fact) || fact instanceof IncidentFact.MasterFailed))
+                .map(IncidentFact::timeMicros)
+                .orElse(startMicros);
     }
 
-    /** The moments that charts mark: {@link #headlineMicros}, and the start of each further outage, hang and split brain. */
+    private Optional<IncidentFact> first(Predicate<IncidentFact> kind) {
+        return facts.stream().filter(kind).findFirst();
+    }
+
+    /** The moments that charts mark: {@link #headlineMicros}, and the start of each further outage, silence, hang and split brain. */
     public List<Long> markMicros() {
         Stream<IncidentFact> starts = Stream.concat(
-                outages().stream().map(Outage::first), facts.stream().filter(this::isHangOrSplitBrain));
+                outages().stream().map(Outage::first),
+                facts.stream().filter(fact -> isHangOrSplitBrain(fact) || fact instanceof IncidentFact.NoAnswer));
         return Stream.concat(Stream.of(headlineMicros()), starts.map(IncidentFact::timeMicros))
                 .distinct()
                 .toList();

@@ -1261,4 +1261,19 @@ class IncidentTrackerTest {
 
         assertThat(tracker.incidents()).hasSize(incidents);
     }
+
+    @Test
+    void aSilenceOrALossInsideALongerRiskHasItsOwnTime() {
+        long second = 1_000_000;
+        IncidentFact risk = new IncidentFact.ReplicaFailed(0, Sample.R1);
+        IncidentFact silence = new IncidentFact.NoAnswer(25 * second, OptionalLong.of(47 * second));
+        Incident silent = new Incident(0, OptionalLong.empty(), HealthState.UNKNOWN, List.of(risk, silence), Map.of());
+        assertThat(silent.headlineMicros()).isEqualTo(25 * second);
+        assertThat(silent.longerSilenceMicros()).hasValue(22 * second);
+
+        IncidentFact loss = new IncidentFact.KeysLost(47 * second, Sample.M1, 1_000, 1);
+        Incident emptied =
+                new Incident(0, OptionalLong.empty(), HealthState.OUTAGE, List.of(risk, silence, loss), Map.of());
+        assertThat(emptied.markMicros()).containsExactly(47 * second, 25 * second);
+    }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a forecast says beside what real servers do: the same death, at three node timeouts, many times. */
 class ForecastBenchmark {
-    private static final int ROUNDS = Integer.getInteger("bench.rounds", 20);
+    private static final int ROUNDS = Integer.getInteger("bench.failovers", 20);
     private static final int NODES = Integer.getInteger("bench.nodes", 6);
     private static final int RUNS = 400;
     private static final int[] TIMEOUTS_MILLIS = {1_000, 2_000, 5_000};

@@ -53,6 +53,14 @@ public sealed interface FindingAction {
     /** Stages a plan for the Sentinels. */
     record Staged(Function<ClusterPicture, Plan> planner, String key, String subject) implements FindingAction {}
 
+    /** Stages the repair that gives the slots of lost shards to other masters, without their keys. */
+    record GiveUpSlots() implements FindingAction {
+        @Override
+        public String key() {
+            return "action.giveUp";
+        }
+    }
+
     /** Ends a fault of a lab. */
     record Heal(Fault repair, String key, String subject) implements FindingAction {}
 }

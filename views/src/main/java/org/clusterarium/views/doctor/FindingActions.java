@@ -31,7 +31,8 @@ final class FindingActions {
      */
     static Optional<FindingAction> of(Finding finding, ClusterTopology cluster, ToLongFunction<NodeId> keys) {
         return switch (finding) {
-            case SlotFinding.SlotsOfFailedOwner f -> failOver(f.owner(), cluster);
+            case SlotFinding.SlotsOfFailedOwner f -> failOverOrGiveUp(f.owner(), cluster);
+            case SlotFinding.SlotsOfLostOwner f -> failOverOrGiveUp(f.owner(), cluster);
             case MembershipFinding.MasterSilent f -> failOver(f.master(), cluster);
             case SentinelFinding.MasterDown f -> failOver(f.server(), cluster);
             case ServiceFinding.NoMaster f ->
@@ -128,7 +129,11 @@ final class FindingActions {
     private static Optional<FindingAction> byRemedy(Finding finding, ClusterTopology cluster) {
         Optional<NodeId> node = FindingSubjects.nodes(finding).stream().findFirst();
         return switch (finding.remedy()) {
-            case ADD_REPLICA -> openWizard(WizardKind.ADD_NODE, node);
+            // a dead master cannot fill a new replica
+            case ADD_REPLICA ->
+                node.flatMap(cluster::node).filter(master -> !master.isUsable()).isPresent()
+                        ? Optional.empty()
+                        : openWizard(WizardKind.ADD_NODE, node);
             case FAIL_OVER -> openWizard(WizardKind.FAILOVER, node);
             case REPLICATE -> moveReplica(node, cluster);
             case CONFIGURE ->
@@ -141,6 +146,10 @@ final class FindingActions {
         return cluster.replicasOf(master).stream().anyMatch(ClusterNode::isUsable)
                 ? openWizard(WizardKind.FAILOVER, Optional.of(master))
                 : Optional.empty();
+    }
+
+    private static Optional<FindingAction> failOverOrGiveUp(NodeId master, ClusterTopology cluster) {
+        return failOver(master, cluster).or(() -> Optional.of(new FindingAction.GiveUpSlots()));
     }
 
     /** Fails over the master of these replicas. Empty if they only follow each other, so that there is no master to replace. */

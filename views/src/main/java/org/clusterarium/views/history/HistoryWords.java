@@ -125,7 +125,12 @@ public final class HistoryWords {
     }
 
     private static long headlineMicros(Incident incident) {
-        return silence(incident).map(IncidentFact::timeMicros).orElse(incident.headlineMicros());
+        return incident.facts().stream()
+                .filter(IncidentFact.KeysLost.class::isInstance)
+                .findFirst()
+                .or(() -> silence(incident))
+                .map(IncidentFact::timeMicros)
+                .orElse(incident.headlineMicros());
     }
 
     /** The period without any answer, if it still lasts. It matters more than an outage that is over. */
@@ -139,6 +144,12 @@ public final class HistoryWords {
         }
         if (silence(incident).isPresent()) {
             return text("headline.silent", when);
+        }
+        if (incident.longerSilenceMicros().isPresent()) {
+            return text(
+                    "headline.wasSilent",
+                    when,
+                    incidents.lengthOf(incident, incident.longerSilenceMicros().getAsLong()));
         }
         if (incident.refusalMicros().isPresent()) {
             return text(

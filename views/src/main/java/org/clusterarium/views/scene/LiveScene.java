@@ -60,7 +60,9 @@ public final class LiveScene {
                 Math.max(1, viewport.height() - 2 * MARGIN));
         double barTop = bounds.top() + (focus.heat().isPresent() ? BarFigures.HEAT_HEIGHT : 2);
         bar = Optional.of(new SlotBar(new Box(bounds.left(), barTop, bounds.width(), BAR_HEIGHT), focus.zoomed()))
-                .filter(any -> moment.snapshot().topology().has(Capability.SLOTS) && !actors.isEmpty());
+                .filter(any -> moment.snapshot().topology().has(Capability.SLOTS) && !actors.isEmpty())
+                // until a server has answered, a deployment counts as a cluster, but Sentinels watch none
+                .filter(any -> moment.snapshot().sentinels().isEmpty());
         Box area = area(focus, viewport);
         layout = new Arrangement(moment, actors, events).in(area, focus);
         hosts = new HostFigures(moment, layout, focus, words, viewport);

@@ -18,7 +18,7 @@ import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.PlanWords;
 
-/** Surveys the deployment, makes a plan for its Sentinels, and stages it. */
+/** Surveys the deployment, makes a plan that needs no wizard, and stages it. */
 public final class SentinelPlans {
     private final MomentViewModel moment;
     private final Messages texts;
@@ -45,6 +45,11 @@ public final class SentinelPlans {
 
     /** Returns at once. The planner may refuse with a {@link RefusedException}. */
     public void plan(Function<ClusterPicture, Plan> planner) {
+        planFromSurvey(survey -> planner.apply(survey.picture()));
+    }
+
+    /** As {@link #plan}, for a planner that needs the whole survey. */
+    public void planFromSurvey(Function<ClusterSurvey, Plan> planner) {
         Optional<Inspection> inspection = moment.live().get() ? moment.inspection() : Optional.empty();
         if (inspection.isEmpty()) {
             onProblem.accept(Optional.of(texts.get("problem.past")));
@@ -61,9 +66,9 @@ public final class SentinelPlans {
                 }));
     }
 
-    private void stage(Function<ClusterPicture, Plan> planner, ClusterSurvey survey) {
+    private void stage(Function<ClusterSurvey, Plan> planner, ClusterSurvey survey) {
         try {
-            stage.accept(planner.apply(survey.picture()), survey);
+            stage.accept(planner.apply(survey), survey);
         } catch (RefusedException impossible) {
             NodeNames names = NodeNames.of(moment.snapshot().get());
             onProblem.accept(Optional.of(new PlanWords(texts.locale(), names::of).reason(impossible.reason())));

@@ -2,9 +2,17 @@ package org.clusterarium.views.shell;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.deployment.CommandPolicy;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.FixPlanner.FixOption;
+import org.clusterarium.model.plan.FixPlanner.FixPlan;
+import org.clusterarium.model.plan.FixPlanner.FixRequest;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.text.QuotedWords;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.doctor.FindingAction;
@@ -48,9 +56,19 @@ final class FindingButtons {
             case FindingAction.Wizard it -> wizards.open(it.kind(), it.node(), Optional.empty());
             case FindingAction.Page it -> window.navigation().show(it.id(), it.rows());
             case FindingAction.Staged it -> plans.plan(it.planner());
+            case FindingAction.GiveUpSlots _ -> plans.planFromSurvey(FindingButtons::giveUpSlots);
             case FindingAction.Heal it -> lab.inject(it.repair());
             case FindingAction.Command it -> send(it);
         }
+    }
+
+    private static Plan giveUpSlots(ClusterSurvey survey) {
+        FixPlan fix = FixPlanner.plan(
+                new FixRequest(survey.observation(), survey.holdings(), Set.of(FixOption.GIVE_UP_SLOTS)));
+        if (fix.plan().isEmpty() && !fix.left().isEmpty()) {
+            throw new RefusedException(fix.left().getFirst());
+        }
+        return fix.plan();
     }
 
     private void send(FindingAction.Command command) {

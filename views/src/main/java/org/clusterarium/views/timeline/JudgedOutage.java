@@ -50,10 +50,16 @@ final class JudgedOutage {
         return Outages.cover(
                 all,
                 new Phase(Phase.Kind.OUTAGE, from, to),
-                (phase, any) -> !isTrouble(phase)
+                (phase, any) -> (!isTrouble(phase) || isLaterSilence(phase, from))
                         && (!isTold
+                                || isLaterSilence(phase, from)
                                 || Math.min(to, phase.toMicros()) - Math.max(from, phase.fromMicros())
                                         >= VERDICT_LAG_MICROS));
+    }
+
+    /** Whether a node fell silent well after the outage began. That neither explains the outage nor ends it. */
+    private static boolean isLaterSilence(Phase phase, long outageMicros) {
+        return phase.kind() == Phase.Kind.SILENT && phase.fromMicros() > outageMicros + VERDICT_LAG_MICROS;
     }
 
     /** Renames a phase that claims to be free of failures, although it holds an outage. */

@@ -291,6 +291,8 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         }
         return phases.stream().map(Phase::kind).noneMatch(earlier -> switch (kind) {
             case FAULT, SILENT -> earlier.isFailoverPhase();
+            // other phases end by steps of their own
+            case SERVED -> true;
             case ANSWERS -> earlier.compareTo(Kind.REPAIRED) >= 0 && earlier != Kind.STUCK;
             case REPAIRED, FORGOTTEN, RESTARTED, EMPTIED, BACK, STUCK -> earlier == kind;
             default -> earlier.isFailoverPhase() && earlier.compareTo(kind) >= 0;
@@ -316,6 +318,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             case RETURNED_EMPTY -> Optional.of(Kind.EMPTIED);
             case NO_REPLICA, NO_MAJORITY, TOO_FEW_SENTINELS -> Optional.of(Kind.STUCK);
             case ALL_RETURNED -> Optional.of(Kind.BACK);
+            case SLOTS_COVERED -> Optional.of(Kind.SERVED);
             case SENTINEL_EVENT -> step.news().flatMap(news -> kind(news.event()));
             default -> Optional.empty();
         };

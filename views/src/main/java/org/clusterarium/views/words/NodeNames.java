@@ -61,6 +61,14 @@ public final class NodeNames {
                 .addresses()
                 .forEach((id, address) ->
                         names.computeIfAbsent(id, unseen -> of(onlyHost, hostName(snapshot, address), address)));
+        // a Sentinel before 6.2 does not tell its id, by which the others vote for it
+        snapshot.sentinels().all().stream()
+                .flatMap(sentinel -> sentinel.masters().stream())
+                .flatMap(master -> master.sentinels().stream())
+                .filter(peer -> NodeId.isValid(peer.id()))
+                .forEach(peer -> names.computeIfAbsent(
+                        new NodeId(peer.id()),
+                        unseen -> of(onlyHost, hostName(snapshot, peer.address()), peer.address())));
         names.putAll(new LabNames(snapshot.hosts()).all());
         return new NodeNames(names, snapshot);
     }

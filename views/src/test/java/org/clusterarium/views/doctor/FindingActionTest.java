@@ -6,15 +6,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.Shape;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
@@ -106,5 +110,19 @@ class FindingActionTest {
                                 .orElseThrow()
                                 .key())))
                 .containsExactly("Remove this node…", "Promote a replica…", "Add a node…");
+    }
+
+    @Test
+    void aShardWithoutAnyLivingServerCanBeGivenUp() {
+        ClusterTopology cluster = new ClusterTopology(
+                Shape.CLUSTER,
+                List.of(
+                        Sample.master(Sample.M1, Sample.SLOTS1, NodeFlag.FAIL),
+                        Sample.replica(Sample.R1, Sample.M1, NodeFlag.FAIL)));
+
+        assertThat(FindingActions.of(new SlotFinding.SlotsOfFailedOwner(Sample.M1, Sample.SLOTS1), cluster, node -> 0))
+                .contains(new FindingAction.GiveUpSlots());
+        assertThat(FindingActions.of(new PlacementFinding.MasterWithoutReplica(Sample.M1), cluster, node -> 0))
+                .isEmpty();
     }
 }

@@ -57,7 +57,7 @@ class HistoryViewModelTest {
         assertThat(words.answer(read())).isEqualTo("No incident in the last hour.");
 
         viewModel.choose(Period.before(SampleHistory.FIRST + Period.HOUR, 2 * Period.HOUR));
-        assertThat(words.answer(read())).isEqualTo("No incident was recorded from 14 Nov 12:13 to 14 Nov 14:13.");
+        assertThat(words.answer(read())).isEqualTo("No incident was recorded between 14 Nov 12:13 and 14 Nov 14:13.");
 
         viewModel.choose(LocalDate.of(2023, 10, 28), BERLIN);
         viewModel.shiftPeriod(1, BERLIN);

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.clusterarium.model.Sample;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.SlotRange;
@@ -286,6 +287,10 @@ class PhaseTest {
                         new Phase(Kind.BEFORE, 20_000_000, 28_000_000),
                         new Phase(Kind.SUSPECTED, 28_000_000, 30_000_000))))
                 .contains(new Phase(Kind.OUTAGE, 20_000_000, 28_000_000));
+        assertThat(judged.overlay(
+                        List.of(new Phase(Kind.BEFORE, 0, 26_000_000), new Phase(Kind.SILENT, 26_000_000, 40_000_000))))
+                .as("a later silence does not end the outage")
+                .contains(new Phase(Kind.OUTAGE, 20_000_000, 30_000_000));
         assertThat(judged.overlay(List.of(
                         new Phase(Kind.HEALTHY, 0, 50_000_000), new Phase(Kind.SILENT, 50_000_000, 60_000_000))))
                 .extracting(Phase::kind)
@@ -332,5 +337,15 @@ class PhaseTest {
                 0,
                 0,
                 0);
+    }
+
+    @Test
+    void aRepairEndsThePhaseInWhichNoFailoverIsPossible() {
+        List<StoryStep> steps = List.of(
+                about(StoryKind.SILENT, 1, Sample.M1),
+                step(StoryKind.NO_REPLICA, 2, 0),
+                step(StoryKind.SLOTS_COVERED, 5, HashSlot.COUNT));
+
+        assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 9), steps)).last().isEqualTo(new Phase(Kind.SERVED, 5, 9));
     }
 }

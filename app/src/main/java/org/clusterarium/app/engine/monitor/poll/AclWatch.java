@@ -65,12 +65,14 @@ final class AclWatch {
 
     DeploymentSnapshot addTo(DeploymentSnapshot polled) {
         masters.keySet()
-                .removeIf(id ->
-                        polled.topology().node(id).filter(ClusterNode::isMaster).isEmpty());
+                .removeIf(id -> !polled.answers(id)
+                        || polled.topology()
+                                .node(id)
+                                .filter(ClusterNode::isMaster)
+                                .isEmpty());
         return polled.withObstacle(
                 WriteObstacle.ACL,
-                status -> status.reachable()
-                        && Stream.ofNullable(masters.get(status.id())).anyMatch(master -> master.refuses));
+                status -> Stream.ofNullable(masters.get(status.id())).anyMatch(master -> master.refuses));
     }
 
     private static long sum(
