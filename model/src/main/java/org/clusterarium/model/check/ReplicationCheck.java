@@ -16,6 +16,7 @@ import org.clusterarium.model.parse.KnownDefect;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -70,6 +71,12 @@ public final class ReplicationCheck {
                 findings.add(new ReplicationFinding.ReplicaLacksKeys(
                         replica.id(), master, own.keys(), masterOrUnknown.keys()));
             }
+        }
+        // without any master, NoMaster tells it
+        if (!merged.has(Capability.SLOTS)
+                && !merged.masters().isEmpty()
+                && !merged.replicationLoop().isEmpty()) {
+            findings.add(new ReplicationFinding.ReplicationLoop(merged.replicationLoop()));
         }
         return findings;
     }

@@ -21,6 +21,11 @@ public sealed interface ReplicationFinding extends Finding {
     @WireName("SplitMasters")
     record SplitMasters(List<NodeId> masters) implements ReplicationFinding {}
 
+    /** Outside a cluster: these replicas follow each other, and get no writes from the master beside them. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicationLoop")
+    record ReplicationLoop(List<NodeId> replicas) implements ReplicationFinding {}
+
     /** The replica's connection to its master is down: it grows older by the second. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("ReplicaLinkDown")

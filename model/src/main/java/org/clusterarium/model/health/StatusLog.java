@@ -108,7 +108,8 @@ public final class StatusLog {
             enter(next, now.timeMicros());
             // polls see at once that a server has stopped
             mayBeOlder = lastKnown.isEmpty()
-                    || now.timeMicros() - firstMicros <= FIRST_CHECKS_MICROS
+                    || next == HealthState.OUTAGE
+                            && now.timeMicros() - firstMicros <= FIRST_CHECKS_MICROS
                             && now.nodes().keySet().stream().allMatch(now::answers);
         }
         wasSilent |= SnapshotCheck.isSilent(now) && now.timeMicros() - stateChangeMicros >= POLLS_MICROS;

@@ -176,7 +176,7 @@ public final class IncidentTracker {
             wokeMicros = OptionalLong.empty();
 
             if (recent.values().stream()
-                    .anyMatch(one -> one.endMicros().isEmpty() && hasEndedUnseen(one, now, health))) {
+                    .anyMatch(one -> one.endMicros().isEmpty() && hasEndedUnseen(one, current.last, now, health))) {
                 interrupt(lastMicros);
             }
             current.resume(now);
@@ -201,10 +201,17 @@ public final class IncidentTracker {
                 .ifPresent(oldest -> recent.remove(oldest.startMicros()));
     }
 
-    /** Whether an outage or a silence has ended during a gap, so that no poll has seen when. */
-    private static boolean hasEndedUnseen(Incident open, PollResult now, Health health) {
+    /** Whether any part of an incident has ended during a gap, so that no poll has seen when. */
+    private static boolean hasEndedUnseen(Incident open, PollResult before, PollResult now, Health health) {
+        boolean hasLostFinding = open.facts().stream()
+                .anyMatch(fact -> fact instanceof IncidentFact.NewFinding found
+                        && found.untilMicros().isEmpty()
+                        && health.findings().stream().noneMatch(found.finding().getClass()::isInstance));
         return !now.hasNoAnswer()
-                && (open.silence().isPresent() || open.hasOngoingOutage() && health.state() != HealthState.OUTAGE);
+                && (open.silence().isPresent()
+                        || open.hasOngoingOutage() && health.state() != HealthState.OUTAGE
+                        || hasLostFinding
+                        || now.hasReturnSince(before));
     }
 
     /** Whether the first polls after a gap are awaited. The incidents are out of date until then. */

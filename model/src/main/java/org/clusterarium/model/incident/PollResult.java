@@ -64,6 +64,16 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
                         SentinelReports.SentinelReport::key, SentinelReports.SentinelReport::asOfMicros, Math::min));
     }
 
+    /** Whether a server or Sentinel answers that did not at an earlier poll. */
+    boolean hasReturnSince(PollResult before) {
+        return !before.serverAnswerMicros()
+                        .keySet()
+                        .containsAll(serverAnswerMicros().keySet())
+                || !before.sentinelAnswerMicros()
+                        .keySet()
+                        .containsAll(sentinelAnswerMicros().keySet());
+    }
+
     /** Whether the cluster (PFAIL or FAIL) or a majority of the Sentinels considers the node down. */
     boolean isReportedDown(ClusterNode node) {
         SentinelReports sentinels = snapshot.sentinels();

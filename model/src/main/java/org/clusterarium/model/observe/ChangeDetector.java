@@ -46,7 +46,7 @@ public final class ChangeDetector {
             detector.addClusterStateEvents();
             detector.addRoleEvents();
         }
-        detector.addRefusalEvents();
+        detector.addRefusalEvents(sinceMicros);
         return detector.events;
     }
 
@@ -56,7 +56,7 @@ public final class ChangeDetector {
         if (!now.topology().has(Capability.BUS)) {
             detector.addRoleEvents();
         }
-        detector.addRefusalEvents();
+        detector.addRefusalEvents(Map.of());
         return detector.events;
     }
 
@@ -77,7 +77,7 @@ public final class ChangeDetector {
                 && poll.topology().node(node).filter(ClusterNode::isMaster).isPresent();
     }
 
-    private void addRefusalEvents() {
+    private void addRefusalEvents(Map<NodeId, Long> sinceMicros) {
         Map<NodeId, WriteObstacle> ended = before.refusals();
         now.refusals().forEach((master, reason) -> {
             WriteObstacle earlierReason = ended.remove(master);
@@ -85,8 +85,14 @@ public final class ChangeDetector {
                 events.add(new TraceEvent.Refusing(now.timeMicros(), master, Optional.of(reason)));
             }
         });
-        ended.keySet()
-                .forEach(master -> events.add(new TraceEvent.Refusing(now.timeMicros(), master, Optional.empty())));
+        for (NodeId master : ended.keySet()) {
+            // a master that hangs has refused nothing since it fell silent
+            boolean fellSilent = before.answers(master) && !now.answers(master);
+            long end = fellSilent
+                    ? Math.min(now.timeMicros(), sinceMicros.getOrDefault(master, Long.MAX_VALUE))
+                    : now.timeMicros();
+            events.add(new TraceEvent.Refusing(end, master, Optional.empty()));
+        }
     }
 
     private void addAnswerEvents(Map<NodeId, Long> sinceMicros) {

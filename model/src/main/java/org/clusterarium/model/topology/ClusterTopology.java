@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -235,6 +236,24 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
                 .flatMap(ClusterNode::masterId)
                 .filter(master::equals)
                 .isPresent();
+    }
+
+    /** The replicas that follow each other in a circle, so that none of them gets any write; sorted by address. */
+    public List<NodeId> replicationLoop() {
+        return nodes.stream()
+                .map(ClusterNode::id)
+                .filter(id -> mastersAbove(id).anyMatch(id::equals))
+                .toList();
+    }
+
+    /** The master of a node, that master's own master, and so on; at most one for each node. */
+    private Stream<NodeId> mastersAbove(NodeId replica) {
+        return Stream.iterate(
+                        node(replica).flatMap(ClusterNode::masterId),
+                        Optional::isPresent,
+                        master -> master.flatMap(this::node).flatMap(ClusterNode::masterId))
+                .limit(nodes.size())
+                .map(Optional::orElseThrow);
     }
 
     /** Whether the node is listed and {@linkplain ClusterNode#isUsable usable}. */

@@ -81,7 +81,9 @@ public record FailoverOutlook(
                 .map(one -> one.master().failoverState())
                 .anyMatch(state -> !state.isEmpty()
                         && !(BEFORE_CHOICE.contains(state)
-                                && master.promotableReplicas().isEmpty()));
+                                && master.promotableReplicas().isEmpty())
+                        // nor does an election that too few Sentinels can join
+                        && !(state.equals("wait_start") && master.usableSentinels() < master.neededSentinels()));
         Map<NodeAddress, ReplicaFitness> unfit = new LinkedHashMap<>();
         for (ReplicaReport replica : master.replicas()) {
             ReplicaFitness fitness = ReplicaFitness.of(replica, master);

@@ -263,4 +263,18 @@ class SnapshotCheckTest {
     private static NodeStatus status(NodeId id, ProcessState process, boolean answers, boolean isLinked) {
         return new NodeStatus(id, process, answers, 1, 0, 0, 0, 0, OptionalLong.empty(), isLinked, "", false);
     }
+
+    @Test
+    void replicasThatFollowEachOtherBesideAMasterAreReported() {
+        ClusterTopology loop = new ClusterTopology(
+                Shape.REPLICATION,
+                List.of(
+                        Sample.master(M1, SlotSet.EMPTY),
+                        Sample.replica(R1, Sample.R2),
+                        Sample.replica(Sample.R2, R1),
+                        Sample.replica(Sample.R3, R1)));
+
+        assertThat(check(snapshot(loop, Set.of(), ProcessState.UNKNOWN)))
+                .contains(new ReplicationFinding.ReplicationLoop(List.of(R1, Sample.R2)));
+    }
 }

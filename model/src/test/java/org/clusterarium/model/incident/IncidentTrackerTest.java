@@ -1276,4 +1276,19 @@ class IncidentTrackerTest {
                 new Incident(0, OptionalLong.empty(), HealthState.OUTAGE, List.of(risk, silence, loss), Map.of());
         assertThat(emptied.markMicros()).containsExactly(47 * second, 25 * second);
     }
+
+    @Test
+    void aReplicaThatReturnsDuringAShortSleepGetsNoLength() {
+        poll(30);
+        dead = Set.of(R1);
+        poll(8);
+        sleep(20);
+        dead = Set.of();
+        poll(20);
+
+        assertThat(only().facts())
+                .noneMatch(IncidentFact.Returned.class::isInstance)
+                .last()
+                .isInstanceOf(IncidentFact.NotWatched.class);
+    }
 }

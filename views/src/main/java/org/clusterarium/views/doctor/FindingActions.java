@@ -37,7 +37,11 @@ final class FindingActions {
             case SentinelFinding.MasterDown f -> failOver(f.server(), cluster);
             case ServiceFinding.NoMaster f ->
                 replaceMaster(f.servers(), cluster)
-                        .or(() -> cluster.masters().isEmpty() ? endLoop(f.servers(), keys) : Optional.empty());
+                        .or(() -> cluster.masters().isEmpty()
+                                ? endLoop(cluster.replicationLoop(), keys)
+                                : Optional.empty());
+            case ReplicationFinding.ReplicationLoop f ->
+                openWizard(WizardKind.REPLICATE, f.replicas().stream().findFirst());
             case ReplicationFinding.SplitMasters f -> demoteOneMaster(f.masters(), cluster, keys);
             case ReplicationFinding.SeveralMasters f -> demoteOneMaster(f.masters(), cluster, keys);
             case SentinelFinding f -> ofSentinels(f);

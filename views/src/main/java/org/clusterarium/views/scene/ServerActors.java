@@ -299,7 +299,9 @@ final class ServerActors {
     }
 
     private Phrase replicaNote(ClusterNode node) {
-        if (snapshot.topology().masters().isEmpty() && !snapshot.topology().has(Capability.SLOTS)) {
+        ClusterTopology topology = snapshot.topology();
+        if (!topology.has(Capability.SLOTS)
+                && (topology.masters().isEmpty() || topology.replicationLoop().contains(node.id()))) {
             // servers that only follow each other can be up to date, but take no write
             return words.phrase(Token.DANGER, Refusal.READ_ONLY.key() + ".note");
         }
