@@ -41,6 +41,7 @@ public final class WriteCheck {
             WriteObstacle.NO_CONNECTIONS,
             WriteObstacle.LOADING,
             WriteObstacle.UNTOLD,
+            WriteObstacle.LOGIN,
             WriteObstacle.AOF_REWRITE,
             WriteObstacle.AOF_MISSING,
             WriteObstacle.ACL);
@@ -217,27 +218,39 @@ public final class WriteCheck {
             Collection<Finding> findings, ClusterTopology topology, Collection<Trouble> troubles, AddressMap routes) {
         List<Finding> all = new ArrayList<>(findings);
         for (Trouble trouble : troubles) {
-            if (OF_ALL_CLIENTS.contains(trouble.kind())) {
-                topology.nodes().stream()
-                        .filter(node -> routes.reachable(node.id(), node.address())
-                                .hostAndPort()
-                                .equals(trouble.node().hostAndPort()))
-                        .findFirst()
-                        .ifPresent(node -> {
-                            all.remove(new MembershipFinding.NotAsked(node.id()));
-                            // drop Refuses too: Sentinels get the same error even with the right password
-                            all.removeIf(finding -> finding instanceof SentinelFinding.Refuses refused
-                                    && refused.server().equals(node.id()));
-                            // a master that refuses commands still runs, so nothing may advise replacing it
-                            all.removeIf(
-                                    finding -> finding instanceof ServiceFinding.NoMaster && topology.isServing(node)
-                                            || finding instanceof MembershipFinding.MasterSilent silent
-                                                    && silent.master().equals(node.id()));
-                            all.add(refusal(node, topology, trouble.detail()));
-                        });
-            }
+            topology.nodes().stream()
+                    .filter(node -> routes.reachable(node.id(), node.address())
+                            .hostAndPort()
+                            .equals(trouble.node().hostAndPort()))
+                    .findFirst()
+                    .ifPresent(node -> addRefusal(all, node, topology, trouble));
         }
         return all;
+    }
+
+    private static void addRefusal(List<Finding> all, ClusterNode node, ClusterTopology topology, Trouble trouble) {
+        boolean isOfAllClients = OF_ALL_CLIENTS.contains(trouble.kind());
+        if (isOfAllClients) {
+            all.remove(new MembershipFinding.NotAsked(node.id()));
+            // drop Refuses too: Sentinels get the same error even with the right password
+            all.removeIf(finding -> finding instanceof SentinelFinding.Refuses refused
+                    && refused.server().equals(node.id()));
+            all.add(refusal(node, topology, trouble.detail()));
+        }
+        if (isOfAllClients || trouble.kind().isLoginFailure()) {
+            // a server that answers with an error still runs, so nothing may advise replacing it
+            boolean lookedDead =
+                    all.removeIf(finding -> finding instanceof ServiceFinding.NoMaster && topology.isServing(node)
+                            || finding instanceof MembershipFinding.MasterSilent silent
+                                    && silent.master().equals(node.id())
+                            || finding instanceof MembershipFinding.NodeFailed failed
+                                    && failed.node().equals(node.id())
+                                    && !topology.has(Capability.BUS));
+            Finding notAsked = new MembershipFinding.NotAsked(node.id());
+            if (lookedDead && !isOfAllClients && !all.contains(notAsked)) {
+                all.add(notAsked);
+            }
+        }
     }
 
     private static Finding refusal(ClusterNode node, ClusterTopology topology, String error) {

@@ -103,6 +103,12 @@ public record DeploymentSnapshot(
         return all;
     }
 
+    /** Whether the node runs, but does not let this program in. */
+    public boolean refusesLogin(NodeId node) {
+        NodeStatus status = nodes.get(node);
+        return status != null && status.obstacles().contains(WriteObstacle.LOGIN);
+    }
+
     /** Returns a snapshot in which each node that meets the condition has one more obstacle; this one if no node does. */
     public DeploymentSnapshot withObstacle(WriteObstacle obstacle, Predicate<NodeStatus> condition) {
         if (nodes.values().stream().noneMatch(condition)) {

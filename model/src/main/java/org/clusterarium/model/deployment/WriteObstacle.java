@@ -33,7 +33,9 @@ public enum WriteObstacle {
     /** No user may write, or the ACL keeps refusing every write that arrives: NOPERM. INFO alone cannot show this. */
     ACL,
     /** A script runs too long, and the server answers all other commands with BUSY. It then counts as not reachable. */
-    BUSY;
+    BUSY,
+    /** The server runs, but refuses the login of this program. It then counts as not reachable, and any other obstacle may apply. */
+    LOGIN;
 
     /** The obstacles that are sure to stop writes. */
     public static final List<WriteObstacle> PROVEN =

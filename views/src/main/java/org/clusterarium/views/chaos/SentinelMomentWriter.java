@@ -134,15 +134,19 @@ final class SentinelMomentWriter {
         String silent = messages.get("moment.silent", names.of(master.id()), 1);
         SentinelReports reports = shown.sentinels();
         Optional<String> watched = reports.nameOf(master.address());
-        if (watched.isEmpty()
+        if (shown.refusesLogin(master.id())) {
+            return new MomentSentence(messages.get("moment.group.login", names.of(master.id())), "");
+        } else if (watched.isEmpty() && !reports.answering().isEmpty()) {
+            // the Sentinels may still replace the server that follows it, as after a mistyped REPLICAOF
+            return new MomentSentence(silent, "");
+        } else if (watched.isEmpty()
                 && shown.topology().replicasOf(master.id()).stream()
                         .noneMatch(replica -> shown.answers(replica.id()))) {
             return new MomentSentence(silent, "");
         } else if (watched.isEmpty()) {
-            boolean areSentinelsSilent =
-                    !reports.isEmpty() && reports.answering().isEmpty();
+
             return new MomentSentence(
-                    silent, messages.get(areSentinelsSilent ? "moment.group.unwatched" : "moment.group.alone"));
+                    silent, messages.get(reports.isEmpty() ? "moment.group.alone" : "moment.group.unwatched"));
         }
         FailoverOutlook outlook = FailoverOutlook.of(reports, watched.get());
         boolean isHindered = outlook.hindrance() != Obstacle.NONE && outlook.hindrance() != Obstacle.UNDER_WAY;

@@ -235,6 +235,9 @@ final class ServerActors {
     }
 
     private Phrase downNote(ClusterNode node) {
+        if (snapshot.refusesLogin(node.id())) {
+            return words.phrase(Token.WARN, "note.login");
+        }
         Optional<Refusal> refusal = status(node)
                 .filter(known -> !known.reachable())
                 .flatMap(known -> known.obstacles().stream().findFirst())

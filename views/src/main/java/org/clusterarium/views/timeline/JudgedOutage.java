@@ -1,46 +1,67 @@
 package org.clusterarium.views.timeline;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * The latest period in which the verdict on real servers was an outage. The story knows only some causes of an outage, and the verdict knows all. So the bar draws
- * this period where it would otherwise look healthy.
+ * The latest periods in which the verdict on real servers was an outage. The story knows only some causes of an outage, and the verdict knows all. So the bar draws
+ * these periods where it would otherwise look healthy.
  */
 final class JudgedOutage {
     /** A verdict comes up to this much later than the step of the story that tells the same. */
     private static final long VERDICT_LAG_MICROS = 3_000_000;
 
-    private OptionalLong fromMicros = OptionalLong.empty();
-    private OptionalLong toMicros = OptionalLong.empty();
+    private static final int MAX_OUTAGES = 20;
+    private static final long OPEN = Long.MAX_VALUE;
+
+    /** The oldest first. One that lasts ends at {@link #OPEN}. */
+    private final List<Phase> outages = new ArrayList<>();
+
     private long firstMicros = Long.MAX_VALUE;
 
     /** Notes the verdict on a moment of the present, in microseconds of the deployment's clock. */
     void note(long micros, boolean isOutage) {
-        boolean lasts = fromMicros.isPresent() && toMicros.isEmpty();
+        boolean lasts = !outages.isEmpty() && outages.getLast().toMicros() == OPEN;
         if (isOutage && !lasts) {
             firstMicros = Math.min(firstMicros, micros);
-            fromMicros = OptionalLong.of(micros);
-            toMicros = OptionalLong.empty();
+            outages.add(new Phase(Phase.Kind.OUTAGE, micros, OPEN));
         } else if (!isOutage && lasts) {
-            toMicros = OptionalLong.of(micros);
+            outages.add(new Phase(Phase.Kind.OUTAGE, outages.removeLast().fromMicros(), micros));
+        }
+        if (outages.size() > MAX_OUTAGES) {
+            outages.removeFirst();
         }
     }
 
     void forget() {
         firstMicros = Long.MAX_VALUE;
-        fromMicros = OptionalLong.empty();
+        outages.clear();
     }
 
-    /** Returns the phases with the outage. One that ended well before the latest trouble is left out, like all earlier incidents. */
+    /** Returns the phases with the latest outage, and with each one that began within their incident. */
     List<Phase> overlay(List<Phase> phases) {
-        long end = phases.getLast().toMicros();
-        long from = fromMicros.orElse(end);
-        long to = Math.min(end, toMicros.orElse(end));
         List<Phase> troubles = phases.stream().filter(JudgedOutage::isTrouble).toList();
         List<Phase> all = phases.stream().map(this::withoutFalseCalm).toList();
-        if (from >= to || troubles.stream().limit(1).anyMatch(first -> first.fromMicros() > to + VERDICT_LAG_MICROS)) {
+        for (Phase outage : outages) {
+            if (outage == outages.getLast()
+                    || outage.fromMicros() >= phases.getFirst().toMicros()) {
+                all = cover(
+                        all,
+                        troubles,
+                        outage.fromMicros(),
+                        Math.min(phases.getLast().toMicros(), outage.toMicros()));
+            }
+        }
+        return all;
+    }
+
+    /** Draws one outage over the phases. One that ended well before the first trouble is left out, like all earlier incidents. */
+    private static List<Phase> cover(List<Phase> all, List<Phase> troubles, long from, long to) {
+        boolean isInIncident = from >= all.getFirst().toMicros();
+        if (from >= to
+                || !isInIncident
+                        && troubles.stream().limit(1).anyMatch(first -> first.fromMicros() > to + VERDICT_LAG_MICROS)) {
             return all;
         }
         // beside a phase that tells the outage, a short overlap is only the lag of the verdict

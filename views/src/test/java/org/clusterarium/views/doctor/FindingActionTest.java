@@ -6,19 +6,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
-import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
-import org.clusterarium.model.topology.Shape;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
@@ -114,15 +113,14 @@ class FindingActionTest {
 
     @Test
     void aShardWithoutAnyLivingServerCanBeGivenUp() {
-        ClusterTopology cluster = new ClusterTopology(
-                Shape.CLUSTER,
-                List.of(
-                        Sample.master(Sample.M1, Sample.SLOTS1, NodeFlag.FAIL),
-                        Sample.replica(Sample.R1, Sample.M1, NodeFlag.FAIL)));
+        NodeId master = new NodeId("a".repeat(40));
+        ClusterTopology cluster = ClusterNodesParser.parse(
+                master.value() + " 10.0.0.1:7000@17000 master,fail - 0 0 1 disconnected 0-16383\n" + "b".repeat(40)
+                        + " 10.0.0.2:7000@17000 slave,fail " + master.value() + " 0 0 1 disconnected\n");
 
-        assertThat(FindingActions.of(new SlotFinding.SlotsOfFailedOwner(Sample.M1, Sample.SLOTS1), cluster, node -> 0))
+        assertThat(FindingActions.of(new SlotFinding.SlotsOfFailedOwner(master, SlotSet.ALL), cluster, node -> 0))
                 .contains(new FindingAction.GiveUpSlots());
-        assertThat(FindingActions.of(new PlacementFinding.MasterWithoutReplica(Sample.M1), cluster, node -> 0))
+        assertThat(FindingActions.of(new PlacementFinding.MasterWithoutReplica(master), cluster, node -> 0))
                 .isEmpty();
     }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
-import org.clusterarium.model.Sample;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
@@ -20,6 +19,9 @@ import org.clusterarium.views.timeline.Phase.Kind;
 import org.junit.jupiter.api.Test;
 
 class PhaseTest {
+    private static final NodeId FIRST_MASTER = new NodeId("a".repeat(40));
+    private static final NodeId SECOND_MASTER = new NodeId("b".repeat(40));
+
     private static final long HOUR = 3_600_000_000L;
 
     private final Timeline failover = new SampleDeployment(SampleDeployment.END).timeline();
@@ -313,11 +315,11 @@ class PhaseTest {
     @Test
     void aReplacedMasterThatStaysAwayDoesNotProlongTheNextFailure() {
         List<StoryStep> steps = List.of(
-                about(StoryKind.SILENT, 1, Sample.M1),
-                about(StoryKind.PROMOTED, 2, Sample.M1),
-                about(StoryKind.SILENT, 3, Sample.M2),
+                about(StoryKind.SILENT, 1, FIRST_MASTER),
+                about(StoryKind.PROMOTED, 2, FIRST_MASTER),
+                about(StoryKind.SILENT, 3, SECOND_MASTER),
                 step(StoryKind.NO_MAJORITY, 4, 1),
-                about(StoryKind.ANSWERS, 5, Sample.M2));
+                about(StoryKind.ANSWERS, 5, SECOND_MASTER));
 
         assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 9), steps)).last().isEqualTo(new Phase(Kind.ANSWERS, 5, 9));
     }
@@ -342,10 +344,24 @@ class PhaseTest {
     @Test
     void aRepairEndsThePhaseInWhichNoFailoverIsPossible() {
         List<StoryStep> steps = List.of(
-                about(StoryKind.SILENT, 1, Sample.M1),
+                about(StoryKind.SILENT, 1, FIRST_MASTER),
                 step(StoryKind.NO_REPLICA, 2, 0),
                 step(StoryKind.SLOTS_COVERED, 5, HashSlot.COUNT));
 
         assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 9), steps)).last().isEqualTo(new Phase(Kind.SERVED, 5, 9));
+    }
+
+    @Test
+    void anOutageStaysInItsIncidentWhenAnotherFollows() {
+        JudgedOutage judged = new JudgedOutage();
+        judged.note(20_000_000, true);
+        judged.note(30_000_000, false);
+        judged.note(50_000_000, true);
+
+        assertThat(judged.overlay(List.of(
+                        new Phase(Kind.BEFORE, 0, 10_000_000),
+                        new Phase(Kind.PROMOTED, 10_000_000, 50_000_000),
+                        new Phase(Kind.SILENT, 50_000_000, 60_000_000))))
+                .contains(new Phase(Kind.OUTAGE, 20_000_000, 30_000_000));
     }
 }

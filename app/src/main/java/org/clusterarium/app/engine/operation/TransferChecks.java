@@ -97,7 +97,8 @@ final class TransferChecks {
                                 AOF_REWRITE,
                                 AOF_MISSING,
                                 ACL,
-                                BUSY -> PlanObstacle.WRITES_PAUSED;
+                                BUSY,
+                                LOGIN -> PlanObstacle.WRITES_PAUSED;
                     },
                     node);
         });

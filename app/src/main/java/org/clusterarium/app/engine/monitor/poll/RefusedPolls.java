@@ -7,7 +7,7 @@ import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.deployment.WriteObstacle;
 
-/** Marks the servers that refuse the polls with an error that all clients get. Without that, they would look like dead ones. */
+/** Marks the servers that refuse the polls with an error. Without that, they would look like dead ones. */
 final class RefusedPolls {
     private static final Map<TroubleKind, WriteObstacle> OBSTACLES = Map.of(
             TroubleKind.BUSY, WriteObstacle.BUSY,
@@ -20,7 +20,8 @@ final class RefusedPolls {
     static DeploymentSnapshot addTo(DeploymentSnapshot polled, List<Trouble> troubles, PollPlan plan) {
         DeploymentSnapshot marked = polled;
         for (Trouble trouble : troubles) {
-            WriteObstacle obstacle = OBSTACLES.get(trouble.kind());
+            WriteObstacle obstacle =
+                    trouble.kind().isLoginFailure() ? WriteObstacle.LOGIN : OBSTACLES.get(trouble.kind());
             if (obstacle != null) {
                 marked = marked.withObstacle(
                         obstacle,

@@ -162,6 +162,28 @@ class WatchedOutagesTest {
     }
 
     @Test
+    void aMasterThatRefusesTheLoginIsNotGone() {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                RemoteSession session = open(pair.server(0))) {
+            NodeId master = AddressId.of(pair.server(0).address());
+            NodeId replica = AddressId.of(pair.server(1).address());
+            Await.until("both answer", () -> session.latest().answers(replica));
+
+            pair.send(0, "ACL", "SETUSER", "default", "off");
+            pair.send(0, "CLIENT", "KILL", "USER", "default");
+            Await.until(
+                    "the login is refused",
+                    () -> session.latest().refusesLogin(master)
+                            && !session.latest().nodes().get(replica).masterLinkUp());
+
+            assertThat(findings(session))
+                    .contains(new MembershipFinding.NotAsked(master))
+                    .noneMatch(ServiceFinding.NoMaster.class::isInstance)
+                    .noneMatch(MembershipFinding.NodeFailed.class::isInstance);
+        }
+    }
+
+    @Test
     void sentinelsAreAskedAgainAfterTheWholeGroupHasHung() {
         try (TestDeployment group =
                         TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1);
