@@ -1,6 +1,7 @@
 package org.clusterarium.model.health;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,11 +9,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentKind;
@@ -45,16 +48,27 @@ public final class HealthJudge {
     private final RecentFindings recent = new RecentFindings();
     private Optional<Surveyed> lastSurvey = Optional.empty();
 
+    /** For each server, the latest survey that has read its settings. */
+    private final Map<NodeId, SurveyResult> lastRead = new HashMap<>();
+
     /** Takes a survey of the servers into account. */
     public void acceptSurvey(DeploymentSnapshot then, SurveyResult found) {
         Optional<ClusterObservation> earlier = latest().map(SurveyResult::survey)
                 .filter(before -> found.survey().timeMicros() - before.timeMicros() <= MAX_SURVEY_GAP_MICROS)
                 .map(ClusterSurvey::observation);
         lastSurvey = Optional.of(new Surveyed(then, found, earlier));
+        ClusterObservation seen = found.survey().observation();
+        lastRead.keySet()
+                .removeIf(node -> then.topology().node(node).isEmpty()
+                        || seen.factsOf(node).config() != ServerState.ConfigAccess.NOT_FORBIDDEN);
+        seen.facts().keySet().stream()
+                .filter(node -> !seen.settingsOf(node).isEmpty())
+                .forEach(node -> lastRead.put(node, found));
     }
 
     /** Forgets the latest survey, because the servers are being changed. */
     void forgetSurvey() {
+        lastRead.clear();
         lastSurvey = Optional.empty();
     }
 
@@ -65,7 +79,17 @@ public final class HealthJudge {
 
     /** Whether the servers still are as they were at the latest survey. */
     boolean isUpToDate(DeploymentSnapshot now) {
-        return lastSurvey.filter(last -> SurveyResult.isAlike(last.then(), now)).isPresent();
+        return lastSurvey.filter(last -> SurveyResult.isAlike(last.then(), now)).isPresent()
+                && fullerSurvey(now).isEmpty();
+    }
+
+    /** An earlier survey, if the latest has missed the settings of a master that answers now. Without settings, its risks would vanish and it would look healthy. */
+    private Optional<SurveyResult> fullerSurvey(DeploymentSnapshot now) {
+        return now.topology().masters().stream()
+                .filter(master -> now.answers(master.id()))
+                .flatMap(master -> Stream.ofNullable(lastRead.get(master.id())))
+                .filter(read -> read != latest().orElse(read))
+                .findFirst();
     }
 
     /**
@@ -89,7 +113,11 @@ public final class HealthJudge {
     /** Returns the part of {@link #diagnose} that is slow in a large cluster. The supplier may be called on any thread. */
     public Supplier<Checked> checks(
             DeploymentSnapshot shown, Deployment deployment, boolean isPresent, Map<NodeId, Slowness> slow) {
-        Optional<Surveyed> last = lastSurvey.filter(one -> isPresent);
+        Optional<Surveyed> last = fullerSurvey(shown)
+                // it matches no snapshot, so only its settings are used
+                .map(fuller -> new Surveyed(DeploymentSnapshot.EMPTY, fuller, Optional.empty()))
+                .or(() -> lastSurvey)
+                .filter(one -> isPresent);
         return () -> check(shown, deployment, isPresent, last, slow);
     }
 

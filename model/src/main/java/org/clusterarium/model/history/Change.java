@@ -71,6 +71,14 @@ public sealed interface Change {
     @WireName("SlotsMoved")
     record SlotsMoved(long fromMicros, long toMicros, SlotSet slots) implements Change {}
 
+    /** Outside a cluster: these servers or Sentinels had answered before a gap in the recording, and no other lists them after it. */
+    @WireName("NodesMissing")
+    record NodesMissing(long fromMicros, long toMicros, List<NodeAddress> nodes) implements Change {
+        public NodesMissing {
+            nodes = List.copyOf(nodes);
+        }
+    }
+
     /** These servers had answered before a gap in the recording, and do not answer after it. */
     @WireName("NodesSilent")
     record NodesSilent(long fromMicros, long toMicros, List<NodeAddress> nodes) implements Change {

@@ -209,10 +209,11 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
 
     /** Whether the incident has seen servers fail in that time. Its facts can be a little later than the change, which compares a settled state. */
     private static boolean reportsSilence(Incident incident, Change change) {
-        return change instanceof Change.NodesSilent
+        return (change instanceof Change.NodesSilent || change instanceof Change.NodesMissing)
                 && incident.facts().stream()
                         .filter(fact -> fact instanceof IncidentFact.MasterFailed
                                 || fact instanceof IncidentFact.ReplicaFailed
+                                || fact instanceof IncidentFact.SentinelSilent
                                 || fact instanceof IncidentFact.NoAnswer)
                         .anyMatch(fact -> change.fromMicros() - POLL_LAG_MICROS <= fact.timeMicros()
                                 && fact.timeMicros() <= change.toMicros() + POLL_LAG_MICROS);
@@ -239,7 +240,9 @@ public record Chronicle(List<Incident> incidents, List<Change> changes) {
         // servers that were down from the first poll on have no fact of their own
         return incident.endMicros().stream().anyMatch(isNear)
                 || incident.facts().stream()
-                                .filter(fact -> fact instanceof IncidentFact.Returned && isNear.test(fact.timeMicros()))
+                                .filter(fact -> fact instanceof IncidentFact.Returned && isNear.test(fact.timeMicros())
+                                        || fact instanceof IncidentFact.SentinelSilent silent
+                                                && silent.untilMicros().stream().anyMatch(isNear))
                                 .count()
                         >= returned.nodes().size();
     }

@@ -3,6 +3,7 @@ package org.clusterarium.model.history;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.Capability;
@@ -10,6 +11,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotSet;
 
 /** Compares two recorded states of a deployment. They can be seconds apart, or a whole night in which nothing was recorded. */
@@ -64,6 +66,10 @@ final class TopologyChanges {
         if (!returned.isEmpty()) {
             changes.add(new Change.NodesReturned(before.timeMicros(), now.timeMicros(), returned));
         }
+        List<NodeAddress> missing = missingIn(now, before);
+        if (!missing.isEmpty()) {
+            changes.add(new Change.NodesMissing(before.timeMicros(), now.timeMicros(), missing));
+        }
         TopologyChanges both = new TopologyChanges(before.topology(), now.topology());
         for (ClusterNode master : now.topology().masters()) {
             NodeId formerId = both.formerMasterOf(master)
@@ -84,13 +90,40 @@ final class TopologyChanges {
         return changes;
     }
 
-    /** The servers that both states know, and that answer only in the first. */
+    /** The servers and Sentinels that both states know, and that answer only in the first. */
     private static List<NodeAddress> answeringOnlyIn(DeploymentSnapshot one, DeploymentSnapshot other) {
-        return one.topology().nodes().stream()
+        Stream<NodeAddress> servers = one.topology().nodes().stream()
                 .filter(node ->
                         other.nodes().containsKey(node.id()) && !other.answers(node.id()) && one.answers(node.id()))
-                .map(ClusterNode::address)
-                .toList();
+                .map(ClusterNode::address);
+        Stream<NodeAddress> sentinels = answeringSentinels(one)
+                .filter(address -> other.sentinels().all().stream()
+                        .anyMatch(known -> known.address().equals(address) && !known.answers()));
+        return Stream.concat(servers, sentinels).toList();
+    }
+
+    /** Those that answered before and are unknown now. Outside a cluster, a master forgets a dead replica, so a new start of this program cannot find it. */
+    private static List<NodeAddress> missingIn(DeploymentSnapshot now, DeploymentSnapshot before) {
+        // living replicas are found only through their master
+        if (before.topology().has(Capability.BUS)
+                || now.topology().masters().stream().noneMatch(master -> now.answers(master.id()))) {
+            return List.of();
+        }
+        Stream<NodeAddress> servers = before.topology().nodes().stream()
+                .filter(node -> before.answers(node.id())
+                        && now.topology().node(node.id()).isEmpty())
+                .map(ClusterNode::address);
+        // without any Sentinel, the search for them may not be over
+        Stream<NodeAddress> sentinels = answeringSentinels(before)
+                .filter(address -> !now.sentinels().isEmpty()
+                        && !now.sentinels().addresses().containsValue(address));
+        return Stream.concat(servers, sentinels).toList();
+    }
+
+    private static Stream<NodeAddress> answeringSentinels(DeploymentSnapshot state) {
+        return state.sentinels().all().stream()
+                .filter(SentinelReports.SentinelReport::answers)
+                .map(SentinelReports.SentinelReport::address);
     }
 
     /** Whether a master that came back empty has a successor with the keys. */

@@ -318,6 +318,8 @@ final class FindingSymptoms {
         Map<Kind, Finding> kinds = new LinkedHashMap<>();
         health.findings().stream()
                 .filter(finding -> finding.severity() != Finding.Severity.NOTE)
+                // this comes and goes with the replicas, but the Sentinels were missing all the time
+                .filter(finding -> !(finding instanceof ReplicationFinding.NoAutomaticFailover))
                 .forEach(finding -> kinds.putIfAbsent(Kind.of(finding), finding));
         return kinds;
     }

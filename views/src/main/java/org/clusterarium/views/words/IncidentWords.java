@@ -68,6 +68,7 @@ public final class IncidentWords {
         // each further master that has failed needs a sentence for itself and one for its slots
         long sentences = Math.max(MAX_SUMMARY_SENTENCES, 2 * Math.min(refusals, MAX_LISTED));
         long from = incident.silence()
+                .filter(any -> !incident.isRefusing())
                 // a split brain after a failover is what matters now
                 .or(() -> incident.ongoingOutageFinding()
                         .filter(any -> incident.refusalMicros().isPresent()))
@@ -191,6 +192,10 @@ public final class IncidentWords {
             case Change.NodesSilent c ->
                 texts.get(
                         "change.silent",
+                        c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
+            case Change.NodesMissing c ->
+                texts.get(
+                        "change.missing",
                         c.nodes().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
             case Change.ShardEmptied c -> texts.get("change.emptied", c.master().hostAndPort(), c.keys(), c.keysLeft());
             case Change.SlotsMoved c -> texts.get("change.slots", c.slots().size());

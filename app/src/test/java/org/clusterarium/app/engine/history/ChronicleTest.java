@@ -413,4 +413,15 @@ class ChronicleTest {
                 .filteredOn(Change.MasterReplaced.class::isInstance)
                 .containsExactly(new Change.MasterReplaced(START + 2 * second, START + 6 * second, FIRST, SECOND));
     }
+
+    @Test
+    void aReplicaThatItsMasterHasForgottenDuringAGapIsReported() throws IOException {
+        long later = START + 90 * MINUTE;
+        store.put("shop", polled(START, true, 5_000, Set.of()));
+        store.put(
+                "shop",
+                polled(later, true, 5_000, Set.of()).with(new ClusterTopology(Shape.STANDALONE, List.of(node(FIRST)))));
+
+        assertThat(read().changes()).containsExactly(new Change.NodesMissing(START, later, List.of(SECOND)));
+    }
 }

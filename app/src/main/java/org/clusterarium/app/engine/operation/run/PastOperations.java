@@ -11,11 +11,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.history.HistoryStore;
+import org.clusterarium.model.deployment.SecretParameters;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.operation.OperationJournal;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.text.MalformedTextException;
 import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -73,9 +75,13 @@ public final class PastOperations implements HistoryStore.OperationSource {
     private static Change.Operated operation(OperationJournal journal) {
         Plan plan = journal.state().operation().plan();
         String setting = plan.steps().stream()
-                .flatMap(step -> step instanceof PlanStep.Configure set
-                        ? Stream.of(set.parameter() + " " + set.value())
-                        : Stream.empty())
+                .flatMap(step -> switch (step) {
+                    case PlanStep.Configure set -> Stream.of(set.parameter() + " " + set.value());
+                    case SentinelStep.Set set
+                    when plan.steps().stream().allMatch(SentinelStep.Set.class::isInstance)
+                            && !SecretParameters.isSecret(set.option()) -> Stream.of(set.option() + " " + set.value());
+                    default -> Stream.<String>empty();
+                })
                 .findFirst()
                 .orElse("");
         return new Change.Operated(

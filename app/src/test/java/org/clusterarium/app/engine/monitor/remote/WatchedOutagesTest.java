@@ -26,6 +26,7 @@ import org.clusterarium.app.engine.storage.Audits;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.ConnectionMode;
@@ -75,12 +76,16 @@ class WatchedOutagesTest {
 
     /** Surveys the servers as a monitor does, and returns the findings. */
     private static List<Finding> findings(RemoteSession session) {
+        HealthJudge judge = new HealthJudge();
+        survey(session, judge);
+        return judge.diagnose(session.latest(), session, true, Map.of()).findings();
+    }
+
+    private static void survey(RemoteSession session, HealthJudge judge) {
         DeploymentSnapshot then = session.latest();
         SharedSurveys.Run run =
                 session.surveys().orElseThrow().start(session.inspection().orElseThrow(), then, false);
-        HealthJudge judge = new HealthJudge();
         judge.acceptSurvey(then, SurveyResult.of(run.result().join(), false, List.of()));
-        return judge.diagnose(session.latest(), session, true, Map.of()).findings();
     }
 
     @Test
@@ -180,6 +185,26 @@ class WatchedOutagesTest {
                     .contains(new MembershipFinding.NotAsked(master))
                     .noneMatch(ServiceFinding.NoMaster.class::isInstance)
                     .noneMatch(MembershipFinding.NodeFailed.class::isInstance);
+        }
+    }
+
+    @Test
+    void aSurveyThatHasMissedTheMasterDoesNotHideItsRisks() {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                RemoteSession session = open(pair.server(0))) {
+            NodeId master = AddressId.of(pair.server(0).address());
+            Await.until(
+                    "both are known", () -> session.latest().topology().nodes().size() == 2);
+            HealthJudge judge = new HealthJudge();
+            survey(session, judge);
+            pair.server(0).kill();
+            Await.until("the master is gone", () -> !session.latest().answers(master));
+            survey(session, judge);
+            pair.server(0).startAgain();
+            Await.until("it is back", () -> session.latest().answers(master));
+
+            assertThat(judge.diagnose(session.latest(), session, true, Map.of()).findings())
+                    .contains(new ReplicationFinding.NoAutomaticFailover(master));
         }
     }
 
