@@ -92,7 +92,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<ShardOutcome> sh
         Set<NodeId> dead = new TreeSet<>();
         for (ClusterNode node : shown.topology().nodes()) {
             NodeStatus status = shown.nodes().get(node.id());
-            if (status == null || status.reachable()) {
+            if (status == null || status.reachable() || shown.refusesLogin(node.id()) && node.isUsable()) {
                 continue;
             }
             List<NodeStatus> replicas = shown.topology().replicasOf(node.id()).stream()

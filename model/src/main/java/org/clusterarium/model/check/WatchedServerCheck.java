@@ -70,6 +70,7 @@ final class WatchedServerCheck {
                     .flatMap(topology::node)
                     .filter(ClusterNode::isMaster)
                     .map(ClusterNode::id)
+                    .filter(this::answers)
                     .orElse(server);
             findings.add(new SentinelFinding.MasterIsReplica(name, server, actual));
         }

@@ -178,6 +178,11 @@ public record DeploymentSnapshot(
         return new DeploymentSnapshot(timeMicros, topology, hosts, other, health, probe, views, links, sentinels);
     }
 
+    /** Returns a copy with another state of the cluster. */
+    public DeploymentSnapshot with(ClusterHealth other) {
+        return new DeploymentSnapshot(timeMicros, topology, hosts, nodes, other, probe, views, links, sentinels);
+    }
+
     /** Returns a copy with another topology. */
     public DeploymentSnapshot with(ClusterTopology other) {
         return new DeploymentSnapshot(timeMicros, other, hosts, nodes, health, probe, views, links, sentinels);

@@ -232,6 +232,6 @@ public final class ChangeDetector {
                         .node(node)
                         .filter(one -> one.has(NodeFlag.PFAIL) || one.has(NodeFlag.FAIL))
                         .isEmpty();
-        return status == null || status.reachable() || isNew;
+        return status == null || status.reachable() || isNew || snapshot.refusesLogin(node);
     }
 }

@@ -136,8 +136,10 @@ final class SentinelMomentWriter {
         Optional<String> watched = reports.nameOf(master.address());
         if (shown.refusesLogin(master.id())) {
             return new MomentSentence(messages.get("moment.group.login", names.of(master.id())), "");
-        } else if (watched.isEmpty() && !reports.answering().isEmpty()) {
-            // the Sentinels may still replace the server that follows it, as after a mistyped REPLICAOF
+        } else if (watched.isEmpty()
+                && (!reports.answering().isEmpty()
+                        || !answering(shown, true, names).isEmpty())) {
+            // as after a mistyped REPLICAOF: another master serves, or the Sentinels will choose one
             return new MomentSentence(silent, "");
         } else if (watched.isEmpty()
                 && shown.topology().replicasOf(master.id()).stream()

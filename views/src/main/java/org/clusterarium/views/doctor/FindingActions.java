@@ -14,6 +14,7 @@ import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.plan.SentinelPlanner;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -65,6 +66,14 @@ final class FindingActions {
             case ConfigurationFinding.NodeTimeoutShort _ -> configure("cluster-node-timeout");
             case ConfigurationFinding.NothingSaved _ -> configure("appendonly");
             case MembershipFinding.NodeFailed f
+            when hasStrandedReplica(f.node(), cluster) ->
+                moveReplica(
+                        cluster.replicasOf(f.node()).stream()
+                                .map(ClusterNode::id)
+                                .findFirst(),
+                        cluster);
+            case ReplicationFinding.ReplicaLoginRefused _ -> configure("masterauth");
+            case MembershipFinding.NodeFailed f
             when cluster.slotsOf(f.node()).isEmpty() -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.node()));
             case MembershipFinding.NotAsked _, ServiceFinding.FiguresHidden _ -> showPage("connection");
             case ServiceFinding.LabClientRefused _ -> showPage("console");
@@ -82,10 +91,19 @@ final class FindingActions {
         };
     }
 
+    /** Whether a replica follows this dead master, while there is another master for the same data. */
+    private static boolean hasStrandedReplica(NodeId master, ClusterTopology cluster) {
+        return !cluster.has(Capability.SHARDS)
+                && cluster.masters().size() > 1
+                && !cluster.replicasOf(master).isEmpty();
+    }
+
     private static Optional<FindingAction> ofSentinels(SentinelFinding finding) {
         return switch (finding) {
             case SentinelFinding.NoFitReplica f
             when f.replicas().isEmpty() -> openWizard(WizardKind.ADD_NODE, Optional.empty());
+            case SentinelFinding.MasterIsReplica f
+            when f.actual().equals(f.server()) -> send(f.server(), "REPLICAOF NO ONE", "");
             case SentinelFinding.RestartsEmpty _ -> configure("appendonly");
             case SentinelFinding.DownAfterShort _ -> showPage("slowlog");
             case SentinelFinding.Dead f -> forgetDead(f.master());

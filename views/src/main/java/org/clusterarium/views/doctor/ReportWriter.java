@@ -12,6 +12,8 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthVerdict;
@@ -143,9 +145,18 @@ final class ReportWriter {
                 hasRepairPlan && finding.remedy() == Finding.Remedy.FIX,
                 labRepair
                         .apply(finding)
-                        .or(() -> FindingActions.of(finding, merged, node -> keys(node, diagnosis)))
+                        .or(() -> FindingActions.of(cause(finding, diagnosis), merged, node -> keys(node, diagnosis)))
                         .filter(isPossible),
                 finding.state() == HealthState.AT_RISK ? Optional.of(WireNames.of(finding)) : Optional.empty());
+    }
+
+    /** The finding whose button repairs this one. If the Sentinels' master has been made a replica, a failover is not needed. */
+    private static Finding cause(Finding finding, Diagnosis diagnosis) {
+        return diagnosis.findings().stream()
+                .filter(other ->
+                        finding instanceof ServiceFinding.NoMaster && other instanceof SentinelFinding.MasterIsReplica)
+                .findFirst()
+                .orElse(finding);
     }
 
     private static long keys(NodeId node, Diagnosis diagnosis) {

@@ -57,7 +57,7 @@ final class BarFigures {
             unowned = unowned.minus(actor.slots());
             SlotSet own = actor.slots().minus(rivals.isOutdated(actor.id()) ? rivals.disputed() : disputed);
             Refusal refusal = refusals.get(actor.id());
-            if (actor.isDown()) {
+            if (actor.isDown() && (actor.role().isTrouble() || !snapshot.refusesLogin(actor.id()))) {
                 refusing.put(
                         own,
                         words.phrase(

@@ -331,7 +331,8 @@ final class ServerActors {
         if (!isDown(node) && events.electionDelay(node.id()).isPresent()) {
             return events.electionDelay(node.id());
         }
-        boolean isNoticed = node.has(NodeFlag.FAIL)
+        boolean isNoticed = snapshot.refusesLogin(node.id())
+                || node.has(NodeFlag.FAIL)
                 || node.has(NodeFlag.PFAIL)
                 || !events.suspecters(node.id()).isEmpty() && isDown(node)
                 || !downStates(node).isEmpty();

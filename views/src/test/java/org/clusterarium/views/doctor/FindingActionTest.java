@@ -123,4 +123,13 @@ class FindingActionTest {
         assertThat(FindingActions.of(new PlacementFinding.MasterWithoutReplica(master), cluster, node -> 0))
                 .isEmpty();
     }
+
+    @Test
+    void aMistypedReplicaofIsRepairedWithoutAFailover() {
+        NodeId server = new NodeId("a".repeat(40));
+
+        assertThat(FindingActions.of(
+                        new SentinelFinding.MasterIsReplica("shop", server, server), ClusterTopology.EMPTY, node -> 0))
+                .contains(new FindingAction.Command(server, "REPLICAOF NO ONE", ""));
+    }
 }

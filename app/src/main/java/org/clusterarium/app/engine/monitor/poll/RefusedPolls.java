@@ -2,10 +2,13 @@ package org.clusterarium.app.engine.monitor.poll;
 
 import java.util.List;
 import java.util.Map;
+import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.SlotSet;
 
 /** Marks the servers that refuse the polls with an error. Without that, they would look like dead ones. */
 final class RefusedPolls {
@@ -35,6 +38,18 @@ final class RefusedPolls {
                                         .isPresent());
             }
         }
-        return marked;
+        return withSlotsBehindLogin(marked);
+    }
+
+    /** Counts the slots of a master that refuses the login as served, unless the cluster says otherwise. */
+    private static DeploymentSnapshot withSlotsBehindLogin(DeploymentSnapshot polled) {
+        ClusterHealth health = polled.health();
+        SlotSet covered = polled.topology().owners().stream()
+                .filter(owner -> health.ok() && polled.refusesLogin(owner.id()) && owner.isUsable())
+                .map(ClusterNode::slots)
+                .reduce(health.coveredSlots(), SlotSet::plus);
+        return covered.equals(health.coveredSlots())
+                ? polled
+                : polled.with(new ClusterHealth(true, covered, health.currentEpoch()));
     }
 }

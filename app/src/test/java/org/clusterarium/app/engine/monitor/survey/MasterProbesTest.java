@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.monitor.survey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -67,7 +68,7 @@ class MasterProbesTest {
     void aServerThatFallsSilentDuringACheckDoesNotEndTheCheck() {
         NodeQueries questions = new NodeQueries(new Silent(), ExchangeListener.NONE);
 
-        assertThat(MasterProbes.hasDeniedWrites(questions, NodeAddress.of("127.0.0.1", 6379)))
+        assertThat(new AclProbes(questions, NodeAddress.of("127.0.0.1", 6379)).hasDeniedWrites(Duration.ofMinutes(1)))
                 .isFalse();
     }
 }
