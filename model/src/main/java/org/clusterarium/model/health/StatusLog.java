@@ -26,7 +26,7 @@ public final class StatusLog {
     private static final long POLLS_MICROS = 3_000_000;
 
     /** The first survey and the first probes can take this long to find what was there before. */
-    private static final long FIRST_CHECKS_MICROS = 6_000_000;
+    public static final long FIRST_CHECKS_MICROS = 6_000_000;
 
     private final DayLog day = new DayLog();
     private final Map<String, StatusLog> masters = new HashMap<>();

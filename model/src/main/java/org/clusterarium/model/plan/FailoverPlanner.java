@@ -92,7 +92,12 @@ public final class FailoverPlanner {
 
     private static FailoverMode mode(ClusterPicture picture, ClusterNode master, boolean allowTakeover) {
         if (!picture.isDown(master)) {
-            return FailoverMode.ORDERLY;
+            // replicas notice a hanging master only after repl-timeout, which is a minute by default
+            boolean isForced = allowTakeover
+                    && !picture.topology().has(Capability.BUS)
+                    && !picture.facts().isEmpty()
+                    && !picture.facts().containsKey(master.id());
+            return isForced ? FailoverMode.TAKEOVER : FailoverMode.ORDERLY;
         }
         if (!picture.topology().has(Capability.BUS)) {
             // no other master could vote
@@ -119,7 +124,7 @@ public final class FailoverPlanner {
      *
      * @param replica empty for the one that has received most of the master's data
      * @param allowTakeover whether a replica may promote itself without votes if no majority of masters is left. That is the only recovery then, but wrong if the
-     *     majority is alive across a network partition
+     *     majority is alive across a network partition. Outside a cluster: whether a master that does not answer may be replaced before it counts as down
      */
     public record FailoverRequest(NodeId master, Optional<NodeId> replica, boolean allowTakeover) {}
 }

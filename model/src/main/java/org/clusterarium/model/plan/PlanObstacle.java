@@ -178,7 +178,7 @@ public enum PlanObstacle {
     NO_CLUSTER("These servers are not a cluster: they run without cluster-enabled"),
     FITS_NO_MORE("The plan no longer fits the cluster: {0}. Make a new plan"),
     MASTER_HANGS(
-            "Master {0} does not answer, so a failover would lose writes. Try again after the node timeout, when the other nodes report it as failed"),
+            "Master {0} does not answer, so a failover would lose writes. Try again when the other nodes report it as failed. Outside a cluster, you can force a takeover"),
     OLD_MASTER_LOCKED_OUT(
             "{0} could not log in to {1} after the failover, so it would copy nothing. Set its masterauth first"),
     NO_MEMBER_YET("Only members of the cluster can take slots. Try again in a minute: {0}"),

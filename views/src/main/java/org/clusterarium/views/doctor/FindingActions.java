@@ -17,6 +17,7 @@ import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.clusterarium.views.words.FindingSubjects;
@@ -60,6 +61,10 @@ final class FindingActions {
                     ServiceFinding.MemoryFull _,
                     ConfigurationFinding.NoMemoryLimit _,
                     ReplicationFinding.ReplicaTooSmall _ -> configure("maxmemory");
+            case PlacementFinding.MasterWithoutReplica f
+            when cluster.replicasOf(f.master()).stream()
+                    .anyMatch(replica -> replica.isUsable() && replica.has(NodeFlag.NOFAILOVER)) ->
+                configure("cluster-replica-no-failover");
             case ReplicationFinding.ReplicaNeedsReplicas _ -> configure("min-replicas-to-write");
             case ReplicationFinding.ReplicaDropsWrites _ -> configure("proto-max-bulk-len");
             case ReplicationFinding.BufferBelowBacklog f -> configure(f.option());
@@ -72,7 +77,8 @@ final class FindingActions {
                                 .map(ClusterNode::id)
                                 .findFirst(),
                         cluster);
-            case ReplicationFinding.ReplicaLoginRefused _ -> configure("masterauth");
+            // a plan must not hold a password
+            case ReplicationFinding.ReplicaLoginRefused _ -> showPage("console");
             case MembershipFinding.NodeFailed f
             when cluster.slotsOf(f.node()).isEmpty() -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.node()));
             case MembershipFinding.NotAsked _, ServiceFinding.FiguresHidden _ -> showPage("connection");

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.text.TextAlignment;
+import org.clusterarium.model.health.StatusLog;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.watch.Deployment;
@@ -136,7 +137,12 @@ final class PhaseBar {
         Phase phase = shown.get(index);
         Brush brush = canvas.brush();
         double room = scale.width(index) - 4 * brush.zoom();
-        String timed = name(phase) + " · " + quantities.seconds(phase.micros());
+        // an outage that the first checks have found may be older
+        boolean mayBeOlder = index == 1
+                && (phase.kind() == Phase.Kind.OUTAGE || phase.kind() == Phase.Kind.REFUSED)
+                && phase.fromMicros() - shown.getFirst().fromMicros() <= StatusLog.FIRST_CHECKS_MICROS;
+        String length = quantities.seconds(phase.micros());
+        String timed = name(phase) + " · " + (mayBeOlder ? messages.get("phase.atLeast", length) : length);
         boolean isOver = index > 0 && index < shown.size() - 1 && phase.micros() > 0;
         return isOver && brush.width(timed, Lettering.BODY) <= room
                 ? timed

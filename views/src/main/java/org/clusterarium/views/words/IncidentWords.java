@@ -341,7 +341,7 @@ public final class IncidentWords {
         return texts.get(
                 key + ".over",
                 subject,
-                duration(until - fact.timeMicros()),
+                length(incident, fact.timeMicros(), until - fact.timeMicros()),
                 isSameDay ? time(until) : dateAndTime(until));
     }
 

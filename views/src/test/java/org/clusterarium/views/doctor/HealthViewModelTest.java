@@ -89,7 +89,7 @@ class HealthViewModelTest {
 
         watch(SampleDeployment.COVERED + 2_000_000);
         assertThat(state()).isEqualTo(HealthState.AT_RISK);
-        assertThat(reason()).isEqualTo("2 nodes are down, and 2 shards have no replica");
+        assertThat(reason()).isEqualTo("2 nodes are down, and 2 shards have no replica to take over");
 
         watch(SampleDeployment.END);
         assertThat(reason()).isEqualTo("2 of 3 masters are on host01");

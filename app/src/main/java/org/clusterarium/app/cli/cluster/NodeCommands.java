@@ -227,7 +227,7 @@ public final class NodeCommands {
         @Option(
                 names = "--takeover",
                 description =
-                        "Promote without a vote if there is no majority. Dangerous if the other masters run behind a network split.")
+                        "Promote without a vote if there is no majority, or outside a cluster if the master hangs. Dangerous in a network split.")
         private boolean takeover;
 
         @Override

@@ -133,6 +133,8 @@ class ModeAtTheSocketTest {
             "bgsave",
             "client|unblock",
             "client|unpause",
+            "function|kill",
+            "script|kill",
             "cluster|addslots",
             "cluster|addslotsrange",
             "cluster|bumpepoch",

@@ -180,7 +180,11 @@ public final class WizardForms {
         form.node("replica", request.replica(), node -> words.lag(node) + " · " + node.host() + " · " + node.address());
         BooleanExpression dead = request.masterDown();
         form.sentence("explain.orderly", dead.or(request.masterSilent()).not());
-        form.sentence("explain.silent", dead.not().and(request.masterSilent()));
+        BooleanExpression hangs = dead.not().and(request.masterSilent());
+        form.sentence("explain.silent", hangs.and(request.needsVotes()));
+        form.sentence("explain.hangs", hangs.and(request.needsVotes().not()));
+        form.check("unheard", request.takeover());
+        form.showFieldWhile("unheard", hangs.and(request.needsVotes().not()));
         form.sentence("explain.force", dead.and(request.needsVotes()));
         form.sentence("explain.alone", dead.and(request.needsVotes().not()));
         form.check("takeover", request.takeover());

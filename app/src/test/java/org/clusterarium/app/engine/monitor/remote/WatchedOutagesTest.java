@@ -39,6 +39,12 @@ import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.Latencies;
 import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.health.SurveyResult;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.FailoverPlanner;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -205,6 +211,38 @@ class WatchedOutagesTest {
 
             assertThat(judge.diagnose(session.latest(), session, true, Map.of()).findings())
                     .contains(new ReplicationFinding.NoAutomaticFailover(master));
+        }
+    }
+
+    @Test
+    void aHangingMasterOutsideAClusterCanBeReplacedBeforeItsReplicaHasLostIt() {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                RemoteSession session = open(pair.server(0))) {
+            Await.until(
+                    "the replica answers",
+                    () -> session.latest().answers(AddressId.of(pair.server(1).address())));
+            pair.server(0).pause();
+            session.switchMode(ConnectionMode.OPERATE, "");
+            Operations operations = session.operations().orElseThrow();
+            ClusterPicture picture = operations
+                    .inspection()
+                    .survey(Set.of())
+                    .toCompletableFuture()
+                    .join()
+                    .picture();
+
+            Plan plan = FailoverPlanner.plan(
+                    picture,
+                    new FailoverPlanner.FailoverRequest(
+                            AddressId.of(pair.server(0).address()), Optional.empty(), true));
+            operations.start(plan, OperationPace.FULL).toCompletableFuture().join();
+
+            Await.until(
+                    "it is done",
+                    60,
+                    () -> operations.current().orElseThrow().state().phase() == OperationState.OperationPhase.DONE);
+            assertThat(pair.send(1, "SET", "cart", "lamp").isOk()).isTrue();
+            pair.server(0).kill();
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.ReshardPlanner;
@@ -27,6 +28,7 @@ final class MovingSlot {
     private MovingSlot() {}
 
     static Operations operations(RemoteSession session) {
+        Await.until("a server answers", () -> Monitor.isAnswering(session.latest()));
         session.switchMode(ConnectionMode.OPERATE, "");
         return session.operations().orElseThrow();
     }
