@@ -158,7 +158,12 @@ final class SituationReader {
 
     private Situation whenAllSlotsServed() {
         Optional<StoryStep> promotion = last(step -> step.kind() == StoryKind.PROMOTED
-                && step.subject().filter(dead::contains).isPresent());
+                && step.subject().filter(dead::contains).isPresent()
+                // the successor may have died or lost its slots since
+                && step.actor()
+                        .filter(successor -> !dead.contains(successor)
+                                && !topology.slotsOf(successor).isEmpty())
+                        .isPresent());
         if (promotion.isPresent()) {
             return new Situation.Replaced(
                     promotion.get().subject().orElseThrow(),

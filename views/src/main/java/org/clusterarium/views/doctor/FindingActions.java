@@ -47,16 +47,7 @@ final class FindingActions {
             case ReplicationFinding.SplitMasters f -> demoteOneMaster(f.masters(), cluster, keys);
             case ReplicationFinding.SeveralMasters f -> demoteOneMaster(f.masters(), cluster, keys);
             case SentinelFinding f -> ofSentinels(f);
-            case ServiceFinding.ClientsPaused f -> send(f.master(), "CLIENT UNPAUSE", "");
-            // only the user can decide who gets which rights
-            case ServiceFinding.AclRefusesWrites f -> send(f.master(), "ACL LIST", "");
-            case ServiceFinding.DiskRefused f -> send(f.node(), "BGSAVE", "");
-            case ServiceFinding.AofRewriteFailed f -> send(f.node(), "BGREWRITEAOF", "");
             case SlotFinding.ImportRepeats f -> send(f.node(), "CLUSTER MIGRATION CANCEL", "ID " + f.task());
-            case ServiceFinding.ClientsAlmostFull _, ServiceFinding.ClientsRefused _ -> configure("maxclients");
-            case ServiceFinding.RefusesCommands f
-            when f.error().startsWith("BUSY") ->
-                send(f.node(), f.error().contains("FUNCTION KILL") ? "FUNCTION KILL" : "SCRIPT KILL", "");
             case ServiceFinding.MemoryAlmostFull _,
                     ServiceFinding.MemoryFull _,
                     ConfigurationFinding.NoMemoryLimit _,
@@ -82,7 +73,6 @@ final class FindingActions {
             case MembershipFinding.NodeFailed f
             when cluster.slotsOf(f.node()).isEmpty() -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.node()));
             case MembershipFinding.NotAsked _, ServiceFinding.FiguresHidden _ -> showPage("connection");
-            case ServiceFinding.LabClientRefused _ -> showPage("console");
             case MembershipFinding.SlowNode f -> showPage("slowlog");
             case PlacementFinding.SlotsUneven f -> openWizard(WizardKind.REBALANCE, Optional.empty());
             case PlacementFinding.OneHost f -> openWizard(WizardKind.ADD_NODE, Optional.empty());
@@ -93,6 +83,23 @@ final class FindingActions {
                                 .map(ClusterNode::id)
                                 .findFirst(),
                         cluster);
+            case ServiceFinding f -> ofService(f, cluster);
+            default -> byRemedy(finding, cluster);
+        };
+    }
+
+    private static Optional<FindingAction> ofService(ServiceFinding finding, ClusterTopology cluster) {
+        return switch (finding) {
+            case ServiceFinding.ClientsPaused f -> send(f.master(), "CLIENT UNPAUSE", "");
+            // only the user can decide who gets which rights
+            case ServiceFinding.AclRefusesWrites f -> send(f.master(), "ACL LIST", "");
+            case ServiceFinding.DiskRefused f -> send(f.node(), "BGSAVE", "");
+            case ServiceFinding.AofRewriteFailed f -> send(f.node(), "BGREWRITEAOF", "");
+            case ServiceFinding.ClientsAlmostFull _, ServiceFinding.ClientsRefused _ -> configure("maxclients");
+            case ServiceFinding.RefusesCommands f
+            when f.error().startsWith("BUSY") ->
+                send(f.node(), f.error().contains("FUNCTION KILL") ? "FUNCTION KILL" : "SCRIPT KILL", "");
+            case ServiceFinding.LabClientRefused _ -> showPage("console");
             default -> byRemedy(finding, cluster);
         };
     }

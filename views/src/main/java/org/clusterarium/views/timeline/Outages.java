@@ -109,7 +109,8 @@ final class Outages {
                         && phases.stream().anyMatch(one -> one.kind().isFailoverPhase());
                 boolean isServedAfterwards = isBeforeIncident && !hidesFailovers
                         || phase.kind() == Kind.REPAIRED
-                        || phase.kind() == Kind.PROMOTED && outage.kind() == Kind.SPLIT;
+                        || phase.kind() == Kind.PROMOTED
+                                && (outage.kind() == Kind.SPLIT || from > phase.fromMicros() + POLL_LAG_MICROS);
                 all.add(new Phase(isServedAfterwards ? Kind.SERVED : phase.kind(), to, phase.toMicros()));
             }
         }

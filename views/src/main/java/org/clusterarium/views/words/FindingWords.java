@@ -118,13 +118,13 @@ public final class FindingWords {
     }
 
     private static String briefVariant(List<Finding> alike, List<Finding> all) {
+        boolean isDown = all.stream().anyMatch(SlotFinding.ClusterDown.class::isInstance);
         return switch (alike.getFirst()) {
             case SlotFinding.SlotsOfFailedOwner slots
             when alike.size() == 1 && FindingSubjects.isBack(slots.owner(), all) -> ".back";
             // with full coverage, a master that is down stops the keys of all masters
-            case SlotFinding.SlotsOfFailedOwner _
-            when all.stream().anyMatch(SlotFinding.ClusterDown.class::isInstance) ->
-                areOnlyCutOff(all) ? ".cut" : ".all";
+            case SlotFinding.SlotsOfFailedOwner _ when isDown -> areOnlyCutOff(all) ? ".cut" : ".all";
+            case SlotFinding.SlotsWithoutOwner _ when isDown -> ".all";
             case ServiceFinding.DiskRefused disk when disk.refusesWrites() -> ".outage";
             // a failover that is hindered has no short text: its reason must be told
             case SentinelFinding.MasterDown down when alike.size() == 1 -> "." + down.hindrance();

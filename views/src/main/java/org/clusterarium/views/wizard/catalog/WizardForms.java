@@ -179,7 +179,11 @@ public final class WizardForms {
         form.node("master", request.master());
         form.node("replica", request.replica(), node -> words.lag(node) + " · " + node.host() + " · " + node.address());
         BooleanExpression dead = request.masterDown();
-        form.sentence("explain.orderly", dead.or(request.masterSilent()).not());
+        // before the survey has come, no master is chosen, and nothing is known about it
+        BooleanExpression isChosen = BooleanExpression.booleanExpression(
+                request.master().value().map(any -> true).orElse(false));
+        form.sentence(
+                "explain.orderly", isChosen.and(dead.or(request.masterSilent()).not()));
         BooleanExpression hangs = dead.not().and(request.masterSilent());
         form.sentence("explain.silent", hangs.and(request.needsVotes()));
         form.sentence("explain.hangs", hangs.and(request.needsVotes().not()));
