@@ -218,6 +218,10 @@ public final class WriteCheck {
             Collection<Finding> findings, ClusterTopology topology, Collection<Trouble> troubles, AddressMap routes) {
         List<Finding> all = new ArrayList<>(findings);
         for (Trouble trouble : troubles) {
+            // skip the silent ones before the search: a large cluster can have a thousand of them
+            if (!OF_ALL_CLIENTS.contains(trouble.kind()) && !trouble.kind().isLoginFailure()) {
+                continue;
+            }
             topology.nodes().stream()
                     .filter(node -> routes.reachable(node.id(), node.address())
                             .hostAndPort()
@@ -237,19 +241,17 @@ public final class WriteCheck {
                     && refused.server().equals(node.id()));
             all.add(refusal(node, topology, trouble.detail()));
         }
-        if (isOfAllClients || trouble.kind().isLoginFailure()) {
-            // a server that answers with an error still runs, so nothing may advise replacing it
-            boolean lookedDead =
-                    all.removeIf(finding -> finding instanceof ServiceFinding.NoMaster && topology.isServing(node)
-                            || finding instanceof MembershipFinding.MasterSilent silent
-                                    && silent.master().equals(node.id())
-                            || finding instanceof MembershipFinding.NodeFailed failed
-                                    && failed.node().equals(node.id())
-                                    && !topology.has(Capability.BUS));
-            Finding notAsked = new MembershipFinding.NotAsked(node.id());
-            if (lookedDead && !isOfAllClients && !all.contains(notAsked)) {
-                all.add(notAsked);
-            }
+        // a server that answers with an error still runs, so nothing may advise replacing it
+        boolean lookedDead =
+                all.removeIf(finding -> finding instanceof ServiceFinding.NoMaster && topology.isServing(node)
+                        || finding instanceof MembershipFinding.MasterSilent silent
+                                && silent.master().equals(node.id())
+                        || finding instanceof MembershipFinding.NodeFailed failed
+                                && failed.node().equals(node.id())
+                                && !topology.has(Capability.BUS));
+        Finding notAsked = new MembershipFinding.NotAsked(node.id());
+        if (lookedDead && !isOfAllClients && !all.contains(notAsked)) {
+            all.add(notAsked);
         }
     }
 
