@@ -152,9 +152,11 @@ final class ReportWriter {
 
     /** The finding whose button repairs this one. If the Sentinels' master has been made a replica, a failover is not needed. */
     private static Finding cause(Finding finding, Diagnosis diagnosis) {
+        if (!(finding instanceof ServiceFinding.NoMaster)) {
+            return finding;
+        }
         return diagnosis.findings().stream()
-                .filter(other ->
-                        finding instanceof ServiceFinding.NoMaster && other instanceof SentinelFinding.MasterIsReplica)
+                .filter(SentinelFinding.MasterIsReplica.class::isInstance)
                 .findFirst()
                 .orElse(finding);
     }

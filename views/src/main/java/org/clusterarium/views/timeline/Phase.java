@@ -217,11 +217,12 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             if (losesMaster && isReplicaOrSentinelSdown(step) && !mayBeFormerMaster) {
                 continue;
             }
-            Set<NodeId> lostBefore = Set.copyOf(lost);
+
             if (isNewLoss(step, lost)
                     && phases.stream().skip(firstOfFailure).anyMatch(phase -> isRecovery(phase.kind))) {
                 firstOfFailure = phases.size();
-                replaced = lostBefore;
+                replaced = new HashSet<>(lost);
+                lostNode(step).ifPresent(replaced::remove);
             }
             if (kind(step).equals(Optional.of(Kind.ANSWERS)) && !replaced.containsAll(lost) && !isPromoted) {
                 // one node answers again, but the failure goes on
@@ -253,13 +254,17 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
 
     /** Whether a step loses a node that was not lost already, and updates the set. A Sentinel that starts late reports an old loss again. */
     private static boolean isNewLoss(StoryStep step, Set<NodeId> lost) {
-        Optional<NodeId> node = step.subject()
-                .or(() -> step.news().flatMap(ParsedSentinelEvent::subject).map(AddressId::of));
+        Optional<NodeId> node = lostNode(step);
         if (kind(step).equals(Optional.of(Kind.ANSWERS)) && !isReplicaOrSentinelSdown(step)
                 || step.kind() == StoryKind.RETURNED_AS_REPLICA) {
             node.ifPresent(lost::remove);
         }
         return isLoss(step) && node.map(lost::add).orElse(true);
+    }
+
+    private static Optional<NodeId> lostNode(StoryStep step) {
+        return step.subject()
+                .or(() -> step.news().flatMap(ParsedSentinelEvent::subject).map(AddressId::of));
     }
 
     /** Whether a node stops answering, or a Sentinel marks a master as SDOWN. */
