@@ -88,6 +88,9 @@ public interface ClusterGateway extends AutoCloseable {
         return send(node, question);
     }
 
+    /** Closes the connection to a node, so that the next command opens another one and logs in again. Does nothing if the gateway has no connections. */
+    default void reconnect(NodeAddress node) {}
+
     /**
      * Sends blocking commands such as MIGRATE group by group, so that the node serves other clients in between. Otherwise like {@link #sendAll}.
      * Only enough groups are in flight to keep the node busy despite the latency. After an error or a missing reply, the rest is not sent.

@@ -196,7 +196,7 @@ public record ClusterPicture(
         public static final Watching NONE = new Watching(SentinelReports.EMPTY, Map.of());
 
         /** The servers' default {@code replica-priority}. */
-        private static final int DEFAULT_PRIORITY = 100;
+        public static final int DEFAULT_PRIORITY = 100;
 
         public Watching {
             priorities = Collections.unmodifiableMap(new TreeMap<>(priorities));

@@ -151,6 +151,21 @@ public final class SentinelPlanner {
     }
 
     /**
+     * Plans that the Sentinels that have lost a master monitor it again, with the settings of the others.
+     *
+     * @throws RefusedException if none monitors it
+     */
+    public static Plan monitorAgain(ClusterPicture picture, String name) {
+        SentinelPlanner planner = new SentinelPlanner(picture);
+        planner.opinions(name);
+        MasterReport master = planner.reports.leading(name).orElseThrow().master();
+        planner.reports.all().stream()
+                .filter(one -> one.answers() && one.master(name).isEmpty())
+                .forEach(idle -> planner.watch(master, idle.address()));
+        return planner.plan.build();
+    }
+
+    /**
      * Plans that all Sentinels stop monitoring the master.
      *
      * @throws RefusedException if none monitors it

@@ -254,4 +254,9 @@ public sealed interface Risk {
     @WireName("FullCopy")
     @Rated(Level.LOW)
     record FullSync(NodeId replica, NodeId master, long bytes) implements Risk {}
+
+    /** The master must hand over to its replica, but has not answered the survey. */
+    @WireName("NoHandover")
+    @Rated(Level.HIGH)
+    record NoHandover(NodeId master, NodeId replica) implements Risk {}
 }

@@ -225,6 +225,7 @@ final class RiskAssessor {
             case SentinelStep.FailOver failover -> {
                 assessFollowers(failover.master(), failover.replica());
                 assessSuccessor(failover.master(), failover.replica());
+                assessHandover(failover.master(), failover.replica(), failover.mode());
             }
             case SentinelStep.Reset reset -> assess(reset);
             case PlanStep.Configure set
@@ -276,6 +277,7 @@ final class RiskAssessor {
         ServerState master = picture.facts().get(failover.master());
         ServerState replica = picture.facts().get(failover.replica());
         recordCheck(RiskCheck.LAG, failover.master(), failover.replica());
+        assessHandover(failover.master(), failover.replica(), failover.mode());
         // in a later step the two may have swapped roles: their lag is unknown then
         boolean isFollowing = picture.topology().follows(failover.replica(), failover.master());
         if (isFollowing
@@ -285,6 +287,15 @@ final class RiskAssessor {
             long lag = master.replicationOffset() - replica.replicationOffset();
             boolean waits = failover.mode() == FailoverMode.ORDERLY;
             risks.add(new Risk.Lag(failover.replica(), failover.master(), lag, waits));
+        }
+    }
+
+    private void assessHandover(NodeId master, NodeId replica, FailoverMode mode) {
+        boolean isSilent = picture.topology().follows(replica, master)
+                && picture.facts().containsKey(replica)
+                && !picture.facts().containsKey(master);
+        if (mode == FailoverMode.ORDERLY && isSilent) {
+            risks.add(new Risk.NoHandover(master, replica));
         }
     }
 

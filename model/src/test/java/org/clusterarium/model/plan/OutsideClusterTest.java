@@ -236,4 +236,15 @@ class OutsideClusterTest {
                 .isThrownBy(() -> FailoverPlanner.plan(silent, new FailoverRequest(MASTER, Optional.of(id(2)), false)))
                 .satisfies(refusal -> assertThat(refusal.reason().what()).isEqualTo(PlanObstacle.REPLICA_UNREACHABLE));
     }
+
+    @Test
+    void anOrderlyFailoverOfAHangingMasterIsAHighRisk() {
+        ClusterPicture hanging =
+                new ClusterPicture(SERVERS, Map.of(), Map.of(id(1), facts(1), id(2), facts(2)), SlotFigures.UNKNOWN);
+        FailoverRequest orderly = new FailoverRequest(MASTER, Optional.empty(), false);
+
+        assertThat(risks(hanging, FailoverPlanner.plan(hanging, orderly)))
+                .containsExactly(new Risk.NoHandover(MASTER, id(2)));
+        assertThat(risks(PICTURE, FailoverPlanner.plan(PICTURE, orderly))).isEmpty();
+    }
 }

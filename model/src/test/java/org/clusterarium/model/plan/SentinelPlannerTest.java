@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -213,5 +214,21 @@ class SentinelPlannerTest {
                 .isInstanceOfSatisfying(
                         SentinelStep.FailOver.class,
                         step -> assertThat(step.mode()).isEqualTo(FailoverMode.TAKEOVER));
+    }
+
+    @Test
+    void aSentinelThatHasLostItsMasterGetsItBackWithTheSettingsOfTheOthers() {
+        List<SentinelReports.SentinelReport> all =
+                new ArrayList<>(new Sentinels(3).reports().all());
+        all.set(2, all.get(2).with(List.of()));
+        ClusterPicture picture = picture(new Sentinels(3)).with(Watching.by(new SentinelReports(all)));
+
+        List<PlanStep> steps = SentinelPlanner.monitorAgain(picture, NAME).steps();
+
+        assertThat(steps.getFirst()).isEqualTo(new SentinelStep.Monitor(NAME, Sentinels.server(1), 2, ALL.get(2)));
+        assertThat(steps.subList(1, steps.size()))
+                .isNotEmpty()
+                .allMatch(step ->
+                        step instanceof SentinelStep.Set set && set.sentinel().equals(ALL.get(2)));
     }
 }

@@ -286,7 +286,8 @@ public final class StoryFormatter {
                 messages.get(step.needed() == 0 ? key + ".seen" : key, actor, subjects, count, needed, epoch);
             case SLOTS_LOST ->
                 messages.get(step.count() == 0 ? key + ".all" : key, quantities.count(HashSlot.COUNT - step.count()));
-            case SLOTS_COVERED, SLOTS_PARTLY_COVERED -> messages.get(key, count);
+            case SLOTS_COVERED -> messages.get(step.count() == HashSlot.COUNT ? key + ".all" : key, count);
+            case SLOTS_PARTLY_COVERED -> messages.get(key, count);
             case SYNCHRONISED_FULLY, SYNCHRONISED_PARTIALLY ->
                 messages.get(key, actor, subjects, quantities.millis(step.durationMicros()));
             case ALL_RETURNED -> messages.get(key, count);

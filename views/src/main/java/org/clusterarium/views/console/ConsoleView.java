@@ -87,6 +87,8 @@ public final class ConsoleView extends StackPane {
         addEventFilter(KeyEvent.KEY_PRESSED, this::press);
         viewModel.output().addListener(writer);
         updates = Subscription.combine(
+                viewModel.input().subscribe(this::showInput),
+                line.textProperty().subscribe(viewModel.input()::set),
                 line.textProperty().subscribe(this::showSuggestions),
                 viewModel.state().subscribe(this::showState),
                 viewModel.table().subscribe(known -> {
@@ -95,8 +97,22 @@ public final class ConsoleView extends StackPane {
                 }),
                 viewModel.target().subscribe(node -> updateHeader()),
                 // a user who opens this page wants to type
-                sceneProperty().subscribe(scene -> Platform.runLater(line::requestFocus)));
+                sceneProperty().subscribe(scene -> Platform.runLater(this::focusLine)));
         writeAll();
+    }
+
+    /** Shows a line that the user has not typed. */
+    private void showInput(String text) {
+        if (!text.equals(line.getText())) {
+            replace(text);
+            focusLine();
+        }
+    }
+
+    /** A field that gets the focus selects its text, which the next key would then replace. */
+    private void focusLine() {
+        line.requestFocus();
+        line.end();
     }
 
     private Button button(String id, Runnable action) {

@@ -13,6 +13,8 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import org.clusterarium.model.console.CommandInfo;
@@ -55,6 +57,7 @@ public final class ConsoleViewModel {
     private final ObjectProperty<Optional<NodeAddress>> target = new SimpleObjectProperty<>(Optional.empty());
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(new State.Ready());
     private final ReadOnlyObjectWrapper<CommandTable> table = new ReadOnlyObjectWrapper<>(CommandTable.EMPTY);
+    private final StringProperty input = new SimpleStringProperty("");
     private Optional<ServerConsole.Sent> sent = Optional.empty();
     private boolean isTableRequested;
 
@@ -103,6 +106,7 @@ public final class ConsoleViewModel {
         moment.deployment().subscribe(shown -> {
             abortCommand();
             output.clear();
+            input.set("");
             target.set(Optional.empty());
             table.set(CommandTable.EMPTY);
             isTableRequested = false;
@@ -144,12 +148,26 @@ public final class ConsoleViewModel {
 
     /** Enters a line for one node. The node stays the target. */
     public void enterAt(NodeAddress node, String line) {
+        aimAt(node);
+        enter(line);
+    }
 
+    /** Begins a line for one node, which the user completes. The node stays the target. */
+    public void beginAt(NodeAddress node, String beginning) {
+        aimAt(node);
+        input.set(beginning);
+    }
+
+    /** The line that is being typed. */
+    StringProperty input() {
+        return input;
+    }
+
+    private void aimAt(NodeAddress node) {
         target.set(Optional.of(nodes().stream()
                 .filter(one -> one.withoutBus().equals(node.withoutBus()))
                 .findFirst()
                 .orElse(node)));
-        enter(line);
     }
 
     /** Called once per frame while the page is shown. */

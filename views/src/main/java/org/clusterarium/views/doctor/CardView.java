@@ -58,7 +58,13 @@ final class CardView extends VBox {
         HBox.setHgrow(what, Priority.ALWAYS);
         HBox title = Parts.row("doctor-title", icon, what);
         Label why = Parts.paragraph(card.why(), "muted", "small");
-        getChildren().addAll(title, why);
+        getChildren().add(title);
+        // the buttons come first, so that a short column shows them
+        if (card.isRepairable()) {
+            actions.plan().ifPresent(plan -> getChildren().add(planButton(texts, plan)));
+        }
+        card.action().ifPresent(action -> getChildren().add(actionButton(action, texts, actions)));
+        getChildren().add(why);
         for (String fact : card.evidence()) {
             Label evidence = Parts.paragraph(WrappedAddresses.unbroken(fact), "doctor-evidence");
             getChildren().add(evidence);
@@ -75,10 +81,6 @@ final class CardView extends VBox {
         }
         Label help = Parts.paragraph(card.help(), "small");
         getChildren().add(help);
-        if (card.isRepairable()) {
-            actions.plan().ifPresent(plan -> getChildren().add(planButton(texts, plan)));
-        }
-        card.action().ifPresent(action -> getChildren().add(actionButton(action, texts, actions)));
         card.risk()
                 .ifPresent(kind -> getChildren()
                         .add(new RiskForm(texts, reason -> actions.accept().accept(kind, reason))));

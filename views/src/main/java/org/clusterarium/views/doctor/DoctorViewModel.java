@@ -64,6 +64,7 @@ public final class DoctorViewModel {
     /** Whether the window can perform the action now. Simulated nodes have no console, and no page for their configuration or slow log. */
     private boolean isPossible(FindingAction action) {
         boolean needsServers = action instanceof FindingAction.Command
+                || action instanceof FindingAction.Draft
                 || action instanceof FindingAction.Page page && !page.id().equals("sentinels");
         return health.opener().isPresent()
                 && health.isOffered(action)

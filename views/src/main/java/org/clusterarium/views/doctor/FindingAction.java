@@ -19,7 +19,12 @@ public sealed interface FindingAction {
     }
 
     /** Opens a wizard, with a node chosen. */
-    record Wizard(WizardKind kind, Optional<NodeId> node, String key) implements FindingAction {}
+    record Wizard(WizardKind kind, Optional<NodeId> node, String key) implements FindingAction {
+        /** Creates the action with the usual text of this wizard. */
+        public Wizard(WizardKind kind, Optional<NodeId> node) {
+            this(kind, node, "action." + kind);
+        }
+    }
 
     /**
      * Shows a page, where the repair needs a decision of the user.
@@ -47,6 +52,24 @@ public sealed interface FindingAction {
 
         public String line() {
             return (subject + " " + arguments).strip();
+        }
+    }
+
+    /**
+     * Begins a line in the console. The user completes it with what only a person knows, such as a password.
+     *
+     * @param subject the command's name
+     * @param arguments those that are known
+     */
+    record Draft(NodeId server, String subject, String arguments) implements FindingAction {
+        @Override
+        public String key() {
+            return "action.draft";
+        }
+
+        /** The beginning of the line; it ends with a space. */
+        public String line() {
+            return (subject + " " + arguments).strip() + " ";
         }
     }
 

@@ -38,7 +38,7 @@ final class LabRepairs {
             case SentinelFinding.QuorumLost _, SentinelFinding.MajorityLost _ ->
                 revive(now.sentinels().all().stream().map(SentinelReport::key).toList());
             case SentinelFinding.Few _, SentinelFinding.Even _ ->
-                Optional.of(new FindingAction.Wizard(WizardKind.ADD_NODE, Optional.empty(), "action.ADD_NODE"));
+                Optional.of(new FindingAction.Wizard(WizardKind.ADD_NODE, Optional.empty()));
             case SlotFinding.ClusterDown _,
                     SlotFinding.SlotsClaimedTwice _,
                     ReplicationFinding.SplitMasters _,

@@ -21,7 +21,6 @@ import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.doctor.DoctorReport.Accepted;
 import org.clusterarium.views.doctor.DoctorReport.AreaLine;
 import org.clusterarium.views.doctor.DoctorReport.Card;
@@ -145,7 +144,7 @@ final class ReportWriter {
                 hasRepairPlan && finding.remedy() == Finding.Remedy.FIX,
                 labRepair
                         .apply(finding)
-                        .or(() -> FindingActions.of(cause(finding, diagnosis), merged, node -> keys(node, diagnosis)))
+                        .or(() -> new FindingActions(merged, diagnosis.observation()).of(cause(finding, diagnosis)))
                         .filter(isPossible),
                 finding.state() == HealthState.AT_RISK ? Optional.of(WireNames.of(finding)) : Optional.empty());
     }
@@ -159,10 +158,6 @@ final class ReportWriter {
                 .filter(SentinelFinding.MasterIsReplica.class::isInstance)
                 .findFirst()
                 .orElse(finding);
-    }
-
-    private static long keys(NodeId node, Diagnosis diagnosis) {
-        return diagnosis.observation().map(known -> known.factsOf(node).keys()).orElse(0L);
     }
 
     private List<String> evidence(Finding finding, FindingWords words, Diagnosis diagnosis) {

@@ -14,6 +14,7 @@ import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.operation.PlanStager;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
@@ -21,7 +22,7 @@ import org.clusterarium.views.words.NodeNames;
 public final class SentinelViewModel {
     private final MomentViewModel moment;
     private final Messages texts;
-    private final SentinelPlans plans;
+    private final PlanStager plans;
     private final ZoneId zone;
     private final ReadOnlyObjectWrapper<SentinelBoard> board = new ReadOnlyObjectWrapper<>(SentinelBoard.EMPTY);
     private final ReadOnlyObjectWrapper<Optional<String>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
@@ -34,7 +35,7 @@ public final class SentinelViewModel {
     public SentinelViewModel(MomentViewModel moment, Messages texts, ZoneId zone, Executor windowThread) {
         this.moment = moment;
         this.texts = texts;
-        this.plans = new SentinelPlans(moment, texts.locale(), windowThread, problem::set);
+        this.plans = new PlanStager(moment, texts.locale(), windowThread, problem::set);
         this.zone = zone;
         this.updates = moment.snapshot().subscribe(this::show);
     }

@@ -3,9 +3,9 @@ package org.clusterarium.views.shell;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.clusterarium.model.deployment.CommandPolicy;
+import java.util.function.Consumer;
 import org.clusterarium.model.deployment.ConnectionMode;
-import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
@@ -13,10 +13,13 @@ import org.clusterarium.model.plan.FixPlanner.FixPlan;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.text.QuotedWords;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.doctor.FindingAction;
-import org.clusterarium.views.sentinel.SentinelPlans;
+import org.clusterarium.views.operation.PlanStager;
 import org.clusterarium.views.words.Messages;
 
 /** Carries out what the button of a finding says. */
@@ -26,7 +29,7 @@ final class FindingButtons {
     private final LabControl lab;
     private final Runnable operate;
     private final Messages texts;
-    private final SentinelPlans plans;
+    private final PlanStager plans;
 
     /** @param operate switches the connection to OPERATE mode, or asks for its name first */
     FindingButtons(WindowViewModel window, WizardDialogs wizards, LabControl lab, Runnable operate, Locale language) {
@@ -35,7 +38,7 @@ final class FindingButtons {
         this.window = window;
         this.wizards = wizards;
         this.lab = lab;
-        plans = new SentinelPlans(
+        plans = new PlanStager(
                 window.moment(),
                 language,
                 window.windowThread(),
@@ -58,7 +61,14 @@ final class FindingButtons {
             case FindingAction.Staged it -> plans.plan(it.planner());
             case FindingAction.GiveUpSlots _ -> plans.planFromSurvey(FindingButtons::giveUpSlots);
             case FindingAction.Heal it -> lab.inject(it.repair());
-            case FindingAction.Command it -> send(it);
+            case FindingAction.Command it ->
+                whenOperating(
+                        it,
+                        () -> inConsole(it.server(), address -> window.console().enterAt(address, it.line())));
+            case FindingAction.Draft it ->
+                whenOperating(
+                        it,
+                        () -> inConsole(it.server(), address -> window.console().beginAt(address, it.line())));
         }
     }
 
@@ -71,28 +81,37 @@ final class FindingButtons {
         return fix.plan();
     }
 
-    private void send(FindingAction.Command command) {
-        if (window.moment().mode() == ConnectionMode.OBSERVE
-                && !CommandPolicy.permits(
-                        ConnectionMode.OBSERVE, NodeCommand.ofBytes(QuotedWords.bytes(command.line())))) {
-            Notice.Step step = new Notice.Step(texts.get("finding.operate"), () -> operateAndSend(command));
-            window.showNotice(new Notice(
-                    Notice.Severity.INFO, texts.get("finding.observes", command.subject()), Optional.of(step)));
+    /** Runs a task that changes a server. In OBSERVE mode, it offers the switch to OPERATE first. */
+    private void whenOperating(FindingAction action, Runnable task) {
+        if (window.moment().mode() != ConnectionMode.OBSERVE) {
+            task.run();
             return;
         }
-        window.moment().snapshot().get().topology().node(command.server()).ifPresent(server -> {
-            window.navigation().show("console");
-            window.console().enterAt(server.address(), command.line());
-        });
+        Notice.Step step = new Notice.Step(texts.get("finding.operate"), () -> operateAndRun(task));
+        window.showNotice(
+                new Notice(Notice.Severity.INFO, texts.get("finding.observes", action.subject()), Optional.of(step)));
     }
 
-    private void operateAndSend(FindingAction.Command command) {
+    private void operateAndRun(Runnable task) {
         if (window.moment().mode() == ConnectionMode.OBSERVE) {
             operate.run();
         }
         // a production connection first asks for its name
         if (window.moment().mode() == ConnectionMode.OPERATE) {
-            send(command);
+            task.run();
         }
+    }
+
+    /** Opens the console, and passes on the address of a server or a Sentinel. */
+    private void inConsole(NodeId server, Consumer<NodeAddress> task) {
+        DeploymentSnapshot now = window.moment().snapshot().get();
+        now.topology()
+                .node(server)
+                .map(ClusterNode::address)
+                .or(() -> now.sentinels().byKey(server).map(SentinelReports.SentinelReport::address))
+                .ifPresent(address -> {
+                    window.navigation().show("console");
+                    task.accept(address);
+                });
     }
 }

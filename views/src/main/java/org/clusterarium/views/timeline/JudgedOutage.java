@@ -53,7 +53,12 @@ final class JudgedOutage {
                         Math.min(phases.getLast().toMicros(), outage.toMicros()));
             }
         }
-        return all;
+        Phase first = all.getFirst();
+        return all.stream()
+                .map(phase -> phase.kind() == Phase.Kind.BEFORE && phase != first
+                        ? new Phase(Phase.Kind.BETWEEN, phase.fromMicros(), phase.toMicros())
+                        : phase)
+                .toList();
     }
 
     /** Draws one outage over the phases. One that ended well before the first trouble is left out, like all earlier incidents. */

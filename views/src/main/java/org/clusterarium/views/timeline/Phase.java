@@ -41,6 +41,8 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         CALM(Token.LINE_STRONG),
         HEALTHY(Token.LINE_STRONG),
         BEFORE(Token.LINE_STRONG),
+        /** After one outage and before the next trouble. */
+        BETWEEN(Token.LINE_STRONG),
         OFF(Token.DANGER),
         FAULT(Token.DANGER),
         SILENT(Token.DANGER),
@@ -76,7 +78,9 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
 
         /** Whether a viewer concludes from this phase that clients are served. */
         public boolean looksWell() {
-            return colour == Token.LINE_STRONG && this != BEFORE || colour == Token.OK || this == PROMOTED;
+            return colour == Token.LINE_STRONG && this != BEFORE && this != BETWEEN
+                    || colour == Token.OK
+                    || this == PROMOTED;
         }
 
         boolean isFailoverPhase() {

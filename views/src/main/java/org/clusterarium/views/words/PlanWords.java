@@ -168,6 +168,7 @@ public final class PlanWords {
             case Risk.KeysStay(var source, var target) -> of(source, target);
             case Risk.KeysMissing(var replica, var master, var keys, var all) -> of(replica, master, keys, all);
             case Risk.TwoMasters(var old, var replica) -> of(old, replica);
+            case Risk.NoHandover(var master, var replica) -> of(master, replica);
             case Risk.CannotFollow(var node, var version, var master, var ofMaster) ->
                 of(node, version, master, ofMaster);
             case Risk.RollbackEnds(var step, var version, var newVersion) ->

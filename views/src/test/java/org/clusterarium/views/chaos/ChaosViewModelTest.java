@@ -111,7 +111,7 @@ class ChaosViewModelTest {
         assertThat(sentences()).contains("host02 killed", "FAIL: 02:6381, 02:6382 (2 masters agree, 2 needed)");
         assertThat(sentences()).noneMatch(text -> text.contains("promoted"));
         moment.seek(SampleDeployment.COVERED);
-        assertThat(sentences()).contains("01:6382 promoted: 2 votes, 2 needed", "16,384 slots answer again");
+        assertThat(sentences()).contains("01:6382 promoted: 2 votes, 2 needed", "All 16,384 slots answer again");
     }
 
     @Test

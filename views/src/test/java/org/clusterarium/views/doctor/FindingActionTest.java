@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
@@ -38,7 +43,8 @@ class FindingActionTest {
                                 new SentinelFinding.Dead(master, "main", 3, 2),
                                 new MembershipFinding.SlowNode(master, 650),
                                 new ServiceFinding.MemoryFull(master, 1))
-                        .map(finding -> FindingActions.of(finding, topology, node -> 0)
+                        .map(finding -> new FindingActions(topology, Optional.empty())
+                                .of(finding)
                                 .orElseThrow()
                                 .key()))
                 .containsExactly(
@@ -53,7 +59,7 @@ class FindingActionTest {
     void aMasterThatSavesNothingLeadsToItsConfiguration() {
         Finding finding = new SentinelFinding.RestartsEmpty("shop", new NodeId("a".repeat(40)));
 
-        assertThat(FindingActions.of(finding, ClusterTopology.EMPTY, node -> 0))
+        assertThat(new FindingActions(ClusterTopology.EMPTY, Optional.empty()).of(finding))
                 .contains(new FindingAction.Page("configuration", "appendonly"));
     }
 
@@ -89,7 +95,7 @@ class FindingActionTest {
     }
 
     private FindingAction action(Finding finding) {
-        return FindingActions.of(finding, topology, node -> 0).orElseThrow();
+        return new FindingActions(topology, Optional.empty()).of(finding).orElseThrow();
     }
 
     @Test
@@ -105,7 +111,8 @@ class FindingActionTest {
                                 new MembershipFinding.NodeFailed(replica, List.of()),
                                 new MembershipFinding.MasterSilent(master, List.of(), 0, 0),
                                 new PlacementFinding.FewMasters(1))
-                        .map(finding -> texts.get(FindingActions.of(finding, topology, node -> 0)
+                        .map(finding -> texts.get(new FindingActions(topology, Optional.empty())
+                                .of(finding)
                                 .orElseThrow()
                                 .key())))
                 .containsExactly("Remove this node…", "Promote a replica…", "Add a node…");
@@ -118,9 +125,10 @@ class FindingActionTest {
                 master.value() + " 10.0.0.1:7000@17000 master,fail - 0 0 1 disconnected 0-16383\n" + "b".repeat(40)
                         + " 10.0.0.2:7000@17000 slave,fail " + master.value() + " 0 0 1 disconnected\n");
 
-        assertThat(FindingActions.of(new SlotFinding.SlotsOfFailedOwner(master, SlotSet.ALL), cluster, node -> 0))
+        assertThat(new FindingActions(cluster, Optional.empty())
+                        .of(new SlotFinding.SlotsOfFailedOwner(master, SlotSet.ALL)))
                 .contains(new FindingAction.GiveUpSlots());
-        assertThat(FindingActions.of(new PlacementFinding.MasterWithoutReplica(master), cluster, node -> 0))
+        assertThat(new FindingActions(cluster, Optional.empty()).of(new PlacementFinding.MasterWithoutReplica(master)))
                 .isEmpty();
     }
 
@@ -128,8 +136,49 @@ class FindingActionTest {
     void aMistypedReplicaofIsRepairedWithoutAFailover() {
         NodeId server = new NodeId("a".repeat(40));
 
-        assertThat(FindingActions.of(
-                        new SentinelFinding.MasterIsReplica("shop", server, server), ClusterTopology.EMPTY, node -> 0))
+        assertThat(new FindingActions(ClusterTopology.EMPTY, Optional.empty())
+                        .of(new SentinelFinding.MasterIsReplica("shop", server, server)))
                 .contains(new FindingAction.Command(server, "REPLICAOF NO ONE", ""));
+    }
+
+    private FindingAction action(Finding finding, NodeId node, String option, String value) {
+        ClusterObservation seen = new ClusterObservation(
+                List.of(new NodeView(master, topology)),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(node, Map.of(option, value)));
+        return new FindingActions(topology, Optional.of(seen)).of(finding).orElseThrow();
+    }
+
+    @Test
+    void theOnlyUserMayWriteAgainButAPersonChoosesAmongSeveral() {
+        Finding finding = new ServiceFinding.AclRefusesWrites(master);
+
+        assertThat(action(finding, master, ConfigurationCheck.USERS, "default"))
+                .isEqualTo(new FindingAction.Command(master, "ACL SETUSER default +@write", ""));
+        assertThat(action(finding, master, ConfigurationCheck.USERS, "default shop"))
+                .isEqualTo(new FindingAction.Draft(master, "ACL SETUSER", ""));
+    }
+
+    @Test
+    void aReplicaThatOnlyItsPriorityHoldsBackGetsTheDefault() {
+        NodeId replica = topology.replicasOf(master).getFirst().id();
+        Finding finding = new SentinelFinding.NoFitReplica("shop", List.of(replica));
+
+        assertThat(action(finding, replica, ConfigurationCheck.PRIORITY, "0"))
+                .isEqualTo(new FindingAction.Command(replica, "CONFIG SET replica-priority 100", ""));
+        assertThat(action(finding, replica, ConfigurationCheck.PRIORITY, "100"))
+                .isEqualTo(new FindingAction.Page("sentinels", ""));
+    }
+
+    @Test
+    void aRepairThatNeedsAPasswordBeginsItsCommand() {
+        assertThat(Stream.of(
+                                new ReplicationFinding.ReplicaLoginRefused(master, List.of()),
+                                new ReplicationFinding.ReplicaLacksUsers(master, master, "shop, queue"),
+                                new SentinelFinding.Refuses("shop", master, List.of(master)))
+                        .map(finding -> ((FindingAction.Draft) action(finding)).line()))
+                .containsExactly("CONFIG SET masterauth ", "ACL SETUSER shop on ", "SENTINEL SET shop auth-pass ");
     }
 }

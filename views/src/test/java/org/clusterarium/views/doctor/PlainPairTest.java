@@ -10,9 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
@@ -176,13 +179,19 @@ class PlainPairTest {
 
     @Test
     void aDeadMasterAndASplitBrainHaveAButton() {
-        assertThat(FindingActions.of(
-                        new ServiceFinding.NoMaster(List.of(REPLICA.id())),
-                        at(1, MASTER, REPLICA).topology(),
-                        node -> 0))
+        assertThat(new FindingActions(at(1, MASTER, REPLICA).topology(), Optional.empty())
+                        .of(new ServiceFinding.NoMaster(List.of(REPLICA.id()))))
                 .contains(new FindingAction.Wizard(WizardKind.FAILOVER, Optional.of(MASTER.id()), "action.FAILOVER"));
-        assertThat(FindingActions.of(
-                        SPLIT, at(1, MASTER, PROMOTED).topology(), node -> node.equals(MASTER.id()) ? 100 : 0))
+        ClusterTopology split = at(1, MASTER, PROMOTED).topology();
+        NodeStatus full = new NodeStatus(
+                MASTER.id(), ProcessState.UNKNOWN, true, 1, 100, 0, 0, 0, OptionalLong.empty(), true, "", false);
+        ClusterObservation seen = new ClusterObservation(
+                List.of(new NodeView(MASTER.id(), split)),
+                Map.of(),
+                Map.of(MASTER.id(), new ServerState(Optional.empty(), Optional.empty(), Optional.of(full), false)),
+                Map.of(),
+                Map.of());
+        assertThat(new FindingActions(split, Optional.of(seen)).of(SPLIT))
                 .as("the emptier master follows")
                 .contains(new FindingAction.Wizard(WizardKind.REPLICATE, Optional.of(PROMOTED.id()), "action.follow"));
     }

@@ -11,9 +11,11 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 final class ClientName {
     private static final String NAME = "clusterarium";
 
-    /** The commands that name a connection. HELLO needs no ACL permission, unlike CLIENT SETNAME. Servers before 7.2 do not know CLIENT SETINFO. */
-    static final List<NodeCommand> COMMANDS = List.of(
-            NodeCommand.of("HELLO", "2", "SETNAME", NAME), NodeCommand.of("CLIENT", "SETINFO", "LIB-NAME", NAME));
+    /** Names a connection. It needs no ACL permission, unlike CLIENT SETNAME. */
+    static final NodeCommand HELLO = NodeCommand.of("HELLO", "2", "SETNAME", NAME);
+
+    /** The commands that name a connection and its library. Servers before 7.2 do not know CLIENT SETINFO. */
+    static final List<NodeCommand> COMMANDS = List.of(HELLO, NodeCommand.of("CLIENT", "SETINFO", "LIB-NAME", NAME));
 
     /** Names a connection to a server before 6.0, which has no HELLO. It has no ACL either. */
     static final NodeCommand WITHOUT_HELLO = NodeCommand.of("CLIENT", "SETNAME", NAME);

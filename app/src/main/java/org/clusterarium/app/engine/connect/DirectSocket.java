@@ -45,7 +45,7 @@ public final class DirectSocket implements KeyWriter {
     private long roundTripNanos;
 
     /** Whether the replies to {@link ClientName#COMMANDS} are still to be read. */
-    private boolean hasUnreadGreeting;
+    private List<NodeCommand> unreadGreeting = List.of();
 
     private DirectSocket(NodeAddress node, Socket socket) throws IOException {
         this.name = node.hostAndPort();
@@ -59,7 +59,12 @@ public final class DirectSocket implements KeyWriter {
      * @param node the address at which the node is reachable
      */
     static DirectSocket open(GatewayOptions options, NodeAddress node) throws IOException {
-        DirectSocket socket = openPipelined(options, node);
+        return open(options, node, ClientName.COMMANDS);
+    }
+
+    /** @param greeting the commands that name the connection */
+    static DirectSocket open(GatewayOptions options, NodeAddress node, List<NodeCommand> greeting) throws IOException {
+        DirectSocket socket = openPipelined(options, node, greeting);
         try {
             // read the pending replies now, because a server refuses SYNC while it has replies to send
             socket.readGreeting();
@@ -71,7 +76,8 @@ public final class DirectSocket implements KeyWriter {
     }
 
     /** Connects and logs in. The replies to the commands that set the client name are read with the next reply, which saves a round trip. */
-    private static DirectSocket openPipelined(GatewayOptions options, NodeAddress node) throws IOException {
+    private static DirectSocket openPipelined(GatewayOptions options, NodeAddress node, List<NodeCommand> greeting)
+            throws IOException {
         InetSocketAddress endpoint = await(options.route(node));
         Socket socket = new Socket();
         try {
@@ -86,8 +92,8 @@ public final class DirectSocket implements KeyWriter {
                     new DirectSocket(node, options.tls().enabled() ? secured(socket, node, resolved, options) : socket);
             direct.timeout(timeout);
             direct.logIn(node, options.secrets());
-            direct.write(ClientName.COMMANDS);
-            direct.hasUnreadGreeting = true;
+            direct.write(greeting);
+            direct.unreadGreeting = greeting;
             return direct;
         } catch (IOException e) {
             socket.close();
@@ -136,11 +142,10 @@ public final class DirectSocket implements KeyWriter {
     }
 
     private void readGreeting() throws IOException {
-        if (hasUnreadGreeting) {
-            hasUnreadGreeting = false;
-            for (NodeCommand command : ClientName.COMMANDS) {
-                ClientName.requireServed(reply(CommandPolicy.bound(command)));
-            }
+        List<NodeCommand> greeting = unreadGreeting;
+        unreadGreeting = List.of();
+        for (NodeCommand command : greeting) {
+            ClientName.requireServed(reply(CommandPolicy.bound(command)));
         }
     }
 
@@ -306,7 +311,7 @@ public final class DirectSocket implements KeyWriter {
                 }
             }
             try {
-                return opened(DirectSocket.openPipelined(options, node));
+                return opened(DirectSocket.openPipelined(options, node, ClientName.COMMANDS));
             } catch (IOException e) {
                 failed(e);
                 throw e;

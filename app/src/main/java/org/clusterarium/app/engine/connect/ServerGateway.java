@@ -402,6 +402,11 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         }
 
         @Override
+        public void reconnect(NodeAddress node) {
+            transport.hangUp(reachable(node));
+        }
+
+        @Override
         public OwnCommands ownCommands(NodeAddress node) {
             return commandCount.of(reachable(node));
         }

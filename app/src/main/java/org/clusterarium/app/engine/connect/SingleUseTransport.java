@@ -36,7 +36,9 @@ final class SingleUseTransport implements Transport {
     /** Sends commands on a new connection, and blocks until the replies are there. */
     List<NodeReply> exchange(NodeAddress node, List<NodeCommand> commands) {
         List<NodeReply> replies = new ArrayList<>();
-        try (DirectSocket socket = DirectSocket.open(options, node)) {
+        // without CLIENT SETINFO: old servers count it like CLIENT PAUSE, so each probe for a pause would cause the
+        // next
+        try (DirectSocket socket = DirectSocket.open(options, node, List.of(ClientName.HELLO))) {
             open.add(socket);
             if (closed) {
                 throw new IOException("closed");

@@ -55,7 +55,7 @@ class BrowserPageTest {
                         "1 of 2 needed votes. A master votes once",
                         "2 of 2 needed votes.",
                         "A2 promoted: 2 votes, 2 needed. It claims the slots",
-                        "16,384 slots answer again.",
+                        "All 16,384 slots answer again.",
                         "A2 is the master in place of A.")
                 .doesNotContain("of 0 needed", "no replica");
     }

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.AclProbes;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.investigate.CommandStatistics;
 import org.clusterarium.model.migration.WriteCommands;
@@ -26,7 +25,7 @@ import org.clusterarium.model.topology.NodeId;
  * Adds {@link WriteObstacle#ACL} to the snapshots. The counts of commands give the signs: someone has changed the ACL, or a master refuses commands. Only then is its
  * ACL read. Thread-safe; no method blocks.
  */
-final class AclWatch {
+final class AclWatch implements CommandCounts.Reader {
     /** Servers before 7.0 count all subcommands of ACL as one. */
     private static final Set<String> CHANGES = Set.of("acl", "acl|setuser", "acl|deluser", "acl|load");
 
@@ -51,8 +50,8 @@ final class AclWatch {
         this.changed = changed;
     }
 
-    /** Takes a master's reply to {@link CommandStatistics#QUESTION}. */
-    void noteCounts(NodeId id, NodeAddress address, NodeReply counts) {
+    @Override
+    public void noteCounts(NodeId id, NodeAddress address, List<CommandStatistics> counts) {
         if (!showsAcl.test(id)) {
             return;
         }
@@ -94,12 +93,12 @@ final class AclWatch {
         private int refusingCounts;
         private boolean forbidsAll;
 
-        void judge(NodeAddress address, NodeReply reply) {
+        void judge(NodeAddress address, List<CommandStatistics> counts) {
             AclProbes probes = new AclProbes(gateway, address);
-            List<CommandStatistics> counts = CommandStatistics.parse(address, reply);
+
             refusingCounts = refusesAllWrites(counts, probes) ? refusingCounts + 1 : 0;
             last = counts;
-            if (sum(counts, CHANGES::contains, CommandStatistics::calls) != changes) {
+            if (CommandCounts.calls(counts, CHANGES) != changes) {
                 readRules(counts, probes);
             }
             boolean refusesNow = forbidsAll
@@ -111,11 +110,16 @@ final class AclWatch {
         }
 
         private void readRules(List<CommandStatistics> counts, AclProbes probes) {
-            forbidsAll = probes.forbidsAllWrites();
+            Optional<Boolean> forbids = probes.forbidsAllWrites();
+            if (forbids.isEmpty()) {
+                // the next count reads the rules again
+                return;
+            }
+            forbidsAll = forbids.get();
             // before 7.0 that question itself counts as a change
             boolean hasCountedItself =
                     counts.stream().noneMatch(one -> one.command().contains("|"));
-            changes = sum(counts, CHANGES::contains, CommandStatistics::calls) + (hasCountedItself ? 1 : 0);
+            changes = CommandCounts.calls(counts, CHANGES) + (hasCountedItself ? 1 : 0);
         }
 
         /** Whether the master has refused writes since the last count, for any reason, and has run none. */

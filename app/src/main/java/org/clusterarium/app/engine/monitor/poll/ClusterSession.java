@@ -55,6 +55,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private final NodePolls polls;
     private final PauseWatch pauses;
     private final AclWatch acl;
+    private final CommandCounts counts;
     private final PollPlan plan;
     private volatile Supplier<List<Trouble>> troubles = List::of;
     private final SharedSurveys surveys = new SharedSurveys();
@@ -113,7 +114,8 @@ public final class ClusterSession implements Deployment, AutoCloseable {
         }
         this.polls = new NodePolls(gateway, plan);
         this.acl = new AclWatch(gateway, refusals::showsAcl, poller::refresh);
-        this.pauses = new PauseWatch(gateway, plan, acl, poller::refresh);
+        this.pauses = new PauseWatch(gateway, plan, poller::refresh);
+        this.counts = new CommandCounts(gateway, plan, List.of(pauses, acl, new LoginWatch(gateway, poller::refresh)));
         this.vitals = () -> polls.vitals(latest);
         this.slots = new SlotRounds(gateway, () -> latest().topology(), plan.reachable(), nowMicros);
     }
@@ -296,7 +298,11 @@ public final class ClusterSession implements Deployment, AutoCloseable {
 
     /** Adds the reasons for refused writes that INFO does not show. */
     private DeploymentSnapshot withObstacles(DeploymentSnapshot polled) {
-        DeploymentSnapshot probed = acl.addTo(pauses.addTo(polled, identity.kind() == DeploymentKind.REMOTE));
+        DeploymentSnapshot probed = acl.addTo(pauses.addTo(polled));
+        if (identity.kind() == DeploymentKind.REMOTE) {
+            // not needed in a lab, whose client writes all the time
+            counts.read(polled);
+        }
         return RefusedPolls.addTo(refusals.addTo(probed), troubles.get(), plan);
     }
 

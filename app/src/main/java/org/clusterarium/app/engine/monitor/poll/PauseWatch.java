@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.MasterProbes;
@@ -24,76 +23,54 @@ import org.clusterarium.model.topology.NodeId;
  * Adds {@link WriteObstacle#PAUSED} to the snapshots. Most servers do not report CLIENT PAUSE WRITE, so a master is probed when there is a sign of it: clients begin to
  * wait, or its count of CLIENT PAUSE commands changes. Each master is probed on its own, because a survey waits for the slowest server. Thread-safe; no method blocks.
  */
-final class PauseWatch {
+final class PauseWatch implements CommandCounts.Reader {
 
-    /** Servers before 7.0 count all subcommands of CLIENT as one, so each new connection causes a probe. */
-    private static final Pattern CALLS = Pattern.compile("(?m)^cmdstat_client(\\|pause)?:calls=\\d+");
+    /** Servers before 7.0 count all subcommands of CLIENT as one, so the connections of other clients can cause a probe. */
+    private static final Set<String> PAUSES = Set.of("client", "client|pause");
+    /** Workers begin to wait for jobs all the time, and a probe then lists all clients. */
+    private static final long LISTING_MICROS = 3_000_000;
 
-    private static final long COUNT_MICROS = 2_000_000;
-    /** With more masters the counts are read less often, so that the number of questions per second does not grow. */
-    private static final int MASTERS_PER_COUNT = 10;
-    /** Workers begin to wait for jobs all the time, and a probe lists all clients. */
-    private static final long PROBE_MICROS = 3_000_000;
-
-    private static final long PAUSED_PROBE_MICROS = 1_000_000;
+    private static final long PROBE_MICROS = 1_000_000;
     /** The length of the PING that a master sends to its replicas, also during a pause. */
     private static final int PING_BYTES = 14;
 
     private final ClusterGateway gateway;
     private final PollPlan plan;
-    private final AclWatch acl;
+
     private final Runnable changed;
     private final Map<NodeId, Master> masters = new HashMap<>();
-    private long countedMicros = Long.MIN_VALUE / 2;
 
     private static final class Master {
         /** Its status when the probe began that found the pause; empty if it is not paused. */
         Optional<NodeStatus> paused = Optional.empty();
 
-        List<String> calls = List.of();
+        long calls;
         boolean hadBlockedClients;
         boolean hasSign;
         boolean isProbed;
         long probedMicros = Long.MIN_VALUE / 2;
+        long listedMicros = Long.MIN_VALUE / 2;
     }
 
-    /**
-     * @param acl gets the counts of commands too
-     * @param changed called when the next snapshot would differ, or would begin a probe
-     */
-    PauseWatch(ClusterGateway gateway, PollPlan plan, AclWatch acl, Runnable changed) {
-        this.acl = acl;
+    /** @param changed called when the next snapshot would differ, or would begin a probe */
+    PauseWatch(ClusterGateway gateway, PollPlan plan, Runnable changed) {
         this.gateway = gateway;
         this.plan = plan;
         this.changed = changed;
     }
 
-    /**
-     * Returns the snapshot with the pauses that are known, and begins the probes that are due.
-     *
-     * @param readsCounts false if a client writes all the time, and so shows each pause
-     */
-    synchronized DeploymentSnapshot addTo(DeploymentSnapshot polled, boolean readsCounts) {
+    /** Returns the snapshot with the pauses that are known, and begins the probes that are due. */
+    synchronized DeploymentSnapshot addTo(DeploymentSnapshot polled) {
         List<ClusterNode> answering = polled.topology().masters().stream()
                 .filter(master -> polled.answers(master.id()))
                 .toList();
         masters.keySet().retainAll(answering.stream().map(ClusterNode::id).collect(Collectors.toSet()));
         long now = polled.timeMicros();
-        boolean areCountsDue =
-                readsCounts && now - countedMicros >= COUNT_MICROS * Math.ceilDiv(answering.size(), MASTERS_PER_COUNT);
-        countedMicros = areCountsDue ? now : countedMicros;
         for (ClusterNode node : answering) {
             NodeStatus status = Objects.requireNonNull(polled.nodes().get(node.id()));
             NodeAddress address =
                     plan.reachable().apply(node.id(), node.address()).withoutBus();
             Master master = masters.computeIfAbsent(node.id(), first -> new Master());
-            if (areCountsDue && !status.obstacles().contains(WriteObstacle.UNTOLD)) {
-                gateway.send(address, CommandStatistics.QUESTION)
-                        .thenAccept(reply -> reply.text().ifPresent(text -> {
-                            noteCounts(master, text);
-                            acl.noteCounts(node.id(), address, reply);
-                        }));
-            }
             if (isProbeDue(master, status, now)) {
                 probe(master, address, status, now);
             }
@@ -117,23 +94,24 @@ final class PauseWatch {
             master.paused = Optional.empty();
             master.hasSign = true;
             master.probedMicros = Long.MIN_VALUE / 2;
+            master.listedMicros = Long.MIN_VALUE / 2;
         }
-        long sinceProbe = nowMicros - master.probedMicros;
+        boolean mayList = !hasBlockedClients || nowMicros - master.listedMicros >= LISTING_MICROS;
         return !master.isProbed
                 && !status.obstacles().contains(WriteObstacle.PAUSED)
-                && (master.paused.isPresent()
-                        ? sinceProbe >= PAUSED_PROBE_MICROS
-                        : master.hasSign && sinceProbe >= PROBE_MICROS);
+                && nowMicros - master.probedMicros >= PROBE_MICROS
+                && (master.paused.isPresent() || master.hasSign && mayList);
     }
 
     private static boolean hasWritten(NodeStatus before, NodeStatus now) {
         return (now.replicationOffset() - before.replicationOffset()) % PING_BYTES != 0 || now.keys() != before.keys();
     }
 
-    private synchronized void noteCounts(Master master, String commandStats) {
-        List<String> calls =
-                CALLS.matcher(commandStats).results().map(MatchResult::group).toList();
-        if (!calls.equals(master.calls)) {
+    @Override
+    public synchronized void noteCounts(NodeId id, NodeAddress address, List<CommandStatistics> counts) {
+        Master master = masters.get(id);
+        long calls = CommandCounts.calls(counts, PAUSES);
+        if (master != null && calls != master.calls) {
             master.calls = calls;
             master.hasSign = true;
             changed.run();
@@ -145,6 +123,7 @@ final class PauseWatch {
         master.hasSign = false;
         master.probedMicros = nowMicros;
         boolean hasBlockedClients = master.hadBlockedClients;
+        master.listedMicros = hasBlockedClients ? nowMicros : master.listedMicros;
         CompletableFuture.supplyAsync(
                         () -> MasterProbes.isPaused(gateway, address, hasBlockedClients), Thread::startVirtualThread)
                 .exceptionally(closed -> Optional.empty())

@@ -13,7 +13,7 @@ import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.migration.WriteCommands;
 import org.clusterarium.model.topology.NodeAddress;
 
-/** Asks a server whether its ACL refuses writes. All methods block, and return false if the server does not tell. */
+/** Asks a server whether its ACL refuses writes. All methods block, and return false or empty if the server does not tell. */
 public final class AclProbes {
     private static final WriteCommands NONE_KNOWN = new WriteCommands(new NodeReply.Nil());
 
@@ -27,8 +27,12 @@ public final class AclProbes {
     }
 
     /** Whether the rules of every enabled user forbid all write commands. False if a migration has done that on purpose. */
-    public boolean forbidsAllWrites() {
-        List<String> users = ask(NodeCommand.of("ACL", "LIST")).items().stream()
+    public Optional<Boolean> forbidsAllWrites() {
+        NodeReply rules = ask(NodeCommand.of("ACL", "LIST"));
+        if (!rules.answered()) {
+            return Optional.empty();
+        }
+        List<String> users = rules.items().stream()
                 .flatMap(line -> line.text().stream())
                 .filter(line -> line.matches("user \\S+ (.* )?on .*"))
                 // a selector grants rights that the other rules of its user cannot take away
@@ -36,11 +40,9 @@ public final class AclProbes {
                 .toList();
         // the table of all commands is large, and most rules show without it that they permit writes
         if (users.isEmpty() || users.stream().anyMatch(NONE_KNOWN::mayBePermittedBy) || isFenced()) {
-            return false;
+            return Optional.of(false);
         }
-        return writeCommands()
-                .filter(writes -> users.stream().noneMatch(writes::mayBePermittedBy))
-                .isPresent();
+        return writeCommands().map(writes -> users.stream().noneMatch(writes::mayBePermittedBy));
     }
 
     /** The commands that write on this server; empty if it does not list them. */

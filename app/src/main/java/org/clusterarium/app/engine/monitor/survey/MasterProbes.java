@@ -136,7 +136,8 @@ public final class MasterProbes {
                         .orElse(false)) {
             all.add(WriteObstacle.PAUSED);
         }
-        if (showsAcl && new AclProbes(questions, master.address()).forbidsAllWrites()) {
+        if (showsAcl
+                && new AclProbes(questions, master.address()).forbidsAllWrites().orElse(false)) {
             all.add(WriteObstacle.ACL);
         }
         return all;

@@ -47,7 +47,7 @@ class TrueAvailabilityTest {
     /** What sentences claim about the number of shards that take a write. */
     private static final Map<String, IntPredicate> CLAIMS = Map.of(
             "All slots are served", shards -> shards == KEYS.size(),
-            "16,384 slots answer again", shards -> shards == KEYS.size(),
+            "All 16,384 slots answer again", shards -> shards == KEYS.size(),
             "All 16,384 slots stop answering", shards -> shards == 0,
             "16,384 slots are not served", shards -> shards == 0,
             "5,461 slots are not served", shards -> shards < KEYS.size(),
@@ -76,7 +76,7 @@ class TrueAvailabilityTest {
             }
         }
         assertThat(tried)
-                .contains("All slots are served", "16,384 slots answer again", "All 16,384 slots stop answering");
+                .contains("All slots are served", "All 16,384 slots answer again", "All 16,384 slots stop answering");
     }
 
     private static List<Sample> run(long seed) {

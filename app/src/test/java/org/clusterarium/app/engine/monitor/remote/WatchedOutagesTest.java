@@ -490,4 +490,33 @@ class WatchedOutagesTest {
             assertThat(latencies.latest()).isEmpty();
         }
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6", "REDIS_7"})
+    void aNewPasswordIsSeenAlthoughTheOpenConnectionsStillWork(TestServer version) {
+        try (TestDeployment single = TestDeployment.replicated(version, 0);
+                RemoteSession session = open(single.server(0))) {
+            single.server(0).send("CONFIG", "SET", "requirepass", "another");
+
+            Await.until(
+                    "the login is refused",
+                    () -> session.loginTrouble().isPresent() && !Monitor.isAnswering(session.latest()));
+        }
+    }
+
+    @Test
+    void aProbeForAPauseIsNoSignOfAnotherPause() {
+        try (TestDeployment single = TestDeployment.replicated(TestServer.REDIS_6_2, 0);
+                RemoteSession session = open(single.server(0))) {
+            Await.until("the counts were read several times", () -> polls(session, "INFO commandstats") >= 7);
+
+            assertThat(polls(session, "EVAL")).isBetween(1L, 2L);
+        }
+    }
+
+    private static long polls(RemoteSession session, String command) {
+        return session.commandLog().latest(true).stream()
+                .filter(entry -> entry.line().contains(command))
+                .count();
+    }
 }

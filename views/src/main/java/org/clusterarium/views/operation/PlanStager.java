@@ -1,4 +1,4 @@
-package org.clusterarium.views.sentinel;
+package org.clusterarium.views.operation;
 
 import java.util.Locale;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.PlanWords;
 
 /** Surveys the deployment, makes a plan that needs no wizard, and stages it. */
-public final class SentinelPlans {
+public final class PlanStager {
     private final MomentViewModel moment;
     private final Messages texts;
     private final Executor windowThread;
@@ -30,10 +30,10 @@ public final class SentinelPlans {
      * @param windowThread runs a task later on the window's thread
      * @param onProblem gets the reason why no plan was made, or empty if one was made
      */
-    public SentinelPlans(
+    public PlanStager(
             MomentViewModel moment, Locale language, Executor windowThread, Consumer<Optional<String>> onProblem) {
         this.moment = moment;
-        this.texts = Messages.of(SentinelView.class, "Sentinel", language);
+        this.texts = Messages.of(OperationStrip.class, "Operation", language);
         this.windowThread = windowThread;
         this.onProblem = onProblem;
     }
