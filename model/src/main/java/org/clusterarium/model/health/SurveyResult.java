@@ -11,6 +11,7 @@ import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixPlan;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 
 /**
@@ -54,10 +55,18 @@ public record SurveyResult(
             }
         }
         return before.health().ok() == now.health().ok()
+                && (!now.views().isEmpty() || hasSameRoles(before.topology(), now.topology()))
                 && before.nodes().keySet().equals(now.nodes().keySet())
                 && before.nodes().values().stream().allMatch(status -> {
                     NodeStatus after = now.nodes().get(status.id());
                     return after != null && status.withoutFigures().equals(after.withoutFigures());
                 });
+    }
+
+    /** Servers outside a cluster have no views, so only the topology shows a promotion. */
+    private static boolean hasSameRoles(ClusterTopology before, ClusterTopology now) {
+        return now.nodes().stream()
+                .allMatch(node ->
+                        before.node(node.id()).map(ClusterNode::masterId).equals(Optional.of(node.masterId())));
     }
 }

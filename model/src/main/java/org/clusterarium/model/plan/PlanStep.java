@@ -207,7 +207,7 @@ public sealed interface PlanStep {
     record Failover(NodeId replica, NodeId master, FailoverMode mode) implements PlanStep {
         @Override
         public StepRule rule() {
-            return StepRule.reversible(now -> now.failOver(replica, master), undo -> undo.failBack(this))
+            return StepRule.reversible(now -> now.failOver(replica, master, mode), undo -> undo.failBack(this))
                     .needs(StepRule.replicaOf(replica, master));
         }
     }

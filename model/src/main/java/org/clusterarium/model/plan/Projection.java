@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.PlannedNode;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
@@ -22,10 +23,12 @@ public final class Projection {
 
     private final Map<NodeId, ClusterNode> nodes = new TreeMap<>();
     private final Plan plan;
+    private final boolean hasBus;
 
     private Projection(ClusterTopology topology, Plan plan) {
         topology.nodes().forEach(node -> nodes.put(node.id(), node));
         this.plan = plan;
+        hasBus = topology.has(Capability.BUS);
         if (plan.kind() == PlanKind.CREATE) {
             // the nodes of a new cluster get their slots before they meet
             plan.nodes().forEach(node -> nodes.putIfAbsent(node.id(), newcomer(node)));
@@ -113,6 +116,14 @@ public final class Projection {
         return node.withOpenSlots(node.openSlots().stream()
                 .filter(open -> !slots.contains(open.slot()))
                 .toList());
+    }
+
+    /** Outside a cluster, a master that is replaced without its help does not follow its successor. */
+    void failOver(NodeId replica, NodeId master, FailoverMode mode) {
+        if (mode == FailoverMode.TAKEOVER && !hasBus) {
+            change(master, node -> node.withFlags(EnumSet.of(NodeFlag.MASTER, NodeFlag.FAIL)));
+        }
+        failOver(replica, master);
     }
 
     void failOver(NodeId replica, NodeId master) {

@@ -246,5 +246,7 @@ class OutsideClusterTest {
         assertThat(risks(hanging, FailoverPlanner.plan(hanging, orderly)))
                 .containsExactly(new Risk.NoHandover(MASTER, id(2)));
         assertThat(risks(PICTURE, FailoverPlanner.plan(PICTURE, orderly))).isEmpty();
+        Plan forced = FailoverPlanner.plan(hanging, new FailoverRequest(MASTER, Optional.empty(), true));
+        assertThat(Projection.after(SERVERS, forced).follows(MASTER, id(2))).isFalse();
     }
 }

@@ -111,6 +111,8 @@ public final class ConsoleView extends StackPane {
 
     /** A field that gets the focus selects its text, which the next key would then replace. */
     private void focusLine() {
+        // the skin selects the text too, when it is made
+        line.applyCss();
         line.requestFocus();
         line.end();
     }

@@ -30,6 +30,7 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SecretParameters;
 import org.clusterarium.model.deployment.Verdict;
+import org.clusterarium.model.investigate.SlowCommand;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.text.QuotedWords;
 import org.clusterarium.model.topology.ClusterNode;
@@ -246,8 +247,15 @@ public final class ConsoleViewModel {
         return secret.isEmpty()
                 ? line
                 : IntStream.range(0, words.size())
-                        .mapToObj(at -> secret.get(at) ? "•••" : words.get(at))
+                        .mapToObj(at -> secret.get(at) && !isAclRight(words, at) ? SlowCommand.HIDDEN : words.get(at))
                         .collect(Collectors.joining(" "));
+    }
+
+    /** Whether a word of ACL SETUSER is the user or one of its rights. The user must see these to agree to them. */
+    private static boolean isAclRight(List<String> words, int at) {
+        return words.getFirst().equalsIgnoreCase("ACL")
+                && (at == 2 && words.get(at).matches("[\\w.-]+")
+                        || words.get(at).matches("on|off|[+~-]@?[\\w|:*]+"));
     }
 
     private List<NodeAddress> targets(NodeCommand command) {

@@ -151,12 +151,10 @@ final class FindingActions {
         };
     }
 
-    /** Lets the only user write again. With several users, a person must decide which of them may write. */
+    /** Proposes to let the only user write all keys. With several users, a person must decide which of them may write. */
     private Optional<FindingAction> permitWrites(NodeId master) {
         String users = settings(master).getOrDefault(ConfigurationCheck.USERS, "");
-        return users.equals("default")
-                ? send(master, "ACL SETUSER default +@write", "")
-                : draft(master, "ACL SETUSER", "");
+        return draft(master, "ACL SETUSER", users.equals("default") ? "default +@write ~*" : "");
     }
 
     /** Empty for a dead master, which cannot fill a new replica. */

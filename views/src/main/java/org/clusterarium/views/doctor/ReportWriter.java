@@ -12,6 +12,8 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
@@ -149,15 +151,31 @@ final class ReportWriter {
                 finding.state() == HealthState.AT_RISK ? Optional.of(WireNames.of(finding)) : Optional.empty());
     }
 
-    /** The finding whose button repairs this one. If the Sentinels' master has been made a replica, a failover is not needed. */
+    /** The finding whose button repairs this one. */
     private static Finding cause(Finding finding, Diagnosis diagnosis) {
-        if (!(finding instanceof ServiceFinding.NoMaster)) {
+        boolean mayHaveCause = finding instanceof ServiceFinding.NoMaster
+                || finding instanceof ReplicationFinding.ReplicaLinkDown
+                || finding instanceof PlacementFinding.MasterWithoutReplica;
+        if (!mayHaveCause) {
             return finding;
         }
         return diagnosis.findings().stream()
-                .filter(SentinelFinding.MasterIsReplica.class::isInstance)
+                .filter(other -> isCause(other, finding))
                 .findFirst()
                 .orElse(finding);
+    }
+
+    private static boolean isCause(Finding cause, Finding effect) {
+        return switch (cause) {
+            // if the Sentinels' master has been made a replica, a failover is not needed
+            case SentinelFinding.MasterIsReplica _ -> effect instanceof ServiceFinding.NoMaster;
+            case ReplicationFinding.ReplicaLoginRefused login ->
+                effect instanceof ReplicationFinding.ReplicaLinkDown link
+                                && link.replica().equals(login.node())
+                        || effect instanceof PlacementFinding.MasterWithoutReplica alone
+                                && login.refusedBy().contains(alone.master());
+            default -> false;
+        };
     }
 
     private List<String> evidence(Finding finding, FindingWords words, Diagnosis diagnosis) {

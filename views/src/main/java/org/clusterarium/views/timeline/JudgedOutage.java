@@ -3,6 +3,8 @@ package org.clusterarium.views.timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.views.theme.Token;
 
 /**
  * The latest periods in which the verdict on real servers was an outage. The story knows only some causes of an outage, and the verdict knows all. So the bar draws
@@ -18,25 +20,34 @@ final class JudgedOutage {
     /** The oldest first. One that lasts ends at {@link #OPEN}. */
     private final List<Phase> outages = new ArrayList<>();
 
+    /** The periods in which the verdict was unknown, kept like {@link #outages}. */
+    private final List<Phase> unknown = new ArrayList<>();
+
     private long firstMicros = Long.MAX_VALUE;
 
     /** Notes the verdict on a moment of the present, in microseconds of the deployment's clock. */
-    void note(long micros, boolean isOutage) {
-        boolean lasts = !outages.isEmpty() && outages.getLast().toMicros() == OPEN;
-        if (isOutage && !lasts) {
-            firstMicros = Math.min(firstMicros, micros);
-            outages.add(new Phase(Phase.Kind.OUTAGE, micros, OPEN));
-        } else if (!isOutage && lasts) {
-            outages.add(new Phase(Phase.Kind.OUTAGE, outages.removeLast().fromMicros(), micros));
+    void note(long micros, HealthState state) {
+        firstMicros = state == HealthState.OUTAGE ? Math.min(firstMicros, micros) : firstMicros;
+        note(outages, Phase.Kind.OUTAGE, micros, state == HealthState.OUTAGE);
+        note(unknown, Phase.Kind.UNKNOWN, micros, state == HealthState.UNKNOWN);
+    }
+
+    private static void note(List<Phase> periods, Phase.Kind kind, long micros, boolean holds) {
+        boolean lasts = !periods.isEmpty() && periods.getLast().toMicros() == OPEN;
+        if (holds && !lasts) {
+            periods.add(new Phase(kind, micros, OPEN));
+        } else if (!holds && lasts) {
+            periods.add(new Phase(kind, periods.removeLast().fromMicros(), micros));
         }
-        if (outages.size() > MAX_OUTAGES) {
-            outages.removeFirst();
+        if (periods.size() > MAX_OUTAGES) {
+            periods.removeFirst();
         }
     }
 
     void forget() {
         firstMicros = Long.MAX_VALUE;
         outages.clear();
+        unknown.clear();
     }
 
     /** Returns the phases with the latest outage, and with each one that began within their incident. */
@@ -51,6 +62,16 @@ final class JudgedOutage {
                         troubles,
                         outage.fromMicros(),
                         Math.min(phases.getLast().toMicros(), outage.toMicros()));
+            }
+        }
+        for (Phase period : unknown) {
+            long to = Math.min(phases.getLast().toMicros(), period.toMicros());
+            if (to - period.fromMicros() >= VERDICT_LAG_MICROS) {
+                // only where the bar claims that clients are served
+                all = Outages.cover(
+                        all,
+                        new Phase(period.kind(), period.fromMicros(), to),
+                        (phase, any) -> phase.kind().colour == Token.OK);
             }
         }
         Phase first = all.getFirst();

@@ -68,6 +68,8 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         UNSERVED(Token.DANGER),
         /** An outage for which the story has no step; see {@link JudgedOutage}. */
         OUTAGE(Token.DANGER),
+        /** The servers did not tell whether they serve clients. */
+        UNKNOWN(Token.WARN),
         SERVED(Token.OK);
 
         public final Token colour;

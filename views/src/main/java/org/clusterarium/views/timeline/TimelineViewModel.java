@@ -76,7 +76,7 @@ public final class TimelineViewModel {
     public void noteVerdict(HealthState state) {
         if (moment.live().get()
                 && moment.deployment().get().flatMap(Deployment::remote).isPresent()) {
-            judgedOutage.note(moment.snapshot().get().timeMicros(), state == HealthState.OUTAGE);
+            judgedOutage.note(moment.snapshot().get().timeMicros(), state);
         }
     }
 

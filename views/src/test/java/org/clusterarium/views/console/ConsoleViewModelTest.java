@@ -175,7 +175,7 @@ class ConsoleViewModelTest {
     void passwordsAreNotShownAgain() {
         console.enter("ACL SETUSER ann >s3");
         console.enter("AUTH s3");
-        assertThat(shown()).startsWith("> ACL SETUSER ••• •••\n").doesNotContain("s3");
+        assertThat(shown()).startsWith("> ACL SETUSER ann •••\n").doesNotContain("s3");
     }
 
     @Test

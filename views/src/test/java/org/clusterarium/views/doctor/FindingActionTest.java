@@ -156,7 +156,7 @@ class FindingActionTest {
         Finding finding = new ServiceFinding.AclRefusesWrites(master);
 
         assertThat(action(finding, master, ConfigurationCheck.USERS, "default"))
-                .isEqualTo(new FindingAction.Command(master, "ACL SETUSER default +@write", ""));
+                .isEqualTo(new FindingAction.Draft(master, "ACL SETUSER", "default +@write ~*"));
         assertThat(action(finding, master, ConfigurationCheck.USERS, "default shop"))
                 .isEqualTo(new FindingAction.Draft(master, "ACL SETUSER", ""));
     }

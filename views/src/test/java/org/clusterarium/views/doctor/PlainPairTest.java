@@ -24,6 +24,7 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.observe.ChangeDetector;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
@@ -194,5 +195,13 @@ class PlainPairTest {
         assertThat(new FindingActions(split, Optional.of(seen)).of(SPLIT))
                 .as("the emptier master follows")
                 .contains(new FindingAction.Wizard(WizardKind.REPLICATE, Optional.of(PROMOTED.id()), "action.follow"));
+    }
+
+    @Test
+    void aSurveyFromBeforeAPromotionIsOutOfDate() {
+        assertThat(SurveyResult.isAlike(at(1, MASTER, REPLICA), at(2, MASTER, REPLICA)))
+                .isTrue();
+        assertThat(SurveyResult.isAlike(at(1, MASTER, REPLICA), at(2, MASTER, PROMOTED)))
+                .isFalse();
     }
 }

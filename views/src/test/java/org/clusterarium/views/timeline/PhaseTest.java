@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
@@ -272,8 +273,8 @@ class PhaseTest {
     @Test
     void anOutageThatOnlyTheVerdictKnowsIsDrawnButOneThatTheStoryTellsIsNot() {
         JudgedOutage judged = new JudgedOutage();
-        judged.note(20_000_000, true);
-        judged.note(30_000_000, false);
+        judged.note(20_000_000, HealthState.OUTAGE);
+        judged.note(30_000_000, HealthState.HEALTHY);
         List<Phase> told = List.of(
                 new Phase(Kind.BEFORE, 0, 19_000_000),
                 new Phase(Kind.REFUSED, 19_000_000, 28_000_000),
@@ -302,7 +303,7 @@ class PhaseTest {
     @Test
     void theBarIsNotGreenWhileAnotherCauseKeepsTheOutageGoing() {
         JudgedOutage judged = new JudgedOutage();
-        judged.note(20_000_000, true);
+        judged.note(20_000_000, HealthState.OUTAGE);
 
         assertThat(judged.overlay(List.of(
                         new Phase(Kind.BEFORE, 0, 19_000_000),
@@ -354,14 +355,42 @@ class PhaseTest {
     @Test
     void anOutageStaysInItsIncidentWhenAnotherFollows() {
         JudgedOutage judged = new JudgedOutage();
-        judged.note(20_000_000, true);
-        judged.note(30_000_000, false);
-        judged.note(50_000_000, true);
+        judged.note(20_000_000, HealthState.OUTAGE);
+        judged.note(30_000_000, HealthState.HEALTHY);
+        judged.note(50_000_000, HealthState.OUTAGE);
 
         assertThat(judged.overlay(List.of(
                         new Phase(Kind.BEFORE, 0, 10_000_000),
                         new Phase(Kind.PROMOTED, 10_000_000, 50_000_000),
                         new Phase(Kind.SILENT, 50_000_000, 60_000_000))))
                 .contains(new Phase(Kind.OUTAGE, 20_000_000, 30_000_000));
+    }
+
+    @Test
+    void theBarDoesNotClaimServiceWhileTheVerdictIsUnknown() {
+        JudgedOutage judged = new JudgedOutage();
+        judged.note(30_000_000, HealthState.UNKNOWN);
+        List<Phase> told = List.of(
+                new Phase(Phase.Kind.HEALTHY, 0, 10_000_000),
+                new Phase(Phase.Kind.REFUSED, 10_000_000, 20_000_000),
+                new Phase(Phase.Kind.SERVED, 20_000_000, 50_000_000));
+
+        assertThat(judged.overlay(told))
+                .endsWith(
+                        new Phase(Phase.Kind.SERVED, 20_000_000, 30_000_000),
+                        new Phase(Phase.Kind.UNKNOWN, 30_000_000, 50_000_000));
+    }
+
+    @Test
+    void theTimeBetweenTwoOutagesIsNotCalledBefore() {
+        JudgedOutage judged = new JudgedOutage();
+        judged.note(10_000_000, HealthState.OUTAGE);
+        judged.note(20_000_000, HealthState.HEALTHY);
+        List<Phase> told = List.of(
+                new Phase(Phase.Kind.BEFORE, 0, 22_000_000), new Phase(Phase.Kind.SILENT, 22_000_000, 30_000_000));
+
+        assertThat(judged.overlay(told))
+                .extracting(Phase::kind)
+                .containsExactly(Phase.Kind.BEFORE, Phase.Kind.OUTAGE, Phase.Kind.BETWEEN, Phase.Kind.SILENT);
     }
 }

@@ -102,7 +102,9 @@ final class AclWatch implements CommandCounts.Reader {
                 readRules(counts, probes);
             }
             boolean refusesNow = forbidsAll
-                    || refusingCounts >= MIN_REFUSING_COUNTS && probes.hasDeniedWrites(RECENT) && !probes.isFenced();
+                    || refusingCounts >= MIN_REFUSING_COUNTS
+                            && (probes.hasDeniedWrites(RECENT) || probes.hasDeniedKeys(RECENT))
+                            && !probes.isFenced();
             if (refusesNow != refuses) {
                 refuses = refusesNow;
                 changed.run();

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -17,6 +18,9 @@ import org.clusterarium.model.topology.NodeAddress;
 public final class AclProbes {
     private static final WriteCommands NONE_KNOWN = new WriteCommands(new NodeReply.Nil());
 
+    /** Matches rules that name keys which the user may write. */
+    private static final Pattern WRITABLE_KEYS = Pattern.compile("(^| )(%R?WR?)?~");
+
     private final NodeQueries questions;
     private final NodeAddress node;
 
@@ -26,7 +30,7 @@ public final class AclProbes {
         this.node = node;
     }
 
-    /** Whether the rules of every enabled user forbid all write commands. False if a migration has done that on purpose. */
+    /** Whether the rules of every enabled user forbid all write commands, or all keys. False if a migration has done that on purpose. */
     public Optional<Boolean> forbidsAllWrites() {
         NodeReply rules = ask(NodeCommand.of("ACL", "LIST"));
         if (!rules.answered()) {
@@ -38,11 +42,13 @@ public final class AclProbes {
                 // a selector grants rights that the other rules of its user cannot take away
                 .flatMap(line -> Stream.of(line.split("[()]", -1)))
                 .toList();
+        List<String> withKeys =
+                users.stream().filter(WRITABLE_KEYS.asPredicate()).toList();
         // the table of all commands is large, and most rules show without it that they permit writes
-        if (users.isEmpty() || users.stream().anyMatch(NONE_KNOWN::mayBePermittedBy) || isFenced()) {
+        if (users.isEmpty() || withKeys.stream().anyMatch(NONE_KNOWN::mayBePermittedBy) || isFenced()) {
             return Optional.of(false);
         }
-        return writeCommands().map(writes -> users.stream().noneMatch(writes::mayBePermittedBy));
+        return writeCommands().map(writes -> withKeys.stream().noneMatch(writes::mayBePermittedBy));
     }
 
     /** The commands that write on this server; empty if it does not list them. */
@@ -61,10 +67,7 @@ public final class AclProbes {
 
     /** Whether the ACL has refused a write command within this time. */
     public boolean hasDeniedWrites(Duration within) {
-        List<NodeCommand> aboutDenied = ask(NodeCommand.of("ACL", "LOG")).items().stream()
-                .map(NodeReply::fields)
-                .filter(entry ->
-                        field(entry, "reason").equals("command") && isWithin(field(entry, "age-seconds"), within))
+        List<NodeCommand> aboutDenied = denials("command", within)
                 .map(entry -> NodeCommand.of("COMMAND", "INFO", field(entry, "object")))
                 .toList();
         // the flags of a command are the only list in its description that can hold this word
@@ -72,6 +75,18 @@ public final class AclProbes {
                 .flatMap(reply -> reply.items().stream())
                 .flatMap(description -> description.items().stream())
                 .anyMatch(part -> part.items().contains(NodeReply.Text.of("write")));
+    }
+
+    /** Whether the ACL has refused the keys of any command within this time. */
+    public boolean hasDeniedKeys(Duration within) {
+        return denials("key", within).findAny().isPresent();
+    }
+
+    private Stream<Map<String, NodeReply>> denials(String reason, Duration within) {
+        return ask(NodeCommand.of("ACL", "LOG")).items().stream()
+                .map(NodeReply::fields)
+                .filter(entry ->
+                        field(entry, "reason").equals(reason) && isWithin(field(entry, "age-seconds"), within));
     }
 
     private NodeReply ask(NodeCommand question) {

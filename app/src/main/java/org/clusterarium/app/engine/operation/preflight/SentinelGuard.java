@@ -12,6 +12,7 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.SentinelReplyParser;
+import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -49,7 +50,12 @@ final class SentinelGuard {
         Set<NodeId> repointed = new LinkedHashSet<>();
         for (PlanStep step : plan.steps()) {
             if (step instanceof PlanStep.Failover failover) {
-                Stream.of(failover.master(), failover.replica()).forEach(promoted::add);
+                // a master that is replaced without its help would only let us wait, and Sentinels watch its replica
+                // too
+                if (failover.mode() == FailoverMode.ORDERLY) {
+                    promoted.add(failover.master());
+                }
+                promoted.add(failover.replica());
             } else if (step instanceof PlanStep.Detach detach) {
                 repointed.add(detach.node());
             } else if (step instanceof PlanStep.Replicate replicate

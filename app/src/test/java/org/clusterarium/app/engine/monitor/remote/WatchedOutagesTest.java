@@ -519,4 +519,20 @@ class WatchedOutagesTest {
                 .filter(entry -> entry.line().contains(command))
                 .count();
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6", "REDIS_7"})
+    void aMasterOnWhichNoUserHasKeysIsAnOutage(TestServer version) {
+        try (TestDeployment single = TestDeployment.replicated(version, 0);
+                RemoteSession session = open(single.server(0))) {
+            findings(session);
+            single.server(0).send("ACL", "SETUSER", "default", "resetkeys");
+            Await.until("a snapshot has it", () -> session.latest().refusals().containsValue(WriteObstacle.ACL));
+
+            single.server(0).send("ACL", "SETUSER", "default", "~cart:*");
+            Await.until(
+                    "some keys may be written",
+                    () -> session.latest().refusals().isEmpty());
+        }
+    }
 }
