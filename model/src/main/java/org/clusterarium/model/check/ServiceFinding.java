@@ -49,6 +49,11 @@ public sealed interface ServiceFinding extends Finding {
     @WireName("AclRefusesWrites")
     record AclRefusesWrites(NodeId master) implements ServiceFinding {}
 
+    /** The master answers reads with NOPERM, because no user may read keys. */
+    @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.REPAIR)
+    @WireName("AclRefusesReads")
+    record AclRefusesReads(NodeId master) implements ServiceFinding {}
+
     /** Outside a cluster: all servers that answer are replicas, and answer writes with READONLY. */
     @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.DECIDE)
     @WireName("NoMaster")

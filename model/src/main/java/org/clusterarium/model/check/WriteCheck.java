@@ -44,7 +44,8 @@ public final class WriteCheck {
             WriteObstacle.LOGIN,
             WriteObstacle.AOF_REWRITE,
             WriteObstacle.AOF_MISSING,
-            WriteObstacle.ACL);
+            WriteObstacle.ACL,
+            WriteObstacle.ACL_READS);
 
     /** Errors that a server gives to every client. */
     private static final Set<TroubleKind> OF_ALL_CLIENTS =
@@ -162,6 +163,8 @@ public final class WriteCheck {
         }
         if (facts.obstacles().contains(WriteObstacle.ACL)) {
             findings.add(new ServiceFinding.AclRefusesWrites(master));
+        } else if (facts.obstacles().contains(WriteObstacle.ACL_READS)) {
+            findings.add(new ServiceFinding.AclRefusesReads(master));
         }
         if (refusals.contains(WriteObstacle.MEMORY)) {
             findings.add(new ServiceFinding.MemoryFull(master, facts.usedMemoryBytes()));

@@ -35,7 +35,10 @@ public enum WriteObstacle {
     /** A script runs too long, and the server answers all other commands with BUSY. It then counts as not reachable. */
     BUSY,
     /** The server runs, but refuses the login of this program. It then counts as not reachable, and any other obstacle may apply. */
-    LOGIN;
+    LOGIN,
+
+    /** No user may read keys: NOPERM. Writes go on. INFO alone cannot show this. */
+    ACL_READS;
 
     /** The obstacles that are sure to stop writes. */
     public static final List<WriteObstacle> PROVEN =

@@ -34,6 +34,9 @@ public final class NodeReader {
     private static final NodeCommand FIGURES = QUESTIONS.get(2);
     private static final double MICROS_PER_SECOND = 1_000_000;
 
+    /** Between two polls that follow each other at once, a single command would look like hundreds per second. */
+    private static final long MIN_RATE_MICROS = 80_000;
+
     private final ClusterGateway gateway;
     private final LongSupplier nowMicros;
     private final Context context;
@@ -222,6 +225,9 @@ public final class NodeReader {
         OwnCommands earlier = Objects.requireNonNullElse(ownCommandsAtLastPoll.put(address, ours), ours);
         if (before.isEmpty() || now <= before.get().timeMicros()) {
             return info.master() ? info.opsPerSecond() : Double.NaN;
+        }
+        if (now - before.get().timeMicros() < MIN_RATE_MICROS) {
+            return before.get().opsPerSecond();
         }
         NodeInfo last = before.get().info();
         double commands = info.commandsProcessed() - last.commandsProcessed() - Math.max(asked, ours.since(earlier));

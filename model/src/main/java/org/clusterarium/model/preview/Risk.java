@@ -259,4 +259,9 @@ public sealed interface Risk {
     @WireName("NoHandover")
     @Rated(Level.HIGH)
     record NoHandover(NodeId master, NodeId replica) implements Risk {}
+
+    /** The replica that replaces a lost master has no keys, and reports no writes of that master. */
+    @WireName("EmptySuccessor")
+    @Rated(Level.HIGH)
+    record EmptySuccessor(NodeId replica, NodeId master) implements Risk {}
 }

@@ -297,6 +297,11 @@ final class RiskAssessor {
         if (mode == FailoverMode.ORDERLY && isSilent) {
             risks.add(new Risk.NoHandover(master, replica));
         }
+        ServerState own = picture.factsOf(replica);
+        // a replica that has never synced reports the offset 0 or 1
+        if (isSilent && own.keys() == 0 && own.replicationOffset() <= 1 && !own.masterLinkUp()) {
+            risks.add(new Risk.EmptySuccessor(replica, master));
+        }
     }
 
     /** Reports a successor that is too small or lacks keys. A replica ignores its {@code maxmemory}; as a master it evicts keys at once, or refuses writes. */

@@ -35,6 +35,9 @@ final class RefusalStory {
         return then.topology()
                 .node(event.master())
                 .filter(master -> then.answers(master.id()) && then.topology().isServing(master))
+                // a refusal also ends when its master falls silent, and both are dated back before the poll
+                .filter(master -> !timeline.events(event.timeMicros(), event.timeMicros() + 1)
+                        .contains(new TraceEvent.Answering(event.timeMicros(), master.id(), false)))
                 // a master that the Sentinels have replaced gets no writes, whether it would accept them or not
                 .filter(master -> !then.sentinels().haveReplaced(master))
                 // the whole cluster may be down by now

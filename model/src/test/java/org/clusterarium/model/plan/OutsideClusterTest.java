@@ -249,4 +249,18 @@ class OutsideClusterTest {
         Plan forced = FailoverPlanner.plan(hanging, new FailoverRequest(MASTER, Optional.empty(), true));
         assertThat(Projection.after(SERVERS, forced).follows(MASTER, id(2))).isFalse();
     }
+
+    @Test
+    void promotingAReplicaThatHasNeverSyncedIsAHighRisk() {
+        ClusterPicture empty = new ClusterPicture(
+                Clusters.failed(SERVERS, MASTER),
+                Map.of(),
+                Map.of(id(1), ServerStates.state(0, 1_000, 0, 1, false), id(2), facts(2)),
+                SlotFigures.UNKNOWN);
+
+        assertThat(risks(empty, FailoverPlanner.plan(empty, new FailoverRequest(MASTER, Optional.of(id(1)), false))))
+                .contains(new Risk.EmptySuccessor(id(1), MASTER));
+        assertThat(risks(empty, FailoverPlanner.plan(empty, new FailoverRequest(MASTER, Optional.of(id(2)), false))))
+                .noneMatch(Risk.EmptySuccessor.class::isInstance);
+    }
 }

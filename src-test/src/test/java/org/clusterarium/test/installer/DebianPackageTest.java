@@ -52,6 +52,13 @@ class DebianPackageTest {
         assertThat(MANUAL).isSymbolicLink().isNotEmptyFile();
         assertThatNoticesNameTheLibraries();
         assertThatItsFilesAreOpenedByAClick();
+        run(
+                COMMAND.toString(),
+                "sim",
+                "page",
+                "--out",
+                home.resolve("page.html").toString());
+        assertThat(home.resolve("page.html")).isNotEmptyFile();
         Process program;
         try (VirtualDisplay display = new VirtualDisplay(home)) {
             program = display.start(menuCommand());

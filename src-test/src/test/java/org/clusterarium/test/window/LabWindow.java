@@ -8,6 +8,7 @@ import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
 import javafx.scene.image.WritableImage;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.stage.Stage;
 import org.clusterarium.app.engine.monitor.lab.LabSession;
@@ -94,6 +95,10 @@ public final class LabWindow implements AutoCloseable {
     String text(String id) {
         Labeled labeled = (Labeled) node(id);
         return onFx(labeled::getText);
+    }
+
+    void key(KeyCode key) {
+        robot.type(key);
     }
 
     void click(String id) {

@@ -336,4 +336,21 @@ class LabWindowTest {
         }
         return count;
     }
+
+    @Test
+    void spaceAfterAClickPausesInsteadOfPressingTheButtonAgain() {
+        lab.click("picture-kill-host02");
+        Await.until(
+                "host02 is shown as killed",
+                10,
+                () -> lab.shown().hosts().get(1).state() == ProcessState.KILLED);
+
+        lab.key(KeyCode.SPACE);
+
+        Await.until(
+                "the window is paused",
+                10,
+                () -> !LabWindow.onFx(() -> lab.window().moment().playing().get()));
+        assertThat(lab.latest().hosts().get(1).state()).isEqualTo(ProcessState.KILLED);
+    }
 }

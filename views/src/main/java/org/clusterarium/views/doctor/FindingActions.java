@@ -128,7 +128,8 @@ final class FindingActions {
             case ServiceFinding.TooFewReplicas f -> addReplica(f.master());
             case ServiceFinding.NoSpareReplica f -> addReplica(f.master());
             case ServiceFinding.ClientsPaused f -> send(f.master(), "CLIENT UNPAUSE", "");
-            case ServiceFinding.AclRefusesWrites f -> permitWrites(f.master());
+            case ServiceFinding.AclRefusesWrites f -> permit(f.master(), "+@write ~*");
+            case ServiceFinding.AclRefusesReads f -> permit(f.master(), "+@read ~*");
             case ServiceFinding.DiskRefused f -> send(f.node(), "BGSAVE", "");
             case ServiceFinding.AofRewriteFailed f -> send(f.node(), "BGREWRITEAOF", "");
             case ServiceFinding.ClientsAlmostFull _, ServiceFinding.ClientsRefused _ -> configure("maxclients");
@@ -151,10 +152,10 @@ final class FindingActions {
         };
     }
 
-    /** Proposes to let the only user write all keys. With several users, a person must decide which of them may write. */
-    private Optional<FindingAction> permitWrites(NodeId master) {
+    /** Proposes these rights for the only user. With several users, a person must decide which of them gets them. */
+    private Optional<FindingAction> permit(NodeId master, String rights) {
         String users = settings(master).getOrDefault(ConfigurationCheck.USERS, "");
-        return draft(master, "ACL SETUSER", users.equals("default") ? "default +@write ~*" : "");
+        return draft(master, "ACL SETUSER", users.equals("default") ? "default " + rights : "");
     }
 
     /** Empty for a dead master, which cannot fill a new replica. */

@@ -154,6 +154,7 @@ final class ReportWriter {
     /** The finding whose button repairs this one. */
     private static Finding cause(Finding finding, Diagnosis diagnosis) {
         boolean mayHaveCause = finding instanceof ServiceFinding.NoMaster
+                || finding instanceof ServiceFinding.TooFewReplicas
                 || finding instanceof ReplicationFinding.ReplicaLinkDown
                 || finding instanceof PlacementFinding.MasterWithoutReplica;
         if (!mayHaveCause) {
@@ -173,7 +174,9 @@ final class ReportWriter {
                 effect instanceof ReplicationFinding.ReplicaLinkDown link
                                 && link.replica().equals(login.node())
                         || effect instanceof PlacementFinding.MasterWithoutReplica alone
-                                && login.refusedBy().contains(alone.master());
+                                && login.refusedBy().contains(alone.master())
+                        || effect instanceof ServiceFinding.TooFewReplicas few
+                                && login.refusedBy().contains(few.master());
             default -> false;
         };
     }

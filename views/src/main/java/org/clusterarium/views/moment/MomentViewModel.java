@@ -271,6 +271,13 @@ public final class MomentViewModel {
         }
     }
 
+    /** Lets a paused simulation run again, because its nodes answer only while its time goes by. Does nothing else. */
+    public void resumeSimulation() {
+        if (live.get() && clock().isPresent() && !playing.get()) {
+            togglePlaying();
+        }
+    }
+
     private void followPresent(double presentSpeed) {
         live.set(true);
         playing.set(true);

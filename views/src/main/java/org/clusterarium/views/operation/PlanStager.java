@@ -55,6 +55,7 @@ public final class PlanStager {
             onProblem.accept(Optional.of(texts.get("problem.past")));
             return;
         }
+        moment.resumeSimulation();
         inspection
                 .get()
                 .survey(Set.of())

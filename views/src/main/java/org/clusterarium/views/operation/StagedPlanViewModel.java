@@ -343,6 +343,7 @@ public final class StagedPlanViewModel {
         if (survey.filter(this::isFresh).isPresent()) {
             applyPendingEdits();
         } else {
+            moment.resumeSimulation();
             surveying.set(true);
             surveyRequest.await(
                     port.get().survey(Set.of(), surveyTracker.begin()), this::onSurveyDone, this::onSurveyFailed);

@@ -24,6 +24,7 @@ final class HostFigures {
     static final double ADD_HOST_WIDTH = 34;
 
     private static final double BUTTON = 26;
+    private static final double CUT_HEIGHT = 48;
     private static final double POWER_WIDTH = 72;
     private static final double PADDING = 14;
     /** A host needs this width for its name and the word on its power button. */
@@ -190,7 +191,12 @@ final class HostFigures {
             add(
                     isCut ? Switch.Kind.CONNECT : Switch.Kind.CUT,
                     names.get(right - 1),
-                    gap,
+                    // only around the scissors: messages cross the rest of the gap, and can be clicked
+                    new Box(
+                            gap.left(),
+                            gap.bottom() - Math.min(gap.height(), CUT_HEIGHT),
+                            gap.width(),
+                            Math.min(gap.height(), CUT_HEIGHT)),
                     Optional.of(toggleCut(names, right, cut)));
         }
     }

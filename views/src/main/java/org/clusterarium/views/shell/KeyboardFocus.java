@@ -41,6 +41,7 @@ final class KeyboardFocus {
     private Optional<Node> removedFocusOwner = Optional.empty();
 
     private boolean hadDialog;
+    private boolean isPlacedByMouse;
 
     /** @param page the content that dialogs cover */
     KeyboardFocus(Parent root, Parent page, BooleanSupplier hasDialog) {
@@ -48,7 +49,10 @@ final class KeyboardFocus {
         this.page = page;
         this.hasDialog = hasDialog;
         root.addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
-        root.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> root.pseudoClassStateChanged(KEYBOARD, false));
+        root.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> {
+            root.pseudoClassStateChanged(KEYBOARD, false);
+            isPlacedByMouse = true;
+        });
         ObservableValue<Node> owner = root.sceneProperty().flatMap(Scene::focusOwnerProperty);
         subscription = owner.subscribe(this::onFocusChanged)
                 .and(owner.flatMap(Node::disabledProperty).orElse(false).subscribe(isDisabled -> {
@@ -66,6 +70,11 @@ final class KeyboardFocus {
     /** Whether the user's last input was a key press, not a mouse click. */
     boolean isKeyboardUsed() {
         return root.getPseudoClassStates().contains(KEYBOARD);
+    }
+
+    /** Whether the focus is where a click has left it. The user has then not chosen that control for keys. */
+    boolean isPlacedByMouse() {
+        return isPlacedByMouse && !hasDialog.getAsBoolean();
     }
 
     /** Moves the focus into this part on the next frame, if the user is working with the keyboard. */
@@ -152,6 +161,7 @@ final class KeyboardFocus {
 
     /** Corrects the focus after it has moved. For example, arrow keys must not move it out of a dialog, because Escape and Enter would stop working. */
     private void onFocusChanged(@Nullable Node before, @Nullable Node after) {
+        isPlacedByMouse &= !isKeyboardUsed();
         boolean isOnPage = TabStops.isWithin(page, after);
         Optional<Node> justRemoved = removedFocusOwner.filter(any -> before == null && after != null);
         removedFocusOwner = Optional.ofNullable(before).filter(node -> after == null && node.getScene() == null);

@@ -385,4 +385,9 @@ final class WindowContent extends StackPane {
             window.timeline().toNextEvent();
         }
     }
+
+    /** Whether the focus is where a click has left it. */
+    boolean isFocusFromMouse() {
+        return focus.isPlacedByMouse();
+    }
 }

@@ -263,12 +263,15 @@ public final class WindowView extends StackPane {
         boolean isOnButton = event.getTarget() instanceof ButtonBase
                 || event.getTarget() instanceof ComboBoxBase
                 || event.getTarget() instanceof ChoiceBox;
-        boolean controlUsesSpaceKey = isTyping || isOnButton && !isPresenting;
+        // a button that was only clicked keeps no keys: Space after Kill must not boot the host
+        boolean wasClicked = event.getTarget() instanceof ButtonBase && content != null && content.isFocusFromMouse();
+        boolean controlUsesSpaceKey = isTyping || isOnButton && !isPresenting && !wasClicked;
+        boolean steps = wasClicked && (event.getCode() == KeyCode.LEFT || event.getCode() == KeyCode.RIGHT);
         // intercept Ctrl+Enter, because lists, trees and canvases would treat it as a plain Enter
         boolean appliesPlan = event.getCode() == KeyCode.ENTER && event.isShortcutDown() && !isTyping;
         boolean turnsPage = (event.getCode() == KeyCode.PAGE_DOWN || event.getCode() == KeyCode.PAGE_UP)
                 && window.lesson().isBeside().get();
-        if (event.getCode() == KeyCode.SPACE && !controlUsesSpaceKey || turnsPage || appliesPlan) {
+        if (event.getCode() == KeyCode.SPACE && !controlUsesSpaceKey || steps || turnsPage || appliesPlan) {
             onKey(event);
         } else if (isPresenting && !isTyping && event.getCode().isDigitKey() && !event.isShortcutDown()) {
             window.lesson().vote(event.getText().isEmpty() ? 0 : event.getText().charAt(0) - '0');

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProbeReport;
@@ -55,6 +56,8 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         REPAIRED(Token.LINE_STRONG),
         ANSWERS(Token.LINE_STRONG),
         FORGOTTEN(Token.LINE_STRONG),
+        /** Nodes are switched off that the others had given up already. */
+        OFF_NOTICED(Token.WARN),
         RESTARTED(Token.WARN),
         EMPTIED(Token.DANGER),
         BACK(Token.OK),
@@ -118,7 +121,29 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         boolean wasHealthy =
                 keepsFirstStep && wasHealthy(timeline, start) && !ClientOutages.isAnyBefore(interruptions, start);
         Phase whole = new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros);
-        return ClientOutages.overlay(of(whole, steps), interruptions);
+        List<Phase> phases = of(whole, steps).stream()
+                .map(phase -> phase.kind == Kind.OFF && isAllNoticed(timeline, phase.fromMicros, last)
+                        ? new Phase(Kind.OFF_NOTICED, phase.fromMicros, phase.toMicros)
+                        : phase)
+                .toList();
+        return ClientOutages.overlay(phases, interruptions);
+    }
+
+    /** Whether the nodes that are off now were suspected already at an earlier moment, for example because they were cut off. */
+    private static boolean isAllNoticed(Timeline timeline, long micros, DeploymentSnapshot now) {
+        DeploymentSnapshot then = timeline.snapshotAt(micros - 1);
+        List<ClusterNode> off = then.topology().nodes().stream()
+                .filter(node -> Stream.ofNullable(now.nodes().get(node.id()))
+                        .anyMatch(status -> status.process() == ProcessState.KILLED))
+                .toList();
+        return !off.isEmpty() && off.stream().allMatch(node -> isSuspected(node, then));
+    }
+
+    private static boolean isSuspected(ClusterNode node, DeploymentSnapshot then) {
+        return !then.sentinels().reportingDown(node.address()).isEmpty()
+                || then.views().values().stream()
+                        .flatMap(view -> view.node(node.id()).stream())
+                        .anyMatch(seen -> !seen.isUsable());
     }
 
     /** The phases of real servers whose slots were not all served from the first poll until a repair. A lab passes through that state when it starts. */

@@ -134,6 +134,7 @@ public final class WizardViewModel {
         }
         EnumSet<Measure> wanted = EnumSet.of(Measure.SLOTS);
         wanted.addAll(current.measures());
+        moment.resumeSimulation();
         surveyState.set(SurveyState.LOADING);
         clusterRequests.await(
                 inspection.survey(wanted, surveyTracker.begin()),

@@ -129,7 +129,8 @@ class FleetViewModelTest {
         });
 
         assertThat(sentence)
-                .startsWith("2 incidents in the last 24 hours. The worst was in shop: writes stopped for 8.0 s");
+                .startsWith(
+                        "2 incidents in the last 24 hours, also those during your operations. The worst was in shop: writes stopped for 8.0 s");
         assertThat(opened).containsExactly(outage);
     }
 

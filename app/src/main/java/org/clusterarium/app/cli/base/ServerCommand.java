@@ -214,6 +214,11 @@ public abstract class ServerCommand extends BaseCommand {
         return checked(() -> parse(texts));
     }
 
+    /** Returns the request for a saved connection, with the password options of this command. */
+    protected final ConnectionRequest withPasswordOptions(ConnectionRequest saved) {
+        return saved.as(saved.settings().user(), passwordFile, ask);
+    }
+
     private ConnectionRequest parse(List<String> texts) {
         // name:password@host, without the redis:// that would make it an address
         boolean hasLogin = texts.stream().anyMatch(text -> text.contains("@") && !text.contains("://"));

@@ -191,14 +191,14 @@ public final class MigrateCommand extends ServerCommand {
                 || sourceLogin.passwordFile().isPresent()
                 || sourceLogin.ask()
                 || environment.hasOtherPassword();
-        boolean usesTargetLogin = !hasOwnLogin && namedSource.saved().isEmpty() && needsLogin(namedSource);
-        ConnectionRequest from =
-                usesTargetLogin || !hasOwnLogin && namedSource.saved().isPresent()
-                        ? namedSource
-                        : namedSource.as(
-                                sourceLogin.user().isEmpty() ? userOfAddress(source, namedSource) : sourceLogin.user(),
-                                sourceLogin.passwordFile(),
-                                sourceLogin.ask());
+        boolean usesTargetLogin =
+                !hasOwnLogin && Environment.keptPassword(namedSource).isEmpty() && needsLogin(namedSource);
+        ConnectionRequest from = usesTargetLogin
+                ? namedSource
+                : namedSource.as(
+                        sourceLogin.user().isEmpty() ? userOfAddress(source, namedSource) : sourceLogin.user(),
+                        sourceLogin.passwordFile(),
+                        sourceLogin.ask());
         Side sourceSide = side(
                 usesTargetLogin ? environment : environment.forSource(), from, source, sourceMaster, names.getFirst());
         Side targetSide;
@@ -235,13 +235,13 @@ public final class MigrateCommand extends ServerCommand {
         return environment.saved().stream()
                 .filter(saved -> saved.name().equals(word))
                 .findFirst()
-                .map(ConnectionRequest::of)
+                .map(saved -> withPasswordOptions(ConnectionRequest.of(saved)))
                 .orElseGet(() -> request(List.of(word.split(","))));
     }
 
     /** Whether the source needs a login. A server without a password refuses AUTH, and must not receive the password of the target. */
     private boolean needsLogin(ConnectionRequest source) {
-        ConnectionSettings settings = source.settings();
+        ConnectionSettings settings = environment.settings(source);
         GatewayOptions options = new GatewayOptions(
                 ConnectionMode.OBSERVE,
                 SecretSupplier.NONE,

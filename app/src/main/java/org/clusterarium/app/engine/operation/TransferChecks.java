@@ -97,6 +97,7 @@ final class TransferChecks {
                                 AOF_REWRITE,
                                 AOF_MISSING,
                                 ACL,
+                                ACL_READS,
                                 BUSY,
                                 LOGIN -> PlanObstacle.WRITES_PAUSED;
                     },

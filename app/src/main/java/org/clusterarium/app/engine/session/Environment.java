@@ -149,7 +149,12 @@ public record Environment(
 
     private Optional<char[]> password(ConnectionRequest request) throws IOException {
         return givenPassword(request.passwordFile(), request.ask(), PASSWORD_VARIABLE)
-                .or(() -> request.saved().flatMap(name -> Keychain.open().read(name, Keychain.Purpose.SERVERS)));
+                .or(() -> keptPassword(request));
+    }
+
+    /** The password of a saved connection; empty if the request names none, or the keychain has none. */
+    public static Optional<char[]> keptPassword(ConnectionRequest request) {
+        return request.saved().flatMap(name -> Keychain.open().read(name, Keychain.Purpose.SERVERS));
     }
 
     /** The passwords from the environment variables. */

@@ -2,19 +2,13 @@ package org.clusterarium.app.cli.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
@@ -36,29 +30,21 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("nightly")
 class DelayedAnswersTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_DELAY_MILLIS = 800;
 
     @TempDir
     private Path folder;
 
     private final long seed = Long.getLong("delays.seed", 1);
-    private final List<JsonNode> posted = new CopyOnWriteArrayList<>();
     private final List<TcpProxy> proxies = new ArrayList<>();
-    private HttpServer webhook;
+    private TestWebhook webhook;
     private Commands watch;
     private Thread collector;
 
     @BeforeEach
     void listen() throws IOException {
         watch = new Commands(folder);
-        webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        webhook.createContext("/", exchange -> {
-            posted.add(JSON.readTree(exchange.getRequestBody()));
-            exchange.sendResponseHeaders(204, -1);
-            exchange.close();
-        });
-        webhook.start();
+        webhook = new TestWebhook();
     }
 
     @AfterEach
@@ -68,7 +54,7 @@ class DelayedAnswersTest {
             collector.join();
         }
         proxies.forEach(TcpProxy::close);
-        webhook.stop(0);
+        webhook.close();
     }
 
     @ParameterizedTest
@@ -108,7 +94,7 @@ class DelayedAnswersTest {
             proxies.add(proxy);
             words.add("--address-map=" + address(server) + "=" + proxy.address().hostAndPort());
         }
-        words.add("--webhook=http://127.0.0.1:" + webhook.getAddress().getPort() + "/");
+        words.add("--webhook=" + webhook.url("/hook"));
         collector = Thread.ofPlatform().start(() -> watch.execute(words.toArray(String[]::new)));
         Await.until(watch::said, () -> watch.out().matches("(?s).*orders: (Healthy|At risk).*"));
         Random random = new Random(seed);
@@ -155,7 +141,7 @@ class DelayedAnswersTest {
     }
 
     private List<String> outages() {
-        return posted.stream()
+        return webhook.posted().stream()
                 .filter(news -> news.path("worst").asText().equals("OUTAGE"))
                 .map(news -> news.path("text").asText())
                 .toList();

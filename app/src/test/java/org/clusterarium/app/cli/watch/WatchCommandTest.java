@@ -3,16 +3,11 @@ package org.clusterarium.app.cli.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.clusterarium.app.engine.history.Http;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.testservers.Await;
@@ -29,34 +24,22 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code clusterarium watch} on real servers, and the commands that read what it has recorded. */
 @Tag("slow")
 class WatchCommandTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @TempDir
     private Path folder;
 
-    private final List<JsonNode> posted = new CopyOnWriteArrayList<>();
-    private HttpServer webhook;
+    private TestWebhook webhook;
     private Commands commands;
 
     @BeforeEach
     void listen() throws IOException {
         commands = new Commands(folder);
-        webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        webhook.createContext("/hook", exchange -> {
-            posted.add(JSON.readTree(exchange.getRequestBody()));
-            exchange.sendResponseHeaders(204, -1);
-            exchange.close();
-        });
-        webhook.start();
+        webhook = new TestWebhook();
     }
 
     @AfterEach
     void stop() {
-        webhook.stop(0);
-    }
-
-    private String hook(String path) {
-        return "http://127.0.0.1:" + webhook.getAddress().getPort() + path;
+        webhook.close();
     }
 
     private Path secrets(String text, String permissions) throws IOException {
@@ -65,7 +48,7 @@ class WatchCommandTest {
     }
 
     private List<JsonNode> outages() {
-        return posted.stream()
+        return webhook.posted().stream()
                 .filter(news -> news.path("worst").asText().equals("OUTAGE"))
                 .toList();
     }
@@ -86,8 +69,8 @@ class WatchCommandTest {
             Await.until("the replica follows", () -> replica.log().contains("Finished with success"));
             String collector = "127.0.0.1:" + FreePorts.next(1);
             String name = master.address().hostAndPort();
-            Path file =
-                    secrets("password=wrong\norders.password=se same\nwebhook=" + hook("/hook") + "\n", "rw-------");
+            Path file = secrets(
+                    "password=wrong\norders.password=se same\nwebhook=" + webhook.url("/hook") + "\n", "rw-------");
             Thread thread = Thread.ofPlatform()
                     .start(() -> watch.execute(
                             "watch",
@@ -127,7 +110,7 @@ class WatchCommandTest {
             assertThat(commands.execute("incident", "list", "--deployment", "shop"))
                     .isOne();
             assertThat(commands.err()).contains("There are: orders.");
-            assertThat(watch.said() + posted).doesNotContain("se same", "/hook");
+            assertThat(watch.said() + webhook.posted()).doesNotContain("se same", "/hook");
         }
     }
 
@@ -154,7 +137,7 @@ class WatchCommandTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the command is for a Unix shell")
     void aTestGoesToTheWebhookOfTheSystemdCredentialAndToTheCommand() throws IOException {
-        secrets("webhook=" + hook("/hook"), "r--r-----");
+        secrets("webhook=" + webhook.url("/hook"), "r--r-----");
         commands.set("CREDENTIALS_DIRECTORY", folder.toString());
         Path got = folder.resolve("got");
 
@@ -162,13 +145,20 @@ class WatchCommandTest {
                 "watch", "--test-notification", "--notify-command", "(echo $CLUSTERARIUM_EVENT; cat) > '" + got + "'");
 
         assertThat(status).as(commands.said()).isZero();
-        assertThat(posted).singleElement().satisfies(news -> assertThat(got).hasContent("TEST\n" + news));
+        assertThat(webhook.posted())
+                .singleElement()
+                .satisfies(news -> assertThat(got).hasContent("TEST\n" + news));
     }
 
     @Test
     void aFailedNotificationIsReportedWithoutTheAddressOfTheWebhook() {
         assertThat(commands.execute(
-                        "watch", "--test-notification", "--webhook", hook("/token"), "--notify-command", "exit 3"))
+                        "watch",
+                        "--test-notification",
+                        "--webhook",
+                        webhook.url("/token"),
+                        "--notify-command",
+                        "exit 3"))
                 .isOne();
         assertThat(commands.said()).contains("HTTP status 404", "exit code 3").doesNotContain("token");
     }
@@ -177,11 +167,7 @@ class WatchCommandTest {
     void missingFilesAndUsedPortsAreReportedWithAdvice() {
         assertThat(commands.execute("watch")).isOne();
         assertThat(commands.err()).contains("No connection is saved");
-        assertThat(commands.execute(
-                        "watch",
-                        "127.0.0.1:1",
-                        "--listen",
-                        "127.0.0.1:" + webhook.getAddress().getPort()))
+        assertThat(commands.execute("watch", "127.0.0.1:1", "--listen", "127.0.0.1:" + webhook.port()))
                 .isOne();
         assertThat(commands.err()).contains("Choose another address with --listen");
         assertThat(commands.execute("incident", "list")).isOne();

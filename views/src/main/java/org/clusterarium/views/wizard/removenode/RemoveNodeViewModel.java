@@ -65,7 +65,7 @@ public final class RemoveNodeViewModel extends WizardRequest {
     protected Supplier<WizardDraft> drafting(WizardSubject surveyed) {
         NodeOption chosen = node.value().get();
         if (chosen == null) {
-            return missing();
+            return resettable.get() ? missing() : () -> new WizardDraft.Missing(texts().get("missing.replica"));
         }
         Optional<SentinelReport> sentinel = sentinel(chosen);
         if (sentinel.isPresent()) {

@@ -22,7 +22,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * Adds {@link WriteObstacle#ACL} to the snapshots. The counts of commands give the signs: someone has changed the ACL, or a master refuses commands. Only then is its
+ * Adds {@link WriteObstacle#ACL} and {@link WriteObstacle#ACL_READS} to the snapshots. The counts of commands give the signs: someone has changed the ACL, or a master refuses commands. Only then is its
  * ACL read. Thread-safe; no method blocks.
  */
 final class AclWatch implements CommandCounts.Reader {
@@ -69,9 +69,14 @@ final class AclWatch implements CommandCounts.Reader {
                                 .node(id)
                                 .filter(ClusterNode::isMaster)
                                 .isEmpty());
+        return mark(mark(polled, WriteObstacle.ACL), WriteObstacle.ACL_READS);
+    }
+
+    private DeploymentSnapshot mark(DeploymentSnapshot polled, WriteObstacle obstacle) {
         return polled.withObstacle(
-                WriteObstacle.ACL,
-                status -> Stream.ofNullable(masters.get(status.id())).anyMatch(master -> master.refuses));
+                obstacle,
+                status -> Stream.ofNullable(masters.get(status.id()))
+                        .anyMatch(master -> master.refuses.contains(obstacle)));
     }
 
     private static long sum(
@@ -85,13 +90,13 @@ final class AclWatch implements CommandCounts.Reader {
     /** Only the thread that has set {@link #isJudged} uses the fields that are not volatile. */
     private final class Master {
         final AtomicBoolean isJudged = new AtomicBoolean();
-        volatile boolean refuses;
+        volatile Set<WriteObstacle> refuses = Set.of();
 
         private List<CommandStatistics> last = List.of();
         private Optional<WriteCommands> writes = Optional.empty();
         private long changes = -1;
         private int refusingCounts;
-        private boolean forbidsAll;
+        private Set<WriteObstacle> forbidden = Set.of();
 
         void judge(NodeAddress address, List<CommandStatistics> counts) {
             AclProbes probes = new AclProbes(gateway, address);
@@ -101,23 +106,23 @@ final class AclWatch implements CommandCounts.Reader {
             if (CommandCounts.calls(counts, CHANGES) != changes) {
                 readRules(counts, probes);
             }
-            boolean refusesNow = forbidsAll
-                    || refusingCounts >= MIN_REFUSING_COUNTS
-                            && (probes.hasDeniedWrites(RECENT) || probes.hasDeniedKeys(RECENT))
-                            && !probes.isFenced();
-            if (refusesNow != refuses) {
+            boolean deniesWrites = refusingCounts >= MIN_REFUSING_COUNTS
+                    && (probes.hasDeniedWrites(RECENT) || probes.hasDeniedKeys(RECENT))
+                    && !probes.isFenced();
+            Set<WriteObstacle> refusesNow = deniesWrites ? Set.of(WriteObstacle.ACL) : forbidden;
+            if (!refusesNow.equals(refuses)) {
                 refuses = refusesNow;
                 changed.run();
             }
         }
 
         private void readRules(List<CommandStatistics> counts, AclProbes probes) {
-            Optional<Boolean> forbids = probes.forbidsAllWrites();
+            Optional<Set<WriteObstacle>> forbids = probes.forbiddenToAll();
             if (forbids.isEmpty()) {
                 // the next count reads the rules again
                 return;
             }
-            forbidsAll = forbids.get();
+            forbidden = forbids.get();
             // before 7.0 that question itself counts as a change
             boolean hasCountedItself =
                     counts.stream().noneMatch(one -> one.command().contains("|"));

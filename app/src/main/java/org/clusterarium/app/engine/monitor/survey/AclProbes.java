@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.migration.MigrationUsers;
 import org.clusterarium.model.migration.WriteCommands;
 import org.clusterarium.model.topology.NodeAddress;
@@ -21,6 +23,8 @@ public final class AclProbes {
     /** Matches rules that name keys which the user may write. */
     private static final Pattern WRITABLE_KEYS = Pattern.compile("(^| )(%R?WR?)?~");
 
+    private static final Pattern READABLE_KEYS = Pattern.compile("(^| )(%W?RW?)?~");
+
     private final NodeQueries questions;
     private final NodeAddress node;
 
@@ -30,8 +34,11 @@ public final class AclProbes {
         this.node = node;
     }
 
-    /** Whether the rules of every enabled user forbid all write commands, or all keys. False if a migration has done that on purpose. */
-    public Optional<Boolean> forbidsAllWrites() {
+    /**
+     * Returns what the rules of every enabled user forbid: {@link WriteObstacle#ACL} for all writes, {@link WriteObstacle#ACL_READS} for all reads. Writes that a migration
+     * has forbidden on purpose do not count.
+     */
+    public Optional<Set<WriteObstacle>> forbiddenToAll() {
         NodeReply rules = ask(NodeCommand.of("ACL", "LIST"));
         if (!rules.answered()) {
             return Optional.empty();
@@ -42,13 +49,30 @@ public final class AclProbes {
                 // a selector grants rights that the other rules of its user cannot take away
                 .flatMap(line -> Stream.of(line.split("[()]", -1)))
                 .toList();
+        if (users.isEmpty()) {
+            return Optional.of(Set.of());
+        }
+        boolean forbidsReads = users.stream().noneMatch(AclProbes::mayRead);
+        return forbidsWrites(users)
+                .map(forbidsWrites -> forbidsWrites
+                        ? Set.of(WriteObstacle.ACL)
+                        : forbidsReads ? Set.of(WriteObstacle.ACL_READS) : Set.of());
+    }
+
+    private Optional<Boolean> forbidsWrites(List<String> users) {
         List<String> withKeys =
                 users.stream().filter(WRITABLE_KEYS.asPredicate()).toList();
         // the table of all commands is large, and most rules show without it that they permit writes
-        if (users.isEmpty() || withKeys.stream().anyMatch(NONE_KNOWN::mayBePermittedBy) || isFenced()) {
+        if (withKeys.stream().anyMatch(NONE_KNOWN::mayBePermittedBy) || isFenced()) {
             return Optional.of(false);
         }
         return writeCommands().map(writes -> withKeys.stream().noneMatch(writes::mayBePermittedBy));
+    }
+
+    /** Whether rules name readable keys, and grant anything after they have last taken all reads away. */
+    private static boolean mayRead(String rules) {
+        return READABLE_KEYS.matcher(rules).find()
+                && (" " + rules).replaceFirst(".*-@(all|read)\\b", "").contains(" +");
     }
 
     /** The commands that write on this server; empty if it does not list them. */

@@ -136,9 +136,8 @@ public final class MasterProbes {
                         .orElse(false)) {
             all.add(WriteObstacle.PAUSED);
         }
-        if (showsAcl
-                && new AclProbes(questions, master.address()).forbidsAllWrites().orElse(false)) {
-            all.add(WriteObstacle.ACL);
+        if (showsAcl) {
+            new AclProbes(questions, master.address()).forbiddenToAll().ifPresent(all::addAll);
         }
         return all;
     }

@@ -245,4 +245,16 @@ class TrueWordsTest {
     private static Phase.Kind phase(VirtualLab lab) {
         return Phase.of(lab.timeline(), lab.nowMicros()).getLast().kind();
     }
+
+    @Test
+    void aHostThatWasCutOffBeforeItIsKilledIsNoticedAlready() {
+        VirtualLab lab = form(new LabOptions(3, 3, 1, 7000, 2_000));
+        play(lab, new Fault.Partition(List.of("host03")), 15);
+        play(lab, new Fault.KillHost("host03"), 10);
+
+        assertThat(Phase.of(lab.timeline(), lab.nowMicros()))
+                .extracting(Phase::kind)
+                .contains(Phase.Kind.OFF_NOTICED)
+                .doesNotContain(Phase.Kind.OFF);
+    }
 }

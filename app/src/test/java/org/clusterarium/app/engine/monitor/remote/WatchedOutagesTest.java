@@ -48,6 +48,8 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.watch.SharedSurveys;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
@@ -533,6 +535,45 @@ class WatchedOutagesTest {
             Await.until(
                     "some keys may be written",
                     () -> session.latest().refusals().isEmpty());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6", "REDIS_6_2", "REDIS_7", "VALKEY_9"})
+    void aMasterOnWhichNoUserMayReadIsAnOutage(TestServer version) {
+        try (TestDeployment single = TestDeployment.replicated(version, 0);
+                RemoteSession session = open(single.server(0))) {
+            assertThat(findings(session)).noneMatch(ServiceFinding.AclRefusesReads.class::isInstance);
+            single.server(0).send("ACL", "SETUSER", "default", "-@read");
+            Await.until(
+                    "it is found",
+                    10,
+                    () -> findings(session).stream().anyMatch(ServiceFinding.AclRefusesReads.class::isInstance));
+
+            single.server(0).send("ACL", "SETUSER", "default", "+get");
+            Await.until(
+                    "it is gone",
+                    () -> findings(session).stream().noneMatch(ServiceFinding.AclRefusesReads.class::isInstance));
+        }
+    }
+
+    @Test
+    void aFullMasterThatHangsDoesNotAcceptWritesAgain() {
+        try (RedisProcess server = RedisProcess.start();
+                RemoteSession session = open(server)) {
+            server.send("CONFIG", "SET", "maxmemory", "1");
+            Await.until("a snapshot has it", () -> session.latest().refusals().containsValue(WriteObstacle.MEMORY));
+            server.pause();
+            Await.until(
+                    "it is silent",
+                    () -> !Monitor.isAnswering(session.latest())
+                            && session.latest().refusals().isEmpty());
+
+            assertThat(FailoverStory.latest(session.timeline(), session.nowMicros())
+                            .orElseThrow()
+                            .steps())
+                    .noneMatch(step ->
+                            step.kind() == StoryKind.ACCEPTS && step.subject().isPresent());
         }
     }
 }
