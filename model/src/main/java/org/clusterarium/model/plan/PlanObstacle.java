@@ -343,7 +343,8 @@ public enum PlanObstacle {
     NOT_ACCEPTED(
             "node {0} is not known to {1} yet: either it was removed less than a minute ago, or its cluster bus does not answer"),
     WITHOUT_ADDRESS("the address of node {0} is not known to {1}"),
-    NO_BUS_LINK("the cluster bus does not connect node {0} with {1}: each must reach the bus port of the other"),
+    NO_BUS_LINK(
+            "the cluster bus does not connect node {0} with {1}: each must reach the bus port of the other. A node that was just removed must also wait a minute"),
     OWNER_DEAD("node {0} does not answer, and the others hold it for dead; it owns slots"),
     SERVES_NOT_YET("node {0} does not serve yet: it still considers the cluster down"),
     UP_TO("{0}; up to {1} s more"),

@@ -147,7 +147,12 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
             return false;
         }
         DeploymentSnapshot before = timeline.snapshotAt(signMicros - 1);
-        return gap > MAX_INCIDENT_GAP_MICROS ? !hasSilentOwner(before) : isHealthy(before);
+        // Sentinels repeat their election as long as they consider a master down, even if it answers this program
+        boolean isConsideredDown = before.topology().masters().stream()
+                .filter(master -> before.answers(master.id()))
+                .anyMatch(master ->
+                        !before.sentinels().reportingDown(master.address()).isEmpty());
+        return !isConsideredDown && (gap > MAX_INCIDENT_GAP_MICROS ? !hasSilentOwner(before) : isHealthy(before));
     }
 
     private static boolean isHealthy(DeploymentSnapshot snapshot) {

@@ -154,6 +154,7 @@ final class ReportWriter {
     /** The finding whose button repairs this one. */
     private static Finding cause(Finding finding, Diagnosis diagnosis) {
         boolean mayHaveCause = finding instanceof ServiceFinding.NoMaster
+                || finding instanceof SentinelFinding.NoFitReplica
                 || finding instanceof ServiceFinding.TooFewReplicas
                 || finding instanceof ReplicationFinding.ReplicaLinkDown
                 || finding instanceof PlacementFinding.MasterWithoutReplica;
@@ -170,6 +171,9 @@ final class ReportWriter {
         return switch (cause) {
             // if the Sentinels' master has been made a replica, a failover is not needed
             case SentinelFinding.MasterIsReplica _ -> effect instanceof ServiceFinding.NoMaster;
+            case SentinelFinding.Refuses refusal ->
+                effect instanceof SentinelFinding.NoFitReplica unfit
+                        && unfit.replicas().contains(refusal.server());
             case ReplicationFinding.ReplicaLoginRefused login ->
                 effect instanceof ReplicationFinding.ReplicaLinkDown link
                                 && link.replica().equals(login.node())
