@@ -1,6 +1,7 @@
 package org.clusterarium.simulator.virtual;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,6 +26,7 @@ final class VirtualGateway implements ClusterGateway {
     private final Function<SimulatedNode, SimulatedClient> connector;
     private final BiConsumer<NodeAddress, NodeCommand> onSend;
     private final Map<SimulatedNode, SimulatedClient> clients = new HashMap<>();
+    private CommandCount count = new CommandCount();
 
     private VirtualGateway(
             Simulation simulation,
@@ -53,6 +55,12 @@ final class VirtualGateway implements ClusterGateway {
                 simulation, clock, node -> simulation.connectObserver(node, random), (node, command) -> {});
     }
 
+    /** Lets this gateway and another one count their commands together, so that neither takes those of the other for the work of clients. */
+    VirtualGateway countingWith(VirtualGateway other) {
+        count = other.count;
+        return this;
+    }
+
     @Override
     public ConnectionMode mode() {
         return ConnectionMode.LAB;
@@ -69,11 +77,25 @@ final class VirtualGateway implements ClusterGateway {
                     .ifPresentOrElse(
                             node -> client(node)
                                     .send(
-                                            reply -> answer.complete(reply.answered() ? reply : unreachable()),
+                                            reply -> answer.complete(
+                                                    reply.answered()
+                                                            ? counted(address, command, reply)
+                                                            : unreachable()),
                                             words(command)),
                             () -> answer.complete(unreachable()));
         });
         return answer;
+    }
+
+    private NodeReply counted(NodeAddress address, NodeCommand command, NodeReply reply) {
+        count.sending(List.of(command));
+        count.answered(address, List.of(command), 1);
+        return reply;
+    }
+
+    @Override
+    public OwnCommands ownCommands(NodeAddress node) {
+        return count.of(node);
     }
 
     private static byte[][] words(NodeCommand command) {

@@ -90,7 +90,11 @@ public final class VirtualLab implements Deployment, Lab {
                 .orElseGet(RecordedTimeline::new);
         observerGateway = VirtualGateway.observer(simulation, clock, OBSERVER_SEED + 1);
         follower = new KeyFollower(timeline, simulation::nowMicros, run.operator(), observerGateway);
-        watch = new VirtualWatch(run, VirtualGateway.observer(simulation, clock, OBSERVER_SEED), timeline, follower);
+        watch = new VirtualWatch(
+                run,
+                VirtualGateway.observer(simulation, clock, OBSERVER_SEED).countingWith(observerGateway),
+                timeline,
+                follower);
     }
 
     /** Forms a lab with a manual clock. */

@@ -16,6 +16,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.ShardHistory;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -256,5 +257,22 @@ class TrueWordsTest {
                 .extracting(Phase::kind)
                 .contains(Phase.Kind.OFF_NOTICED)
                 .doesNotContain(Phase.Kind.OFF);
+    }
+
+    @Test
+    void measuringTheSlotsOfASimulationIsNoLoadOfClients() {
+        VirtualLab lab = form(new LabOptions(3, 3, 1, 7000, 2_000));
+        long start = lab.nowMicros();
+        for (ClusterNode master : lab.latest().topology().masters()) {
+            master.slots().stream()
+                    .forEach(slot -> lab.observerGateway()
+                            .send(master.address(), NodeCommand.of("CLUSTER", "COUNTKEYSINSLOT", slot)));
+        }
+        lab.runFor(3_000_000);
+
+        assertThat(lab.timeline().snapshots(start, Long.MAX_VALUE))
+                .flatExtracting(snapshot -> snapshot.nodes().values())
+                .isNotEmpty()
+                .noneMatch(status -> status.opsPerSecond() > 2_000);
     }
 }
