@@ -302,10 +302,18 @@ public final class MembershipCheck {
         List<Finding> findings = new ArrayList<>();
         silent.forEach((master, replicas) -> findings.add(new MembershipFinding.MasterSilent(
                 master,
-                canElect ? replicas : List.of(),
+                canElect ? withData(replicas, observation) : List.of(),
                 maxLinkDownSeconds(replicas, observation),
                 canElect ? expectedFailoverSeconds(replicas, observation) : 0)));
         return findings;
+    }
+
+    /** Leaves out the replicas that have never synced, because they begin no election. In a cluster without any writes, all replicas look like that. */
+    private static List<NodeId> withData(List<NodeId> replicas, ClusterObservation observation) {
+        boolean hasKeys = observation.facts().values().stream().anyMatch(facts -> facts.keys() > 0);
+        return replicas.stream()
+                .filter(replica -> !hasKeys || !observation.factsOf(replica).hasNoData())
+                .toList();
     }
 
     /** Whether any node reports its link to the master as down. One is enough: nodes reconnect ten times per second and report "connected" while they try. */

@@ -265,6 +265,11 @@ public record ServerState(
         return isCountKnown && isInSync && master.keys() - keys() > bytesBetween + keys();
     }
 
+    /** Whether this replica has reported no keys, no link and no writes of a master. One that has never synced reports the offset 0 or 1. */
+    public boolean hasNoData() {
+        return !equals(UNKNOWN) && keys() == 0 && replicationOffset() <= 1 && !masterLinkUp();
+    }
+
     /** Whether this replica has no room for the data of its master. A full master uses a little more than its own limit, which need not be larger here. */
     public boolean isTooSmallFor(ServerState master) {
         long limit = maxMemoryBytes();

@@ -103,6 +103,15 @@ public record DeploymentSnapshot(
         return all;
     }
 
+    /** Whether the node is a master that clients use, and gives no answer at all. */
+    public boolean isLostMaster(NodeId node) {
+        return !answers(node)
+                && !refusesLogin(node)
+                && topology.node(node)
+                        .filter(master -> topology.isServing(master) && !sentinels.haveReplaced(master))
+                        .isPresent();
+    }
+
     /** Whether the node runs, but does not let this program in. */
     public boolean refusesLogin(NodeId node) {
         NodeStatus status = nodes.get(node);

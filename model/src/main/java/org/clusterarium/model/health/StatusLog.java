@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ServiceFinding;
@@ -17,7 +18,7 @@ import org.clusterarium.model.incident.IncidentFact;
 public final class StatusLog {
 
     /** A state is backdated to its incident by at most this time: twice the default node timeout. */
-    private static final long MAX_VERDICT_DELAY_MICROS = 30_000_000;
+    public static final long MAX_VERDICT_DELAY_MICROS = 30_000_000;
 
     /** The verdict after an outage can wait this long for a survey of the servers. */
     private static final long MAX_RECOVERY_DELAY_MICROS = 10_000_000;
@@ -117,7 +118,9 @@ public final class StatusLog {
         // Do it on every call, because the incident can be reported later still
         sinceMicros = incidents.stream()
                 .filter(incident -> beginsTrouble && incident.endMicros().isEmpty())
-                .mapToLong(incident -> next == HealthState.OUTAGE ? outageMicros(incident) : incident.startMicros())
+                .flatMapToLong(incident -> next == HealthState.OUTAGE
+                        ? LongStream.concat(LongStream.of(outageMicros(incident)), lostMastersMicros(incident, now))
+                        : LongStream.of(incident.startMicros()))
                 .filter(start -> start > earliestMicros && doubtMicros - start <= MAX_VERDICT_DELAY_MICROS)
                 .reduce(sinceMicros, Math::min);
         if (endsOutage) {
@@ -129,6 +132,13 @@ public final class StatusLog {
 
         return new DeploymentStatus(
                 name, verdict, sinceMicros, mayBeOlder, now, figures, day.slices(), incidents, recorded, parts);
+    }
+
+    /** When the masters fell silent that clients still need. A master that hangs beside stopped replicas is proven lost only seconds later. */
+    private static LongStream lostMastersMicros(Incident incident, DeploymentSnapshot now) {
+        return incident.facts().stream()
+                .filter(fact -> fact instanceof IncidentFact.MasterFailed failed && now.isLostMaster(failed.master()))
+                .mapToLong(IncidentFact::timeMicros);
     }
 
     /** When the present outage of an incident began, which can be long after the incident. In the future while the incident does not tell. */

@@ -297,9 +297,7 @@ final class RiskAssessor {
         if (mode == FailoverMode.ORDERLY && isSilent) {
             risks.add(new Risk.NoHandover(master, replica));
         }
-        ServerState own = picture.factsOf(replica);
-        // a replica that has never synced reports the offset 0 or 1
-        if (isSilent && own.keys() == 0 && own.replicationOffset() <= 1 && !own.masterLinkUp()) {
+        if (isSilent && picture.factsOf(replica).hasNoData()) {
             risks.add(new Risk.EmptySuccessor(replica, master));
         }
     }

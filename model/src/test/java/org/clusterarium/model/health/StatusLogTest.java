@@ -2,6 +2,7 @@ package org.clusterarium.model.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,8 +12,11 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.topology.NodeId;
 import org.junit.jupiter.api.Test;
 
 class StatusLogTest {
@@ -119,5 +123,29 @@ class StatusLogTest {
         since(1, HealthState.AT_RISK);
         since(20, HealthState.MAINTENANCE);
         assertThat(since(90, HealthState.AT_RISK)).isEqualTo(1);
+    }
+
+    @Test
+    void anOutageBeginsWhenAMasterFallsSilentThatStillOwnsSlots() {
+        facts = List.of(
+                new IncidentFact.ReplicaFailed(10 * SECOND, Sample.R1),
+                new IncidentFact.MasterFailed(12 * SECOND, Sample.M1));
+        since(1, HealthState.HEALTHY);
+        since(13, HealthState.UNKNOWN);
+        DeploymentSnapshot all = Sample.snapshot(18 * SECOND, Sample.healthy());
+        Map<NodeId, NodeStatus> answers = new HashMap<>(all.nodes());
+        answers.remove(Sample.M1);
+        DeploymentSnapshot now = new DeploymentSnapshot(
+                all.timeMicros(), all.topology(), all.hosts(), answers, all.health(), all.probe());
+        Incident open = new Incident(10 * SECOND, OptionalLong.empty(), HealthState.OUTAGE, facts, Map.of());
+        HealthVerdict outage = new HealthVerdict(
+                new Health(HealthState.OUTAGE, List.of(), List.of()),
+                AlarmSuppression.NONE,
+                false,
+                OptionalLong.empty());
+
+        assertThat(log.note("shop", now, Optional.empty(), outage, List.of(open))
+                        .sinceMicros())
+                .isEqualTo(12 * SECOND);
     }
 }

@@ -17,6 +17,7 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.wizard.catalog.WizardKind;
@@ -39,6 +40,10 @@ final class FindingActions {
     /** The action that repairs a finding; empty if the window has none. */
     Optional<FindingAction> of(Finding finding) {
         return switch (finding) {
+            case SentinelFinding.MasterDown f
+            when f.hindrance() == FailoverOutlook.Obstacle.NO_DATA
+                    && !f.successors().isEmpty() ->
+                Optional.of(SentinelActions.setPriority(f.successors().getFirst(), 0));
             case SentinelFinding.MasterDown f -> failOver(f.server());
             case SentinelFinding f -> Optional.of(new SentinelActions(cluster, this::settings).of(f));
             case SlotFinding f -> ofSlots(f);

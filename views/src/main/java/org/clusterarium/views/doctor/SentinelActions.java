@@ -78,7 +78,7 @@ final class SentinelActions {
                 .orElse(alive.isEmpty() ? new FindingAction.Wizard(WizardKind.ADD_NODE, Optional.empty()) : TABLE);
     }
 
-    private static FindingAction setPriority(NodeId replica, int priority) {
+    static FindingAction setPriority(NodeId replica, int priority) {
         return new FindingAction.Command(replica, "CONFIG SET " + ConfigurationCheck.PRIORITY + " " + priority, "");
     }
 

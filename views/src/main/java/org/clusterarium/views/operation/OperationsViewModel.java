@@ -155,6 +155,7 @@ public final class OperationsViewModel {
             return;
         }
         StagedPlan plan = staged.staged().get().orElseThrow();
+        moment.resumeSimulation();
         runAfterConfirmation(Verb.APPLY, plan.plan(), plan.isDangerous(), this::begin);
     }
 

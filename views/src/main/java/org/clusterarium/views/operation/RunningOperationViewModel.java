@@ -143,6 +143,7 @@ public final class RunningOperationViewModel {
 
     /** Ends at the next safe point; what was moved stays moved. */
     public void cancel() {
+        moment.resumeSimulation();
         act(Operations::cancel);
     }
 

@@ -82,6 +82,9 @@ public final class LogReplay {
                         recording.timeline(), incident.evidence().getLast().micros())
                 .map(FailoverStory::startMicros)
                 .filter(micros -> micros >= incident.startMicros() - LEAD_MICROS)
+                // a planned failover at the end of an incident has a story of its own
+                .filter(micros -> !failedNodes(micros).isEmpty()
+                        || failedNodes(incident.startMicros()).isEmpty())
                 .orElse(incident.startMicros());
     }
 

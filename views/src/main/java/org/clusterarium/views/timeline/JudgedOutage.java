@@ -3,6 +3,7 @@ package org.clusterarium.views.timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.views.theme.Token;
 
@@ -25,10 +26,20 @@ final class JudgedOutage {
 
     private long firstMicros = Long.MAX_VALUE;
 
-    /** Notes the verdict on a moment of the present, in microseconds of the deployment's clock. */
-    void note(long micros, HealthState state) {
-        firstMicros = state == HealthState.OUTAGE ? Math.min(firstMicros, micros) : firstMicros;
-        note(outages, Phase.Kind.OUTAGE, micros, state == HealthState.OUTAGE);
+    /**
+     * Notes the verdict on a moment of the present, in microseconds of the deployment's clock.
+     *
+     * @param causeMicros gives the start of a new outage, which the verdict can follow by seconds
+     */
+    void note(long micros, HealthState state, LongSupplier causeMicros) {
+        long lastEnd = outages.isEmpty() ? Long.MIN_VALUE : outages.getLast().toMicros();
+        long from = micros;
+        if (state == HealthState.OUTAGE && lastEnd != OPEN) {
+            long cause = causeMicros.getAsLong();
+            from = cause >= lastEnd ? Math.min(micros, cause) : micros;
+            firstMicros = Math.min(firstMicros, from);
+        }
+        note(outages, Phase.Kind.OUTAGE, from, state == HealthState.OUTAGE);
         note(unknown, Phase.Kind.UNKNOWN, micros, state == HealthState.UNKNOWN);
     }
 

@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.health.StatusLog;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.ShownMoments;
@@ -76,8 +78,24 @@ public final class TimelineViewModel {
     public void noteVerdict(HealthState state) {
         if (moment.live().get()
                 && moment.deployment().get().flatMap(Deployment::remote).isPresent()) {
-            judgedOutage.note(moment.snapshot().get().timeMicros(), state);
+            DeploymentSnapshot now = moment.snapshot().get();
+            judgedOutage.note(now.timeMicros(), state, () -> masterLostMicros(now));
         }
+    }
+
+    /** When a master fell silent within the time that a verdict can take, or else the time of the snapshot. */
+    private long masterLostMicros(DeploymentSnapshot now) {
+        return moment.timeline().stream()
+                .flatMap(
+                        past -> past
+                                .events(now.timeMicros() - StatusLog.MAX_VERDICT_DELAY_MICROS, Long.MAX_VALUE)
+                                .reversed()
+                                .stream())
+                .filter(event ->
+                        event instanceof TraceEvent.Answering lost && !lost.answers() && now.isLostMaster(lost.node()))
+                .mapToLong(TraceEvent::timeMicros)
+                .findFirst()
+                .orElse(now.timeMicros());
     }
 
     JudgedOutage judgedOutage() {

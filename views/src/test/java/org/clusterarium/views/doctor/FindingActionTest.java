@@ -181,4 +181,13 @@ class FindingActionTest {
                         .map(finding -> ((FindingAction.Draft) action(finding)).line()))
                 .containsExactly("CONFIG SET masterauth ", "ACL SETUSER shop on ", "SENTINEL SET shop auth-pass ");
     }
+
+    @Test
+    void aReplicaWithoutDataIsHeldBackInsteadOfPromoted() {
+        NodeId replica = topology.replicasOf(master).getFirst().id();
+
+        assertThat(action(new SentinelFinding.MasterDown(
+                        "shop", master, FailoverOutlook.Obstacle.NO_DATA, List.of(replica), 5_000)))
+                .isEqualTo(new FindingAction.Command(replica, "CONFIG SET replica-priority 0", ""));
+    }
 }

@@ -273,8 +273,8 @@ class PhaseTest {
     @Test
     void anOutageThatOnlyTheVerdictKnowsIsDrawnButOneThatTheStoryTellsIsNot() {
         JudgedOutage judged = new JudgedOutage();
-        judged.note(20_000_000, HealthState.OUTAGE);
-        judged.note(30_000_000, HealthState.HEALTHY);
+        judged.note(20_000_000, HealthState.OUTAGE, () -> 20_000_000);
+        judged.note(30_000_000, HealthState.HEALTHY, () -> 30_000_000);
         List<Phase> told = List.of(
                 new Phase(Kind.BEFORE, 0, 19_000_000),
                 new Phase(Kind.REFUSED, 19_000_000, 28_000_000),
@@ -303,7 +303,7 @@ class PhaseTest {
     @Test
     void theBarIsNotGreenWhileAnotherCauseKeepsTheOutageGoing() {
         JudgedOutage judged = new JudgedOutage();
-        judged.note(20_000_000, HealthState.OUTAGE);
+        judged.note(20_000_000, HealthState.OUTAGE, () -> 20_000_000);
 
         assertThat(judged.overlay(List.of(
                         new Phase(Kind.BEFORE, 0, 19_000_000),
@@ -355,9 +355,9 @@ class PhaseTest {
     @Test
     void anOutageStaysInItsIncidentWhenAnotherFollows() {
         JudgedOutage judged = new JudgedOutage();
-        judged.note(20_000_000, HealthState.OUTAGE);
-        judged.note(30_000_000, HealthState.HEALTHY);
-        judged.note(50_000_000, HealthState.OUTAGE);
+        judged.note(20_000_000, HealthState.OUTAGE, () -> 20_000_000);
+        judged.note(30_000_000, HealthState.HEALTHY, () -> 30_000_000);
+        judged.note(50_000_000, HealthState.OUTAGE, () -> 50_000_000);
 
         assertThat(judged.overlay(List.of(
                         new Phase(Kind.BEFORE, 0, 10_000_000),
@@ -369,7 +369,7 @@ class PhaseTest {
     @Test
     void theBarDoesNotClaimServiceWhileTheVerdictIsUnknown() {
         JudgedOutage judged = new JudgedOutage();
-        judged.note(30_000_000, HealthState.UNKNOWN);
+        judged.note(30_000_000, HealthState.UNKNOWN, () -> 30_000_000);
         List<Phase> told = List.of(
                 new Phase(Phase.Kind.HEALTHY, 0, 10_000_000),
                 new Phase(Phase.Kind.REFUSED, 10_000_000, 20_000_000),
@@ -384,13 +384,23 @@ class PhaseTest {
     @Test
     void theTimeBetweenTwoOutagesIsNotCalledBefore() {
         JudgedOutage judged = new JudgedOutage();
-        judged.note(10_000_000, HealthState.OUTAGE);
-        judged.note(20_000_000, HealthState.HEALTHY);
+        judged.note(10_000_000, HealthState.OUTAGE, () -> 10_000_000);
+        judged.note(20_000_000, HealthState.HEALTHY, () -> 20_000_000);
         List<Phase> told = List.of(
                 new Phase(Phase.Kind.BEFORE, 0, 22_000_000), new Phase(Phase.Kind.SILENT, 22_000_000, 30_000_000));
 
         assertThat(judged.overlay(told))
                 .extracting(Phase::kind)
                 .containsExactly(Phase.Kind.BEFORE, Phase.Kind.OUTAGE, Phase.Kind.BETWEEN, Phase.Kind.SILENT);
+    }
+
+    @Test
+    void anOutageBeginsWhenItsMasterFallsSilent() {
+        JudgedOutage judged = new JudgedOutage();
+        judged.note(16_000_000, HealthState.OUTAGE, () -> 10_000_000);
+        judged.note(18_000_000, HealthState.AT_RISK, () -> 0);
+
+        assertThat(judged.overlay(List.of(new Phase(Phase.Kind.BEFORE, 0, 50_000_000))))
+                .contains(new Phase(Phase.Kind.OUTAGE, 10_000_000, 18_000_000));
     }
 }

@@ -284,6 +284,11 @@ public final class MigrationRun implements Migration {
     }
 
     private void reportSwitchChecks(Direction current, MigrationPreview now) {
+        if (pauseMillis.isPresent()) {
+            // what the switch before has checked is now the other way round
+            progress.withdraw(
+                    Set.of(Kind.SOURCE_CHECKED, Kind.SOURCE_STOPPED, Kind.STILL_WRITABLE, Kind.STILL_READ_ONLY));
+        }
         progress.note(current.proof());
         for (Inventory side : List.of(now.from(), now.to())) {
             if (side.clocks().size() < side.layout().masters().size()) {

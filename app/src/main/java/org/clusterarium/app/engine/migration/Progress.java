@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.migration;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.clusterarium.model.migration.Key;
@@ -48,6 +49,11 @@ final class Progress {
         if (notes.size() < MAX_NOTES) {
             notes.add(notice);
         }
+    }
+
+    /** Removes the notes that no longer hold. */
+    void withdraw(Set<Notice.Kind> kinds) {
+        notes.removeIf(note -> kinds.contains(note.kind()));
     }
 
     List<Notice> notes() {
