@@ -18,6 +18,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
@@ -126,7 +127,34 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                         ? new Phase(Kind.OFF_NOTICED, phase.fromMicros, phase.toMicros)
                         : phase)
                 .toList();
-        return ClientOutages.overlay(phases, interruptions);
+        return ClientOutages.overlay(withUntoldRecovery(phases, timeline), interruptions);
+    }
+
+    /** Ends a stuck failover when all servers are well again. After SENTINEL RESET, the Sentinels publish no event for that. */
+    private static List<Phase> withUntoldRecovery(List<Phase> phases, Timeline timeline) {
+        Phase stuck = phases.getLast();
+        if (stuck.kind != Kind.STUCK) {
+            return phases;
+        }
+        return timeline.snapshots(stuck.fromMicros + FIRST_POLLS_MICROS, stuck.toMicros).reversed().stream()
+                .takeWhile(Phase::isWellOutsideCluster)
+                .map(DeploymentSnapshot::timeMicros)
+                .reduce((later, earlier) -> earlier)
+                .map(back -> Stream.concat(
+                                phases.stream().limit(phases.size() - 1),
+                                Stream.of(
+                                        new Phase(Kind.STUCK, stuck.fromMicros, back),
+                                        new Phase(Kind.BACK, back, stuck.toMicros)))
+                        .toList())
+                .orElse(phases);
+    }
+
+    private static boolean isWellOutsideCluster(DeploymentSnapshot poll) {
+        return !poll.topology().has(Capability.BUS)
+                && !poll.topology().masters().isEmpty()
+                && poll.sentinels().all().stream().allMatch(SentinelReports.SentinelReport::answers)
+                && poll.topology().nodes().stream()
+                        .allMatch(node -> poll.answers(node.id()) && !isSuspected(node, poll));
     }
 
     /** Whether the nodes that are off now were suspected already at an earlier moment, for example because they were cut off. */

@@ -39,12 +39,14 @@ import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.SplitBrain;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.chaos.StoryFormatter;
 import org.clusterarium.views.chaos.StorySentence;
 import org.clusterarium.views.scene.Focus;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.Moment;
 import org.clusterarium.views.scene.Viewport;
+import org.clusterarium.views.timeline.Phase;
 import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Test;
@@ -203,5 +205,20 @@ class PlainPairTest {
                 .isTrue();
         assertThat(SurveyResult.isAlike(at(1, MASTER, REPLICA), at(2, MASTER, PROMOTED)))
                 .isFalse();
+    }
+
+    @Test
+    void aStuckFailoverEndsWhenAllServersAreWellAlthoughNoEventSaysSo() {
+        NodeId sentinel = AddressId.of(new NodeAddress("10.0.0.3", 26_379, 0));
+        timeline.append(at(1, MASTER, REPLICA));
+        for (String event : List.of("+sdown", "-failover-abort-no-good-slave")) {
+            timeline.append(new TraceEvent.SentinelPublished(10_000_000, sentinel, event, "master shop 10.0.0.1 6379"));
+        }
+        assertThat(Phase.of(timeline, 19_000_000).getLast().kind()).isEqualTo(Phase.Kind.STUCK);
+
+        timeline.append(at(20_000_000, MASTER, REPLICA));
+
+        assertThat(Phase.of(timeline, 30_000_000).getLast())
+                .isEqualTo(new Phase(Phase.Kind.BACK, 20_000_000, 30_000_000));
     }
 }

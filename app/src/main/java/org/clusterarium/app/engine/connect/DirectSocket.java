@@ -44,7 +44,7 @@ public final class DirectSocket implements KeyWriter {
     private boolean discardsUnsent;
     private long roundTripNanos;
 
-    /** Whether the replies to {@link ClientName#COMMANDS} are still to be read. */
+    /** The commands that have named the connection, while their replies are still to be read. */
     private List<NodeCommand> unreadGreeting = List.of();
 
     private DirectSocket(NodeAddress node, Socket socket) throws IOException {

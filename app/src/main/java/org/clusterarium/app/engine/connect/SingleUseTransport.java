@@ -36,8 +36,7 @@ final class SingleUseTransport implements Transport {
     /** Sends commands on a new connection, and blocks until the replies are there. */
     List<NodeReply> exchange(NodeAddress node, List<NodeCommand> commands) {
         List<NodeReply> replies = new ArrayList<>();
-        // without CLIENT SETINFO: old servers count it like CLIENT PAUSE, so each probe for a pause would cause the
-        // next
+        // old servers count CLIENT SETINFO like CLIENT PAUSE, so each probe for a pause would cause the next one
         try (DirectSocket socket = DirectSocket.open(options, node, List.of(ClientName.HELLO))) {
             open.add(socket);
             if (closed) {

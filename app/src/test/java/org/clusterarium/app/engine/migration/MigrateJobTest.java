@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.run.PastOperations;
+import org.clusterarium.app.engine.storage.Settings;
+import org.clusterarium.app.engine.storage.SettingsFile;
 import org.clusterarium.app.support.Commands;
+import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.AddressId;
@@ -272,6 +276,23 @@ class MigrateJobTest {
             refused(managed, last, "--yes --switch", "does not permit COMMAND");
             done(managed, last, "--yes --switch --writes-stopped");
             assertThat(last.content()).hasSize(2).isEqualTo(first.content());
+        }
+    }
+
+    @Test
+    void aSavedSourceWithoutAKeptPasswordGetsTheOneThatIsGiven() throws Exception {
+        try (MigrationServers source = MigrationServers.single(TestServer.REDIS_7);
+                MigrationServers target = MigrationServers.single(TestServer.REDIS_7)) {
+            ConnectionSettings saved = ConnectionSettings.to(source.address(), List.copyOf(source.masters()));
+            new SettingsFile(folder.resolve("settings.json"))
+                    .save(new Settings(Settings.DEFAULT.window(), Settings.DEFAULT.lastDeployment(), List.of(saved)));
+            source.run("SET a 1; CONFIG SET requirepass right-secret");
+            target.run("CONFIG SET requirepass right-secret");
+            Path file = Files.writeString(folder.resolve("password"), "right-secret");
+
+            done(source, target, "--dry-run --pass-file " + file);
+            commands.set("REDISCLI_AUTH", "right-secret");
+            done(source, target, "--dry-run");
         }
     }
 }
