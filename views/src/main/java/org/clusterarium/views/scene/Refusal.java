@@ -10,7 +10,7 @@ import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
-/** Why a master that runs refuses writes, or all commands. The text of each is {@code refusal.<name>}. */
+/** Why a master that runs refuses writes, reads, or all commands. The text of each is {@code refusal.<name>}. */
 enum Refusal {
     CLUSTER_DOWN,
     MEMORY,
@@ -21,6 +21,7 @@ enum Refusal {
     CONNECTIONS,
     READ_ONLY,
     ACL,
+    ACL_READS,
     /** The client of a lab is refused, and no node tells why. */
     UNEXPLAINED;
 
@@ -74,6 +75,7 @@ enum Refusal {
         switch (finding) {
             case ServiceFinding.MemoryFull it -> all.putIfAbsent(it.master(), MEMORY);
             case ServiceFinding.TooFewReplicas it -> all.putIfAbsent(it.master(), REPLICAS);
+            case ServiceFinding.AclRefusesReads it -> all.putIfAbsent(it.master(), ACL_READS);
             case ServiceFinding.ClientsPaused it -> all.putIfAbsent(it.master(), PAUSED);
             case ServiceFinding.DiskRefused it when it.refusesWrites() -> all.putIfAbsent(it.node(), DISK);
             case ServiceFinding.RefusesCommands it when it.isServing() -> all.putIfAbsent(it.node(), COMMANDS);

@@ -228,4 +228,13 @@ class LiveSceneTest {
         }
         assertThat(bar.shown()).isEqualTo(Focus.ALL_SLOTS);
     }
+
+    @Test
+    void slotsThatRefuseReadsAreHatchedToo() {
+        picture.setChecks(() -> List.of(new ServiceFinding.AclRefusesReads(HOST01_6381)), OptionalLong::empty);
+        LiveScene scene = at(KILL - 1);
+
+        assertThat(hatched(scene)).isEqualTo(1);
+        assertThat(Scenes.texts(scene)).contains("no reads: the ACL refuses them");
+    }
 }
