@@ -1,5 +1,6 @@
 package org.clusterarium.model.check;
 
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -267,7 +268,10 @@ public record ServerState(
 
     /** Whether this replica has reported no keys, no link and no writes of a master. One that has never synced reports the offset 0 or 1. */
     public boolean hasNoData() {
-        return !equals(UNKNOWN) && keys() == 0 && replicationOffset() <= 1 && !masterLinkUp();
+        // a server that hides INFO or still loads its data also shows no keys
+        boolean hasTold = !equals(UNKNOWN)
+                && Collections.disjoint(obstacles(), Set.of(WriteObstacle.UNTOLD, WriteObstacle.LOADING));
+        return hasTold && keys() == 0 && replicationOffset() <= 1 && !masterLinkUp();
     }
 
     /** Whether this replica has no room for the data of its master. A full master uses a little more than its own limit, which need not be larger here. */

@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.InstanceReport;
@@ -36,7 +37,6 @@ public final class LoggedSentinels {
 
     private static final int DEFAULT_PORT = 26_379;
     private static final long FAILOVER_TIMEOUT_MILLIS = 180_000;
-    private static final int DEFAULT_PRIORITY = 100;
 
     private LoggedSentinels() {}
 
@@ -112,7 +112,7 @@ public final class LoggedSentinels {
                         healthyInstance(replica.address(), replica.id(), "slave"),
                         Optional.of(master.address().withoutBus()),
                         0,
-                        DEFAULT_PRIORITY,
+                        ClusterPicture.Watching.DEFAULT_PRIORITY,
                         0,
                         0,
                         false))

@@ -14,6 +14,7 @@ import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.ReplicationFinding.ReplicaLoginRefused;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
@@ -153,36 +154,32 @@ final class ReportWriter {
 
     /** The finding whose button repairs this one. */
     private static Finding cause(Finding finding, Diagnosis diagnosis) {
-        boolean mayHaveCause = finding instanceof ServiceFinding.NoMaster
-                || finding instanceof SentinelFinding.NoFitReplica
-                || finding instanceof ServiceFinding.TooFewReplicas
-                || finding instanceof ReplicationFinding.ReplicaLinkDown
-                || finding instanceof PlacementFinding.MasterWithoutReplica;
-        if (!mayHaveCause) {
-            return finding;
-        }
-        return diagnosis.findings().stream()
-                .filter(other -> isCause(other, finding))
-                .findFirst()
-                .orElse(finding);
+        List<Finding> all = diagnosis.findings();
+        Optional<? extends Finding> cause = switch (finding) {
+            // if the Sentinels' master has been made a replica, a failover is not needed
+            case ServiceFinding.NoMaster _ -> first(all, SentinelFinding.MasterIsReplica.class, any -> true);
+            case SentinelFinding.NoFitReplica f ->
+                first(
+                        all,
+                        SentinelFinding.Refuses.class,
+                        refusal -> f.replicas().contains(refusal.server()));
+            case ReplicationFinding.ReplicaLinkDown f ->
+                first(all, ReplicaLoginRefused.class, login -> login.node().equals(f.replica()));
+            case PlacementFinding.MasterWithoutReplica f ->
+                first(all, ReplicaLoginRefused.class, login -> login.refusedBy().contains(f.master()));
+            case ServiceFinding.TooFewReplicas f ->
+                first(all, ReplicaLoginRefused.class, login -> login.refusedBy().contains(f.master()));
+            default -> Optional.empty();
+        };
+        return cause.map(Finding.class::cast).orElse(finding);
     }
 
-    private static boolean isCause(Finding cause, Finding effect) {
-        return switch (cause) {
-            // if the Sentinels' master has been made a replica, a failover is not needed
-            case SentinelFinding.MasterIsReplica _ -> effect instanceof ServiceFinding.NoMaster;
-            case SentinelFinding.Refuses refusal ->
-                effect instanceof SentinelFinding.NoFitReplica unfit
-                        && unfit.replicas().contains(refusal.server());
-            case ReplicationFinding.ReplicaLoginRefused login ->
-                effect instanceof ReplicationFinding.ReplicaLinkDown link
-                                && link.replica().equals(login.node())
-                        || effect instanceof PlacementFinding.MasterWithoutReplica alone
-                                && login.refusedBy().contains(alone.master())
-                        || effect instanceof ServiceFinding.TooFewReplicas few
-                                && login.refusedBy().contains(few.master());
-            default -> false;
-        };
+    private static <T extends Finding> Optional<T> first(List<Finding> all, Class<T> kind, Predicate<T> fits) {
+        return all.stream()
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .filter(fits)
+                .findFirst();
     }
 
     private List<String> evidence(Finding finding, FindingWords words, Diagnosis diagnosis) {

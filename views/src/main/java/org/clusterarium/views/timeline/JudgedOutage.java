@@ -75,8 +75,13 @@ final class JudgedOutage {
                         Math.min(phases.getLast().toMicros(), outage.toMicros()));
             }
         }
+        return withNamedGaps(withUnknown(all, phases.getLast().toMicros()));
+    }
+
+    private List<Phase> withUnknown(List<Phase> phases, long endMicros) {
+        List<Phase> all = phases;
         for (Phase period : unknown) {
-            long to = Math.min(phases.getLast().toMicros(), period.toMicros());
+            long to = Math.min(endMicros, period.toMicros());
             if (to - period.fromMicros() >= VERDICT_LAG_MICROS) {
                 // only where the bar claims that clients are served
                 all = Outages.cover(
@@ -85,6 +90,11 @@ final class JudgedOutage {
                         (phase, any) -> phase.kind().colour == Token.OK);
             }
         }
+        return all;
+    }
+
+    /** Renames the later parts of the time before an incident, which outages have split. */
+    private static List<Phase> withNamedGaps(List<Phase> all) {
         Phase first = all.getFirst();
         return all.stream()
                 .map(phase -> phase.kind() == Phase.Kind.BEFORE && phase != first
