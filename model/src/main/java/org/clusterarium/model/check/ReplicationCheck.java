@@ -54,6 +54,9 @@ public final class ReplicationCheck {
                 findings.add(new ReplicationFinding.ReplicaTooSmall(
                         replica.id(), master, own.maxMemoryBytes(), masterOrUnknown.usedMemoryBytes()));
             }
+            if (own.hasKeysMissingOn(masterOrUnknown)) {
+                findings.add(new ReplicationFinding.KeysLeftBehind(replica.id(), own.keys(), master));
+            }
             if (!own.masterLinkUp()) {
                 if (!isLost(master, merged)) {
                     boolean isCopying = own.isSyncing() && !isTooOld && hasSyncingReplica(master, facts, merged);
@@ -216,6 +219,11 @@ public final class ReplicationCheck {
                     findings.add(
                             new ReplicationFinding.ReplicaNeedsReplicas(replica.id(), wanted, replicas.size() - 1));
                 }
+                observation
+                        .factsOf(replica.id())
+                        .aclRefusalBeyond(observation.factsOf(master.id()))
+                        .ifPresent(refusal -> findings.add(
+                                new ReplicationFinding.ReplicaAclRefuses(replica.id(), refusal == WriteObstacle.ACL)));
                 List<String> missing = missingUsers(masters, own);
                 if (!missing.isEmpty()) {
                     findings.add(new ReplicationFinding.ReplicaLacksUsers(

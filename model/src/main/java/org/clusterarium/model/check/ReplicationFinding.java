@@ -153,6 +153,20 @@ public sealed interface ReplicationFinding extends Finding {
     @WireName("ReplicaEmptied")
     record ReplicaEmptied(NodeId replica, NodeId master) implements ReplicationFinding {}
 
+    /**
+     * The master lacks data that this server of its shard may still have. The next sync deletes it there too.
+     *
+     * @param keys as the last answer of {@code holder} counted them
+     */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
+    @WireName("KeysLeftBehind")
+    record KeysLeftBehind(NodeId holder, long keys, NodeId master) implements ReplicationFinding {}
+
+    /** The ACL of this replica lets no user write, or no user read. As a master it would refuse those clients. */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("ReplicaAclRefuses")
+    record ReplicaAclRefuses(NodeId replica, boolean refusesWrites) implements ReplicationFinding {}
+
     /** The replication backlog counts for {@code maxmemory}. At its full size it leaves too little room for the keys. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("BacklogFillsMemory")

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -268,10 +269,34 @@ public record ServerState(
 
     /** Whether this replica has reported no keys, no link and no writes of a master. One that has never synced reports the offset 0 or 1. */
     public boolean hasNoData() {
-        // a server that hides INFO or still loads its data also shows no keys
-        boolean hasTold = !equals(UNKNOWN)
+        return hasKeyCount() && keys() == 0 && replicationOffset() <= 1 && !masterLinkUp();
+    }
+
+    /** A server that hides INFO or still loads its data also shows no keys. */
+    private boolean hasKeyCount() {
+        return !equals(UNKNOWN)
                 && Collections.disjoint(obstacles(), Set.of(WriteObstacle.UNTOLD, WriteObstacle.LOADING));
-        return hasTold && keys() == 0 && replicationOffset() <= 1 && !masterLinkUp();
+    }
+
+    /** Whether this replica is cut off from a master that has restarted or taken over since, and has fewer than half as many keys. */
+    public boolean hasKeysMissingOn(ServerState master) {
+        boolean hasOtherHistory =
+                !replicationIds().isEmpty() && !replicationIds().containsAll(master.replicationIds());
+        return !masterLinkUp() && !isSyncing() && hasOtherHistory && master.hasKeyCount() && 2 * master.keys() < keys();
+    }
+
+    /** What the ACL of this replica forbids to all users, unless that of its master does too: {@link WriteObstacle#ACL} or {@link WriteObstacle#ACL_READS}. */
+    public Optional<WriteObstacle> aclRefusalBeyond(ServerState master) {
+        return aclRefusals().stream()
+                .filter(refusal -> !master.aclRefusals().contains(refusal))
+                .findFirst();
+    }
+
+    /** What a survey has found the ACL to forbid to all users: writes, reads, both or nothing. */
+    public List<WriteObstacle> aclRefusals() {
+        return Stream.of(WriteObstacle.ACL, WriteObstacle.ACL_READS)
+                .filter(probes.map(Probes::obstacles).orElse(Set.of())::contains)
+                .toList();
     }
 
     /** Whether this replica has no room for the data of its master. A full master uses a little more than its own limit, which need not be larger here. */

@@ -163,7 +163,8 @@ public final class WriteCheck {
         }
         if (facts.obstacles().contains(WriteObstacle.ACL)) {
             findings.add(new ServiceFinding.AclRefusesWrites(master));
-        } else if (facts.obstacles().contains(WriteObstacle.ACL_READS)) {
+        }
+        if (facts.obstacles().contains(WriteObstacle.ACL_READS)) {
             findings.add(new ServiceFinding.AclRefusesReads(master));
         }
         if (refusals.contains(WriteObstacle.MEMORY)) {

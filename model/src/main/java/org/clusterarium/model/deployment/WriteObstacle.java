@@ -37,7 +37,7 @@ public enum WriteObstacle {
     /** The server runs, but refuses the login of this program. It then counts as not reachable, and any other obstacle may apply. */
     LOGIN,
 
-    /** No user may read keys: NOPERM. Writes go on. INFO alone cannot show this. */
+    /** No user may read keys: NOPERM. INFO alone cannot show this. */
     ACL_READS;
 
     /** The obstacles that are sure to stop writes. */

@@ -68,6 +68,8 @@ public final class HealthRules {
         evidence.polled
                 .filter(polled -> hasUnexplainedRefusal(findings, polled))
                 .ifPresent(any -> findings.add(new ServiceFinding.LabClientRefused()));
+        evidence.polled.ifPresent(polled -> findings.addAll(LastCopies.find(polled.now(), polled.timeline())));
+        putLastCopiesFirst(findings);
         findings.addAll(findingsOfStoredState(evidence));
         findings.addAll(evidence.strayKeys);
         evidence.slowNodes.forEach((node, slowness) -> findings.add(slowNode(node, slowness)));
@@ -78,6 +80,16 @@ public final class HealthRules {
         evidence.servers.ifPresent(known -> FenceCheck.adapt(findings, known));
         evidence.servers.ifPresent(known -> ProviderCheck.adapt(findings, known, evidence.sentinels));
         return findings;
+    }
+
+    /** The repairs of other risks can delete these keys, so the user must read of them first. */
+    private static void putLastCopiesFirst(List<Finding> findings) {
+        List<Finding> copies = findings.stream()
+                .filter(ReplicationFinding.KeysLeftBehind.class::isInstance)
+                .distinct()
+                .toList();
+        findings.removeAll(copies);
+        findings.addAll(0, copies);
     }
 
     /**

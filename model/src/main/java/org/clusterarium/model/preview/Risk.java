@@ -264,4 +264,9 @@ public sealed interface Risk {
     @WireName("EmptySuccessor")
     @Rated(Level.HIGH)
     record EmptySuccessor(NodeId replica, NodeId master) implements Risk {}
+
+    /** The ACL of the new master lets no user write, or no user read. */
+    @WireName("SuccessorRefuses")
+    @Rated(Level.HIGH)
+    record SuccessorRefuses(NodeId replica, boolean refusesWrites) implements Risk {}
 }

@@ -14,6 +14,7 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.PlacementCheck;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.ReportedVersion;
 import org.clusterarium.model.parse.ReportedVersion.RdbVersions;
@@ -311,6 +312,8 @@ final class RiskAssessor {
         if (own.isTooSmallFor(masterFacts) && !risks.contains(risk)) {
             risks.add(risk);
         }
+        own.aclRefusalBeyond(masterFacts)
+                .ifPresent(refusal -> risks.add(new Risk.SuccessorRefuses(successor, refusal == WriteObstacle.ACL)));
         if (picture.topology().follows(successor, master) && own.mayLackKeysOf(masterFacts)) {
             risks.add(new Risk.KeysMissing(successor, master, own.keys(), masterFacts.keys()));
         }

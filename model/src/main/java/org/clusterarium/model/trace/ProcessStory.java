@@ -3,14 +3,11 @@ package org.clusterarium.model.trace;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
-import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.deployment.WriteObstacle;
-import org.clusterarium.model.topology.NodeId;
 
 /** Derives the story steps that no event reports: why a process ended, and how much data it came back with. */
 final class ProcessStory {
     /** An event can be earlier than the poll that shows it, and a kill earlier than the end of the process. */
-    private static final long NEAR_MICROS = 3_000_000;
+    static final long NEAR_MICROS = 3_000_000;
 
     private ProcessStory() {}
 
@@ -37,25 +34,17 @@ final class ProcessStory {
                 .map(kind -> new StoryStepBuilder(kind, end).subject(end.node()));
     }
 
-    /** The step about a master that is back with fewer than half of its keys. Clients write at once, so it is seldom seen with none. */
-    static Optional<StoryStepBuilder> emptied(NodeId node, TraceEvent back, Timeline timeline) {
-        NodeStatus before = timeline.snapshotAt(back.timeMicros() - 1).nodes().get(node);
-        long had = before == null ? 0 : before.keys();
-        return timeline.snapshots(back.timeMicros(), back.timeMicros() + NEAR_MICROS).stream()
-                .filter(then -> then.answers(node))
-                .findFirst()
-                .filter(then -> then.topology()
-                        .node(node)
-                        .filter(then.topology()::isServing)
-                        .isPresent())
-                .map(then -> then.nodes().get(node))
-                .filter(status -> 2 * status.keys() < had
-                        && !status.obstacles().contains(WriteObstacle.LOADING)
-                        && !status.obstacles().contains(WriteObstacle.UNTOLD))
-                .map(status -> new StoryStepBuilder(StoryKind.RETURNED_EMPTY, back)
-                        .subject(node)
-                        .count((int) Math.min(status.keys(), Integer.MAX_VALUE), (int)
-                                Math.min(had, Integer.MAX_VALUE)));
+    /** The step about a master that has come back or taken over without most of its keys. */
+    static Optional<StoryStepBuilder> emptied(TraceEvent event, Timeline timeline) {
+        return KeyLoss.after(event, timeline)
+                .map(loss -> new StoryStepBuilder(
+                                loss.former().equals(loss.master())
+                                        ? StoryKind.RETURNED_EMPTY
+                                        : StoryKind.PROMOTED_EMPTY,
+                                event)
+                        .subject(loss.master())
+                        .count((int) Math.min(loss.keys(), Integer.MAX_VALUE), (int)
+                                Math.min(loss.formerKeys(), Integer.MAX_VALUE)));
     }
 
     /** Whether the servers were asked. A timeline that was made from logs has no figures, and cannot prove that all is well again. */

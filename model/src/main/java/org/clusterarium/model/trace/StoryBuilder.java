@@ -193,16 +193,20 @@ final class StoryBuilder {
     private void onNodeBack(NodeId node, TraceEvent event) {
         absent.running(node);
         if (!absent.isAwaited(node)) {
-            ProcessStory.emptied(node, event, timeline).ifPresent(line -> {
-                add(line);
-                hasLostKeys = true;
-            });
+            addKeyLoss(event);
         }
         successorByShard
                 .getOrDefault(node, Optional.empty())
                 .filter(successor ->
                         !successor.equals(node) && !before.topology().has(Capability.BUS))
                 .ifPresent(successor -> addSplitBrain(node, successor, event));
+    }
+
+    private void addKeyLoss(TraceEvent event) {
+        ProcessStory.emptied(event, timeline).ifPresent(line -> {
+            add(line);
+            hasLostKeys = true;
+        });
     }
 
     private boolean addSplitBrain(NodeId former, NodeId successor, TraceEvent event) {
@@ -388,7 +392,10 @@ final class StoryBuilder {
         absent.replaced(event.formerMaster());
         NodeId shard = shardOf.getOrDefault(event.formerMaster(), event.formerMaster());
         successorByShard.put(shard, Optional.of(event.node()));
-        addOnce(List.of(StoryKind.PROMOTED, event.node(), event.epoch()), elections.promotion(event));
+        if (addedKeys.add(List.of(StoryKind.PROMOTED, event.node(), event.epoch()))) {
+            add(elections.promotion(event));
+            addKeyLoss(event);
+        }
         shardOf.put(event.node(), shard);
     }
 

@@ -18,6 +18,8 @@ public enum StoryKind {
     STOPPED,
     /** The master {@code subject} is back with {@code count} keys. It had {@code needed}. */
     RETURNED_EMPTY,
+    /** {@code subject} has taken over with {@code count} keys. The master before it had {@code needed}. */
+    PROMOTED_EMPTY,
     /** No replica of {@code subject} is alive, so that none can take over. */
     NO_REPLICA,
     /** Only {@code count} masters are alive, but {@code needed} must agree: no node is declared failed or promoted. */

@@ -60,20 +60,22 @@ public final class MomentWriter {
                 .orElse(state);
     }
 
-    /** The sentence about a master that has just come back without its keys. The deployment is healthy again then, so nothing else at the top would tell. */
+    /** The sentence about a master that has just come back or taken over without its keys. The deployment is healthy again then, so nothing else at the top would tell. */
     private Optional<String> lostKeys(Timeline timeline, long nowMicros, NodeNames names) {
-        boolean isAnyBack = timeline.events(nowMicros - LOSS_MICROS, nowMicros + 1).stream()
+        boolean hasNewMaster = timeline.events(nowMicros - LOSS_MICROS, nowMicros + 1).stream()
                 .anyMatch(event -> event instanceof TraceEvent.Restarted
+                        || event instanceof TraceEvent.Promoted
                         || event instanceof TraceEvent.Answering answering && answering.answers());
-        if (!isAnyBack) {
+        if (!hasNewMaster) {
             return Optional.empty();
         }
         return FailoverStory.latest(timeline, nowMicros).stream()
                 .flatMap(story -> story.steps().stream())
-                .filter(step -> step.kind() == StoryKind.RETURNED_EMPTY && nowMicros - step.timeMicros() <= LOSS_MICROS)
+                .filter(step -> step.kind() == StoryKind.RETURNED_EMPTY || step.kind() == StoryKind.PROMOTED_EMPTY)
+                .filter(step -> nowMicros - step.timeMicros() <= LOSS_MICROS)
                 .max(Comparator.comparingLong(step -> Math.abs(step.needed() - step.count())))
                 .map(step -> messages.get(
-                        "moment.emptied",
+                        step.kind() == StoryKind.PROMOTED_EMPTY ? "moment.promotedEmpty" : "moment.emptied",
                         step.subject().map(names::of).orElse(""),
                         quantities.count(step.count()),
                         quantities.count(step.needed())));

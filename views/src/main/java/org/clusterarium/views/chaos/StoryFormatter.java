@@ -276,7 +276,7 @@ public final class StoryFormatter {
             case SPLIT_BRAIN ->
                 messages.get(names.topology().has(Capability.SLOTS) ? key + ".slots" : key, actor, subjects);
             case FAIL_AGREED -> messages.get(step.needed() == 0 ? key + ".seen" : key, subjects, count, needed);
-            case RETURNED_EMPTY -> messages.get(key, subjects, count, needed);
+            case RETURNED_EMPTY, PROMOTED_EMPTY -> messages.get(key, subjects, count, needed);
             case CLUSTER_DOWN -> messages.get(step.count() > 0 ? key + ".uncovered" : key, actor);
             case CLUSTER_UP -> messages.get(key);
             case ELECTION_SCHEDULED -> messages.get(key, actor, quantities.millis(step.durationMicros()), count);
@@ -312,7 +312,7 @@ public final class StoryFormatter {
             case SENTINEL_EVENT -> mood(step.news().orElseThrow().event());
             case FAULT, SILENT, NO_REPLICA, NO_MAJORITY, TOO_FEW_SENTINELS, FAIL_AGREED, CLUSTER_DOWN, SLOTS_LOST ->
                 Mood.BAD;
-            case REFUSES, SPLIT_BRAIN, STOPPED, RETURNED_EMPTY -> Mood.BAD;
+            case REFUSES, SPLIT_BRAIN, STOPPED, RETURNED_EMPTY, PROMOTED_EMPTY -> Mood.BAD;
             case PFAIL, RESTARTED, SENTINEL_CUT_OFF, ELECTION_SCHEDULED, ELECTION_STARTED, SLOTS_PARTLY_COVERED ->
                 Mood.WORRYING;
             case ANSWERS, ACCEPTS, PROMOTED, SLOTS_COVERED, CLUSTER_UP, ALL_RETURNED, FAIL_CLEARED, PFAIL_CLEARED ->

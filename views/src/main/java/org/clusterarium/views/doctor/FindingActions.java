@@ -89,6 +89,12 @@ final class FindingActions {
             case ReplicationFinding.SplitMasters f -> demoteOneMaster(f.masters());
             case ReplicationFinding.SeveralMasters f -> demoteOneMaster(f.masters());
             case ReplicationFinding.ReplicaEmptied f -> failOver(f.master());
+            case ReplicationFinding.KeysLeftBehind f
+            when observation
+                    .filter(known -> known.facts().containsKey(f.holder()))
+                    .isPresent() -> send(f.holder(), "BGSAVE", "");
+            case ReplicationFinding.ReplicaAclRefuses f ->
+                permit(f.replica(), f.refusesWrites() ? "+@write ~*" : "+@read ~*");
             case ReplicationFinding.ReplicaMissing _ -> openWizard(WizardKind.ADD_NODE, Optional.empty());
             case ReplicationFinding.ReplicaLacksKeys f -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.replica()));
             case ReplicationFinding.ReplicaTooSmall _ -> configure("maxmemory");
@@ -158,9 +164,9 @@ final class FindingActions {
     }
 
     /** Proposes these rights for the only user. With several users, a person must decide which of them gets them. */
-    private Optional<FindingAction> permit(NodeId master, String rights) {
-        String users = settings(master).getOrDefault(ConfigurationCheck.USERS, "");
-        return draft(master, "ACL SETUSER", users.equals("default") ? "default " + rights : "");
+    private Optional<FindingAction> permit(NodeId server, String rights) {
+        String users = settings(server).getOrDefault(ConfigurationCheck.USERS, "");
+        return draft(server, "ACL SETUSER", users.equals("default") ? "default " + rights : "");
     }
 
     /** Empty for a dead master, which cannot fill a new replica. */

@@ -15,6 +15,7 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
@@ -76,9 +77,10 @@ public final class HealthWords {
                 : found;
     }
 
-    /** Whether clients cannot write or no failover is possible, which matters more than any other risk. */
+    /** Whether keys are missing, clients cannot write or no failover is possible, which matters more than any other risk. */
     private static boolean isUrgent(Finding finding) {
-        return finding instanceof ServiceFinding.ReadOnly
+        return finding instanceof ReplicationFinding.KeysLeftBehind
+                || finding instanceof ServiceFinding.ReadOnly
                 || finding instanceof SentinelFinding.QuorumLost
                 || finding instanceof SentinelFinding.MajorityLost;
     }

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.clusterarium.model.check.ConfigurationCheck;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
@@ -24,6 +26,7 @@ import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.doctor.DoctorReport.Accepted;
 import org.clusterarium.views.doctor.DoctorReport.AreaLine;
 import org.clusterarium.views.doctor.DoctorReport.Card;
@@ -74,7 +77,10 @@ final class ReportWriter {
                 diagnosis.repair().filter(made -> !made.fix().plan().isEmpty()).isPresent();
         List<Card> cards = new ArrayList<>();
         words.describeGrouped(withoutRepetition(verdict.health().findings())).forEach((alike, what) -> {
-            Card card = card(alike, what, words, names, diagnosis, merged, hasRepairPlan);
+            Card usual = card(alike, what, words, names, diagnosis, merged, hasRepairPlan);
+            Card card = endangered(alike, usual, diagnosis, verdict)
+                    .map(holder -> usual.withAdviceOnly(texts.get("help.keysFirst", names.of(holder), usual.help())))
+                    .orElse(usual);
             cards.add(
                     verdict.health().isLeftToProvider(alike.getFirst())
                             ? card.withAdviceOnly(words.providersHelp())
@@ -150,6 +156,27 @@ final class ReportWriter {
                         .or(() -> new FindingActions(merged, diagnosis.observation()).of(cause(finding, diagnosis)))
                         .filter(isPossible),
                 finding.state() == HealthState.AT_RISK ? Optional.of(WireNames.of(finding)) : Optional.empty());
+    }
+
+    /** The server whose last copy of keys a repair of these findings would delete, by letting it sync. Empty if the user has accepted that. */
+    private static Optional<NodeId> endangered(
+            List<Finding> alike, Card card, Diagnosis diagnosis, HealthVerdict verdict) {
+        boolean healsFault =
+                card.action().filter(FindingAction.Heal.class::isInstance).isPresent();
+        Set<NodeId> joining = alike.stream()
+                .map(finding -> cause(finding, diagnosis))
+                .filter(cause -> healsFault
+                        || cause instanceof ReplicationFinding.ReplicaLinkDown
+                        || cause instanceof ReplicaLoginRefused
+                        || cause instanceof SentinelFinding.Refuses
+                        || cause.down().isPresent())
+                .flatMap(cause -> FindingSubjects.nodes(cause).stream())
+                .collect(Collectors.toSet());
+        return first(
+                        verdict.health().findings(),
+                        ReplicationFinding.KeysLeftBehind.class,
+                        copy -> joining.contains(copy.holder()))
+                .map(ReplicationFinding.KeysLeftBehind::holder);
     }
 
     /** The finding whose button repairs this one. */

@@ -379,7 +379,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             case REPAIR -> Optional.of(Kind.REPAIRED);
             case ANSWERS, PFAIL_CLEARED -> Optional.of(Kind.ANSWERS);
             case FORGOTTEN -> Optional.of(Kind.FORGOTTEN).filter(any -> step.count() == 0);
-            case RETURNED_EMPTY -> Optional.of(Kind.EMPTIED);
+            case RETURNED_EMPTY, PROMOTED_EMPTY -> Optional.of(Kind.EMPTIED);
             case NO_REPLICA, NO_MAJORITY, TOO_FEW_SENTINELS -> Optional.of(Kind.STUCK);
             case ALL_RETURNED -> Optional.of(Kind.BACK);
             case SLOTS_COVERED -> Optional.of(Kind.SERVED);

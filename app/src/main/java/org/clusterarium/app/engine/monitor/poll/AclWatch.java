@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.monitor.poll;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.survey.AclProbes;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -36,23 +36,23 @@ final class AclWatch implements CommandCounts.Reader {
     private static final Duration RECENT = Duration.ofSeconds(10);
 
     private final ClusterGateway gateway;
-    private final Predicate<NodeId> showsAcl;
+    private final SurveyedRefusals surveyed;
     private final Runnable changed;
     private final Map<NodeId, Master> masters = new ConcurrentHashMap<>();
 
     /**
-     * @param showsAcl whether this user may read the ACL of a server, which logs each refusal
+     * @param surveyed tells whether this user may read the ACL of a server, which logs each refusal
      * @param changed called when the next snapshot would differ
      */
-    AclWatch(ClusterGateway gateway, Predicate<NodeId> showsAcl, Runnable changed) {
+    AclWatch(ClusterGateway gateway, SurveyedRefusals surveyed, Runnable changed) {
         this.gateway = gateway;
-        this.showsAcl = showsAcl;
+        this.surveyed = surveyed;
         this.changed = changed;
     }
 
     @Override
     public void noteCounts(NodeId id, NodeAddress address, List<CommandStatistics> counts) {
-        if (!showsAcl.test(id)) {
+        if (!surveyed.showsAcl(id)) {
             return;
         }
         Master master = masters.computeIfAbsent(id, first -> new Master());
@@ -75,8 +75,23 @@ final class AclWatch implements CommandCounts.Reader {
     private DeploymentSnapshot mark(DeploymentSnapshot polled, WriteObstacle obstacle) {
         return polled.withObstacle(
                 obstacle,
-                status -> Stream.ofNullable(masters.get(status.id()))
-                        .anyMatch(master -> master.refuses.contains(obstacle)));
+                status -> Optional.ofNullable(masters.get(status.id()))
+                        .flatMap(master -> master.refuses)
+                        .orElseGet(() -> inherited(status.id(), polled))
+                        .contains(obstacle));
+    }
+
+    /** A new master refuses from its first moment what its ACL forbade while it was a replica. */
+    private Set<WriteObstacle> inherited(NodeId id, DeploymentSnapshot polled) {
+        Set<WriteObstacle> forbidden = surveyed.forbiddenOnReplica(id);
+        return !forbidden.isEmpty()
+                        && polled.answers(id)
+                        && polled.topology()
+                                .node(id)
+                                .filter(ClusterNode::isMaster)
+                                .isPresent()
+                ? forbidden
+                : Set.of();
     }
 
     private static long sum(
@@ -90,7 +105,8 @@ final class AclWatch implements CommandCounts.Reader {
     /** Only the thread that has set {@link #isJudged} uses the fields that are not volatile. */
     private final class Master {
         final AtomicBoolean isJudged = new AtomicBoolean();
-        volatile Set<WriteObstacle> refuses = Set.of();
+        /** Empty until its rules have been read. */
+        volatile Optional<Set<WriteObstacle>> refuses = Optional.empty();
 
         private List<CommandStatistics> last = List.of();
         private Optional<WriteCommands> writes = Optional.empty();
@@ -109,9 +125,12 @@ final class AclWatch implements CommandCounts.Reader {
             boolean deniesWrites = refusingCounts >= MIN_REFUSING_COUNTS
                     && (probes.hasDeniedWrites(RECENT) || probes.hasDeniedKeys(RECENT))
                     && !probes.isFenced();
-            Set<WriteObstacle> refusesNow = deniesWrites ? Set.of(WriteObstacle.ACL) : forbidden;
-            if (!refusesNow.equals(refuses)) {
-                refuses = refusesNow;
+            Set<WriteObstacle> refusesNow = new HashSet<>(forbidden);
+            if (deniesWrites) {
+                refusesNow.add(WriteObstacle.ACL);
+            }
+            if ((changes >= 0 || deniesWrites) && !refuses.equals(Optional.of(refusesNow))) {
+                refuses = Optional.of(refusesNow);
                 changed.run();
             }
         }

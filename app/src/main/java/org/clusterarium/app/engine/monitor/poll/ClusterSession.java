@@ -113,7 +113,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
             poller.noticeHangs();
         }
         this.polls = new NodePolls(gateway, plan);
-        this.acl = new AclWatch(gateway, refusals::showsAcl, poller::refresh);
+        this.acl = new AclWatch(gateway, refusals, poller::refresh);
         this.pauses = new PauseWatch(gateway, plan, poller::refresh);
         this.counts = new CommandCounts(gateway, plan, List.of(pauses, acl, new LoginWatch(gateway, poller::refresh)));
         this.vitals = () -> polls.vitals(latest);

@@ -39,6 +39,9 @@ final class LoginWatch implements CommandCounts.Reader {
                 if (isRefusal(reply)) {
                     gateway.reconnect(address);
                     refused.run();
+                } else if (!reply.answered()) {
+                    // the next count logs in again
+                    changes.remove(master);
                 }
             });
         }

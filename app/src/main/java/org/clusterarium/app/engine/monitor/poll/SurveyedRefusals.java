@@ -1,6 +1,8 @@
 package org.clusterarium.app.engine.monitor.poll;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +27,7 @@ final class SurveyedRefusals {
     private final Set<NodeId> tolerant = new HashSet<>();
 
     private final Set<NodeId> withAcl = ConcurrentHashMap.newKeySet();
+    private final Map<NodeId, Set<WriteObstacle>> replicasForbid = new HashMap<>();
 
     SurveyedRefusals(SharedSurveys surveys) {
         this.surveys = surveys;
@@ -38,6 +41,12 @@ final class SurveyedRefusals {
     /** Whether the last survey could read the ACL of a server. Any thread may call this. */
     boolean showsAcl(NodeId node) {
         return withAcl.contains(node);
+    }
+
+    /** What the ACL of a server forbade to all users, if it was a replica at its last survey. */
+    Set<WriteObstacle> forbiddenOnReplica(NodeId node) {
+        readNewSurvey();
+        return replicasForbid.getOrDefault(node, Set.of());
     }
 
     private boolean isMisconfigured(NodeStatus status) {
@@ -64,6 +73,9 @@ final class SurveyedRefusals {
             } else {
                 withAcl.remove(node);
             }
+            boolean isReplica =
+                    seen.factsOf(node).info().filter(info -> !info.master()).isPresent();
+            replicasForbid.put(node, isReplica ? Set.copyOf(seen.factsOf(node).aclRefusals()) : Set.of());
             if (WriteCheck.stopsWritesOnSnapshotError(seen.settingsOf(node))) {
                 tolerant.remove(node);
             } else {

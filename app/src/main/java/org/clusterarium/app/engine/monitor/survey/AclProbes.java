@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.monitor.survey;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,11 +53,16 @@ public final class AclProbes {
         if (users.isEmpty()) {
             return Optional.of(Set.of());
         }
-        boolean forbidsReads = users.stream().noneMatch(AclProbes::mayRead);
-        return forbidsWrites(users)
-                .map(forbidsWrites -> forbidsWrites
-                        ? Set.of(WriteObstacle.ACL)
-                        : forbidsReads ? Set.of(WriteObstacle.ACL_READS) : Set.of());
+        return forbidsWrites(users).map(forbidsWrites -> {
+            Set<WriteObstacle> all = EnumSet.noneOf(WriteObstacle.class);
+            if (forbidsWrites) {
+                all.add(WriteObstacle.ACL);
+            }
+            if (users.stream().noneMatch(AclProbes::mayRead)) {
+                all.add(WriteObstacle.ACL_READS);
+            }
+            return all;
+        });
     }
 
     private Optional<Boolean> forbidsWrites(List<String> users) {

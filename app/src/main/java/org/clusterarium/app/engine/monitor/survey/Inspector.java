@@ -2,6 +2,7 @@ package org.clusterarium.app.engine.monitor.survey;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -269,9 +270,14 @@ public final class Inspector {
                 .filter(any -> self.isMaster() && merged.has(Capability.SLOTS));
         long maxMemoryBytes = number(configuration.getOrDefault("maxmemory", ""));
         boolean sharesOpenSlots = replicasHoldSlotsOpen && MasterProbes.sharesOpenSlots(queries, node);
-        Set<WriteObstacle> obstacles = self.isMaster()
-                ? MasterProbes.obstacles(queries, answer, configuration.containsKey(ConfigurationCheck.USERS))
-                : answer.info().obstacles();
+        Set<WriteObstacle> obstacles = new HashSet<>(
+                self.isMaster()
+                        ? MasterProbes.obstacles(queries, answer)
+                        : answer.info().obstacles());
+        // the server logs each refusal, so only a user that could list the users reads their rules
+        if (configuration.containsKey(ConfigurationCheck.USERS)) {
+            new AclProbes(queries, node).forbiddenToAll().ifPresent(obstacles::addAll);
+        }
         // two known defects of certain versions
         long hiddenKeys = ofClusterMaster
                 .map(version -> MasterProbes.hiddenKeys(queries, node, self, version))

@@ -125,10 +125,8 @@ public final class MasterProbes {
 
     /**
      * Returns what keeps this master from accepting writes. A pause must be probed: most servers do not report it, and blocked clients may just wait for data (BLPOP).
-     *
-     * @param showsAcl whether this user may read the ACL. The server logs each refusal
      */
-    static Set<WriteObstacle> obstacles(NodeQueries questions, NodeObservation master, boolean showsAcl) {
+    static Set<WriteObstacle> obstacles(NodeQueries questions, NodeObservation master) {
         Set<WriteObstacle> all = new HashSet<>(master.info().obstacles());
         if (!all.contains(WriteObstacle.PAUSED)
                 && !all.contains(WriteObstacle.UNTOLD)
@@ -136,9 +134,7 @@ public final class MasterProbes {
                         .orElse(false)) {
             all.add(WriteObstacle.PAUSED);
         }
-        if (showsAcl) {
-            new AclProbes(questions, master.address()).forbiddenToAll().ifPresent(all::addAll);
-        }
+
         return all;
     }
 

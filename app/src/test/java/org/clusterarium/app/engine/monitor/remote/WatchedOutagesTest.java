@@ -70,6 +70,10 @@ class WatchedOutagesTest {
     private Path journals;
 
     private RemoteSession open(RedisProcess seed) {
+        return open(seed, journals);
+    }
+
+    static RemoteSession open(RedisProcess seed, Path journals) {
         ConnectionSettings settings = ConnectionSettings.to("test", List.of(seed.address()));
         RemoteSession session = Sessions.watch(
                 settings,
@@ -83,7 +87,7 @@ class WatchedOutagesTest {
     }
 
     /** Surveys the servers as a monitor does, and returns the findings. */
-    private static List<Finding> findings(RemoteSession session) {
+    static List<Finding> findings(RemoteSession session) {
         HealthJudge judge = new HealthJudge();
         survey(session, judge);
         return judge.diagnose(session.latest(), session, true, Map.of()).findings();

@@ -1,0 +1,143 @@
+package org.clusterarium.app.engine.monitor.remote;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.findings;
+import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.open;
+
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.StoryKind;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Replicas that take over without the keys or the rights of their master. */
+@Tag("slow")
+class UnfitSuccessorTest {
+    private static final int KEYS = 50;
+
+    @TempDir
+    private Path journals;
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6_2", "VALKEY_9"})
+    void theOldMasterIsNamedAsTheLastCopyUntilItHasSynced(TestServer version) {
+        try (TestDeployment group = TestDeployment.replicated(version, 1);
+                RemoteSession session = open(group.server(0), journals)) {
+            RedisProcess old = group.server(0);
+            RedisProcess empty = group.server(1);
+            emptyTheReplica(old, empty, session);
+            Finding lastCopy = new ReplicationFinding.KeysLeftBehind(id(old), KEYS, id(empty));
+
+            old.pause();
+            Await.until("the master is silent", () -> !session.latest().answers(id(old)));
+            empty.send("REPLICAOF", "NO", "ONE");
+            Await.until("the silent master is named", () -> findings(session).contains(lastCopy));
+            assertThat(FailoverStory.latest(session.timeline(), session.nowMicros())
+                            .orElseThrow()
+                            .steps())
+                    .anyMatch(step -> step.kind() == StoryKind.PROMOTED_EMPTY && step.needed() == KEYS);
+
+            old.resume();
+            old.send("CONFIG", "SET", "masterauth", "wrong");
+            old.send(
+                    "REPLICAOF",
+                    empty.address().host(),
+                    Integer.toString(empty.address().port()));
+            Await.until("it is a replica", () -> session.latest().topology().follows(id(old), id(empty)));
+            assertThat(findings(session)).first().isEqualTo(lastCopy);
+            try (RemoteSession later = open(old, journals)) {
+                Await.until(
+                        "a new connection names it too", () -> findings(later).contains(lastCopy));
+            }
+
+            old.send("CONFIG", "SET", "masterauth", "");
+            Await.until(
+                    "its keys are gone",
+                    () -> findings(session).stream().noneMatch(ReplicationFinding.KeysLeftBehind.class::isInstance));
+        }
+    }
+
+    @Test
+    void aDeadReplicaIsNoLastCopyOfKeysThatClientsHaveDeleted() {
+        try (TestDeployment group = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                RemoteSession session = open(group.server(0), journals)) {
+            fill(group.server(0));
+            Await.until("the replica has the keys", () -> keys(session, group.server(1)) == KEYS);
+            group.server(1).kill();
+            Await.until("it is silent", () -> !session.latest().answers(id(group.server(1))));
+
+            group.server(0).send("FLUSHALL");
+            Await.until("the master is empty", () -> keys(session, group.server(0)) == 0);
+
+            assertThat(findings(session)).noneMatch(ReplicationFinding.KeysLeftBehind.class::isInstance);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6", "REDIS_7"})
+    void aReplicaWithoutRightsIsARiskAndRefusesFromItsFirstMomentAsMaster(TestServer version) {
+        try (TestDeployment group = TestDeployment.replicated(version, 1);
+                RemoteSession session = open(group.server(0), journals)) {
+            NodeId replica = id(group.server(1));
+            group.server(1).send("ACL", "SETUSER", "default", "resetkeys");
+            Await.until(
+                    "it is found",
+                    () -> findings(session).contains(new ReplicationFinding.ReplicaAclRefuses(replica, true)));
+            assertThat(session.latest().refusals()).isEmpty();
+
+            group.server(1).send("REPLICAOF", "NO", "ONE");
+            Await.until(
+                    "it is a master",
+                    () -> session.latest()
+                            .topology()
+                            .node(replica)
+                            .filter(ClusterNode::isMaster)
+                            .isPresent());
+
+            assertThat(session.latest().refusals()).containsEntry(replica, WriteObstacle.ACL);
+            assertThat(findings(session))
+                    .contains(
+                            new ServiceFinding.AclRefusesWrites(replica), new ServiceFinding.AclRefusesReads(replica));
+        }
+    }
+
+    /** Leaves the replica without keys and with a wrong password, so that it cannot sync again. */
+    private static void emptyTheReplica(RedisProcess master, RedisProcess replica, RemoteSession session) {
+        Await.until("the replica is known", () -> session.latest().answers(id(replica)));
+        replica.send("CONFIG", "SET", "masterauth", "wrong");
+        master.send("CLIENT", "KILL", "TYPE", "replica");
+        fill(master);
+        Await.until("the keys are counted", () -> keys(session, master) == KEYS);
+    }
+
+    private static void fill(RedisProcess master) {
+        IntStream.range(0, KEYS).forEach(i -> master.send("SET", "key:" + i, "value"));
+    }
+
+    private static long keys(RemoteSession session, RedisProcess server) {
+        return Stream.ofNullable(session.latest().nodes().get(id(server)))
+                .mapToLong(NodeStatus::keys)
+                .sum();
+    }
+
+    private static NodeId id(RedisProcess server) {
+        return AddressId.of(server.address());
+    }
+}

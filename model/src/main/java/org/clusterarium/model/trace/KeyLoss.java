@@ -1,0 +1,47 @@
+package org.clusterarium.model.trace;
+
+import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.NodeId;
+
+/**
+ * A master that has begun to serve with fewer than half of its shard's keys. Clients write at once, so it is seldom seen with none.
+ *
+ * @param timeMicros when it came back or took over
+ * @param former the master that had the keys; the same node if it has restarted
+ * @param formerKeys as the last answer of {@code former} counted them
+ */
+public record KeyLoss(long timeMicros, NodeId master, long keys, NodeId former, long formerKeys) {
+
+    /** Returns the loss that the first poll after a promotion or a return shows; empty for other events, and if no poll has counted the keys. */
+    public static Optional<KeyLoss> after(TraceEvent event, Timeline timeline) {
+        long time = event.timeMicros();
+        return switch (event) {
+            case TraceEvent.Promoted it -> of(it.node(), it.formerMaster(), time, timeline);
+            case TraceEvent.Restarted it -> of(it.node(), it.node(), time, timeline);
+            case TraceEvent.Answering it when it.answers() -> of(it.node(), it.node(), time, timeline);
+            case TraceEvent.ProcessChanged it
+            when it.state() == ProcessState.RUNNING -> of(it.node(), it.node(), time, timeline);
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<KeyLoss> of(NodeId master, NodeId former, long time, Timeline timeline) {
+        NodeStatus before = timeline.snapshotAt(time - 1).nodes().get(former);
+        long had = before == null ? 0 : before.keys();
+        return timeline.snapshots(time, time + ProcessStory.NEAR_MICROS).stream()
+                // a lab reports a promotion before a poll shows it
+                .filter(then -> then.answers(master) && (former.equals(master) || isServing(master, then)))
+                .findFirst()
+                .filter(then -> isServing(master, then))
+                .map(then -> then.nodes().get(master))
+                .filter(status -> status.hasKeyCount() && 2 * status.keys() < had)
+                .map(status -> new KeyLoss(time, master, status.keys(), former, had));
+    }
+
+    private static boolean isServing(NodeId node, DeploymentSnapshot then) {
+        return then.topology().node(node).filter(then.topology()::isServing).isPresent();
+    }
+}
