@@ -66,6 +66,7 @@ final class IdentityLinks {
         for (int round = 0; round < 2; round++) {
             servers.forEach(links::linkByMessages);
         }
+        servers.forEach(server -> links.linkByFileName(server, described));
         identities.makeNamesUnique();
         return identities;
     }
@@ -135,6 +136,29 @@ final class IdentityLinks {
                 && (server.port % 10_000 != DEFAULT_PORT || isOneHost)) {
             linkTo(server, withPort.getFirst());
         }
+    }
+
+    /** A rotated log has lost the lines that name its server. Its file is often named after the port or the host, which counts if only one node fits. */
+    private void linkByFileName(LoggedServer server, ClusterTopology described) {
+        if (identities.of(server).id == null && identities.of(server).addresses.isEmpty() && !server.isSentinel()) {
+            only(described.nodes().stream()
+                            .filter(node -> isNamedAfter(
+                                    server, Integer.toString(node.address().port()))))
+                    .or(() -> only(described.nodes().stream()
+                            .filter(node -> isNamedAfter(server, node.address().host()))))
+                    .filter(node -> servers.stream()
+                                    .filter(other -> other.name().equals(server.name()))
+                                    .count()
+                            == 1)
+                    .filter(node -> !mentionedAddresses
+                            .getOrDefault(server, Set.of())
+                            .contains(node.address().withoutBus()))
+                    .ifPresent(node -> linkTo(server, node.address()));
+        }
+    }
+
+    private static boolean isNamedAfter(LoggedServer server, String part) {
+        return !part.isEmpty() && server.name().matches("(.*\\D)?" + Pattern.quote(part) + "(\\D.*)?");
     }
 
     private void linkByMessages(LoggedServer server) {

@@ -100,6 +100,7 @@ public final class LogReading {
             Map<NodeId, Member> owners = members();
             firstOwners(replay.events())
                     .forEach((node, slots) -> Objects.requireNonNull(owners.get(node)).slots = slots);
+            addFirstMasters(owners);
             replay = new LogReplay(directory, owners, new SnapshotBuilder(Shape.CLUSTER));
             replay.run(from, statements, silences);
         }
@@ -117,6 +118,22 @@ public final class LogReading {
             }
         }
         return owners;
+    }
+
+    /** Gives each listed replica whose log does not name its master the first owner of its shard's slots. */
+    private void addFirstMasters(Map<NodeId, Member> members) {
+        for (ClusterNode node : described.nodes()) {
+            Member member = Objects.requireNonNull(members.get(node.id()));
+            SlotSet shard = described.slotsOf(node.masterId().orElse(node.id()));
+            if (member.slots.isEmpty()
+                    && member.master.isEmpty()
+                    && (member.isReplica || !directory.hasLog(node.id()))) {
+                members.values().stream()
+                        .filter(owner -> !owner.slots.and(shard).isEmpty())
+                        .findFirst()
+                        .ifPresent(owner -> member.follow(owner.id));
+            }
+        }
     }
 
     private long from(LoggedServer server) {
@@ -138,6 +155,7 @@ public final class LogReading {
                 NodeId id = directory.of(server);
                 Member member = members.computeIfAbsent(id, none -> new Member(id, directory.address(id)));
                 member.version = server.version;
+                member.isUnmatched = !described.nodes().isEmpty() && identities.of(server).id == null;
                 if (server.runs.getFirst().firstRole == 'S') {
                     member.isReplica = true;
                     member.master = firstMaster(server);

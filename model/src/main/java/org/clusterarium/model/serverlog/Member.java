@@ -24,6 +24,9 @@ final class Member {
     boolean isSilent;
     /** Whether it reports the cluster state as fail, and so refuses commands. */
     boolean isRefusing;
+    /** Whether it stands for a log that belongs to one of the other members, but does not say to which. */
+    boolean isUnmatched;
+
     /** The node that replaced it as master, if any. */
     Optional<NodeId> successor = Optional.empty();
 

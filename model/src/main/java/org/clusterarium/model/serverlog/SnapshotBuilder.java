@@ -55,7 +55,11 @@ final class SnapshotBuilder {
         return changes;
     }
 
-    void note(long micros, Collection<Member> members) {
+    void note(long micros, Collection<Member> known) {
+        // an unmatched log is no further node, but its slots must not vanish if it has taken over
+        List<Member> members = known.stream()
+                .filter(member -> !member.isUnmatched || !member.slots.isEmpty())
+                .toList();
         boolean hasSlots = shape.has(Capability.SLOTS);
         List<ClusterNode> nodes =
                 members.stream().map(member -> member.node(hasSlots)).toList();
@@ -78,7 +82,7 @@ final class SnapshotBuilder {
                         new Host(host.getKey(), host.getKey()), ProcessState.UNKNOWN, micros, host.getValue()))
                 .toList();
         ClusterTopology topology = new ClusterTopology(shape, nodes);
-        boolean isOk = members.stream().noneMatch(member -> member.isRefusing);
+        boolean isOk = known.stream().noneMatch(member -> member.isRefusing);
         long epoch = members.stream().mapToLong(member -> member.epoch).max().orElse(0);
         ClusterHealth health = new ClusterHealth(isOk, covered, epoch);
         DeploymentSnapshot snapshot =

@@ -7,9 +7,12 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.clusterarium.model.recording.Recording;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
@@ -64,6 +67,31 @@ class LogReadingTest {
                         .toList());
         assertThat(without.snapshots())
                 .allMatch(snapshot -> snapshot.topology().assignedSlots().isEmpty());
+    }
+
+    @ParameterizedTest
+    @FieldSource("CLUSTERS")
+    void logsWithoutTheirStartInventNoNodes(String cluster) {
+        ClusterTopology whole = LogReading.read("logs", RealLogs.of(cluster))
+                .recording()
+                .snapshots()
+                .getLast()
+                .topology();
+        Pattern ownName = Pattern.compile("port=|I'm [0-9a-f]{40}|[Rr]eplication ID|resync|SYNC|sync|laddr=");
+        BiFunction<String, String, String> rotate =
+                (file, line) -> file.endsWith(".log") && ownName.matcher(line).find() ? "" : line;
+        List<LogFile> byPort = RealLogs.of(cluster, ZoneOffset.UTC, rotate);
+        List<LogFile> unnamed =
+                RealLogs.of(cluster, ZoneOffset.UTC, rotate, file -> file.replaceFirst("^\\d{4}", "node"));
+
+        LogReport named = LogReading.read("logs", byPort);
+        assertThat(named.gaps()).noneMatch(LogGap.NoLog.class::isInstance);
+        for (LogReport report : List.of(named, LogReading.read("logs", unnamed))) {
+            ClusterTopology last = report.recording().snapshots().getLast().topology();
+            assertThat(last.byId().keySet()).isEqualTo(whole.byId().keySet());
+            // only its own log tells that the killed master has returned as a replica
+            assertThat(last.masters()).filteredOn(ClusterNode::linkConnected).hasSameSizeAs(whole.masters());
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -22,9 +23,15 @@ final class RealLogs {
 
     /** @param change of each line, for the name of its file */
     static List<LogFile> of(String deployment, ZoneId zone, BiFunction<String, String, String> change) {
+        return of(deployment, zone, change, name -> name);
+    }
+
+    /** @param rename gives each file another name */
+    static List<LogFile> of(
+            String deployment, ZoneId zone, BiFunction<String, String, String> change, UnaryOperator<String> rename) {
         Path folder = Path.of("src/test/resources/server-logs", deployment);
         try (Stream<Path> files = Files.list(folder)) {
-            return files.sorted().map(path -> read(path, zone, change)).toList();
+            return files.sorted().map(path -> read(path, zone, change, rename)).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -41,9 +48,10 @@ final class RealLogs {
                 .toList();
     }
 
-    private static LogFile read(Path path, ZoneId zone, BiFunction<String, String, String> change) {
+    private static LogFile read(
+            Path path, ZoneId zone, BiFunction<String, String, String> change, UnaryOperator<String> rename) {
         String name = path.getFileName().toString();
-        LogFile file = new LogFile(name, zone, Instant.parse("2026-12-27T00:00:00Z"));
+        LogFile file = new LogFile(rename.apply(name), zone, Instant.parse("2026-12-27T00:00:00Z"));
         try {
             Files.readAllLines(path).forEach(line -> file.add(change.apply(name, line)));
         } catch (IOException e) {

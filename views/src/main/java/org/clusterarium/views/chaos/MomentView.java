@@ -30,6 +30,7 @@ public final class MomentView extends Label {
     private long writtenAt = Long.MIN_VALUE;
     private MomentSentence sentence = MomentSentence.NONE;
     private Optional<StringProperty> headlineText = Optional.empty();
+    private String above = "";
     private boolean isNews;
     private String shownText = "";
     private long shownSinceMicros;
@@ -55,6 +56,11 @@ public final class MomentView extends Label {
         return made;
     }
 
+    /** Sets the headline above this label, which has no full stop. The label does not repeat that sentence. */
+    public void setAbove(String headline) {
+        above = headline;
+    }
+
     /** Called once per frame. */
     public void refresh() {
         long now = moment.timeMicros().get();
@@ -75,8 +81,12 @@ public final class MomentView extends Label {
         MomentSentence displayed = explained.isPresent() ? sentence : lesson.apply(sentence);
         boolean isInHeadline = takesHeadline(displayed, now);
         headlineText.ifPresent(headline -> headline.set(isInHeadline ? displayed.now() : ""));
-        String whole = WrappedAddresses.unbroken(isInHeadline ? displayed.next() : displayed.whole());
-        String text = isInHeadline || fits(whole) ? whole : WrappedAddresses.unbroken(displayed.now());
+        boolean isSaidAbove = isInHeadline
+                || !displayed.next().isEmpty()
+                        && displayed.now().length() == above.length() + 1
+                        && displayed.now().startsWith(above);
+        String whole = WrappedAddresses.unbroken(isSaidAbove ? displayed.next() : displayed.whole());
+        String text = isSaidAbove || fits(whole) ? whole : WrappedAddresses.unbroken(displayed.now());
         if (!text.equals(getText())) {
             setText(text);
         }

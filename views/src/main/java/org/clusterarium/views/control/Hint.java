@@ -1,9 +1,11 @@
 package org.clusterarium.views.control;
 
 import javafx.event.EventHandler;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Control;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 
 /** Lazily created tooltips. Each tooltip is a window with its own scene, so it is created only when the pointer first enters its node. */
@@ -24,6 +26,16 @@ public final class Hint {
         if (known == null) {
             node.addEventHandler(MouseEvent.MOUSE_ENTERED, new FirstVisit(node));
         }
+    }
+
+    /** Shows the help text of a node now, until the next click or key. */
+    public static void showBelow(Node node) {
+        Tooltip tooltip = new Tooltip(node.getAccessibleHelp());
+        tooltip.setAutoHide(true);
+        tooltip.setConsumeAutoHidingEvents(false);
+        tooltip.addEventFilter(KeyEvent.KEY_PRESSED, pressed -> tooltip.hide());
+        Bounds bounds = node.localToScreen(node.getLayoutBounds());
+        tooltip.show(node, bounds.getMinX(), bounds.getMaxY());
     }
 
     private record FirstVisit(Node node) implements EventHandler<MouseEvent> {

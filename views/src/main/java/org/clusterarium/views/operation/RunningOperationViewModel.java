@@ -6,9 +6,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.value.ObservableValue;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
@@ -30,6 +33,7 @@ public final class RunningOperationViewModel {
     private final ReadOnlyObjectWrapper<Optional<OperationSummary>> shown =
             new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ReadOnlyObjectWrapper<List<Finding>> strayKeys = new ReadOnlyObjectWrapper<>(List.of());
+    private final ObservableValue<Boolean> isHandOverUnsafe;
     private final Set<String> dismissedIds = new TreeSet<>();
     private Optional<OperationProgress> lastProgress = Optional.empty();
     /** The id of the latest operation seen to use atomic slot migration; empty if there was none. */
@@ -42,6 +46,8 @@ public final class RunningOperationViewModel {
         this.moment = moment;
         this.staged = staged;
         this.windowThread = windowThread;
+        isHandOverUnsafe = Bindings.createBooleanBinding(
+                () -> isHandOverUnsafe(moment.snapshot().get()), shown, moment.snapshot());
         moment.deployment().subscribe((before, after) -> refresh());
     }
 
@@ -53,6 +59,20 @@ public final class RunningOperationViewModel {
     /** Stray keys that the repair shown has left where clients do not find them; empty until they were counted. */
     public ReadOnlyObjectProperty<List<Finding>> strayKeys() {
         return strayKeys.getReadOnlyProperty();
+    }
+
+    /** Whether the servers that wait for the user's work must keep running: one of them has become a master, or another master is down. */
+    ObservableValue<Boolean> isHandOverUnsafe() {
+        return isHandOverUnsafe;
+    }
+
+    private boolean isHandOverUnsafe(DeploymentSnapshot now) {
+        return shown.get().flatMap(OperationSummary::handOver).stream()
+                .anyMatch(free -> now.topology().masters().stream()
+                        .filter(now.topology()::isServing)
+                        .anyMatch(master -> free.nodes().contains(master.id())
+                                ? now.answers(master.id()) && !now.sentinels().haveReplaced(master)
+                                : now.isLostMaster(master.id())));
     }
 
     /** Whether an operation has begun and has neither ended nor failed, even if it is paused. */

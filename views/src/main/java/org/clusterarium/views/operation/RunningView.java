@@ -74,6 +74,7 @@ final class RunningView extends VBox {
                 Changes.follow(this::arrange, folded),
                 model.shown().subscribe(operation -> operation.ifPresent(this::show)),
                 model.shown().map(any -> List.of(hasEndedWell(), hasFailed())).subscribe(end -> arrange()),
+                model.isHandOverUnsafe().subscribe(unsafe -> model.shown().get().ifPresent(this::show)),
                 model.strayKeys().subscribe(left -> model.shown().get().ifPresent(this::show)));
     }
 
@@ -224,8 +225,9 @@ final class RunningView extends VBox {
                 .awaited()
                 .filter(why -> why.what() == PlanObstacle.HEIR_MISSING)
                 .isPresent();
-        String contentKey = host + "" + awaitsReplica + sentinel + reason + interrupted + awaited + problem + keysLeft
-                + isDone + (isDone ? state.operation().id() : "");
+        String contentKey = host + "" + model.isHandOverUnsafe().getValue() + awaitsReplica + sentinel + reason
+                + interrupted + awaited + problem + keysLeft + isDone
+                + (isDone ? state.operation().id() : "");
         if (contentKey.equals(notes.getUserData())) {
             return;
         }
@@ -279,6 +281,9 @@ final class RunningView extends VBox {
 
     private HBox handOver(OperationWords words, PlanStep.HandOver free) {
         String nodes = words.names(free.nodes());
+        if (model.isHandOverUnsafe().getValue()) {
+            return handOver(words.get("running.handOver.unsafe", nodes), words.get("running.handOver.unsafe.help"));
+        }
         return free.nodes().size() == 1
                 ? handOver(words.get("running.handOver.one", nodes), words.get("running.handOver.one.help", nodes))
                 : handOver(words.get("running.handOver", free.host()), words.get("running.handOver.help", nodes));

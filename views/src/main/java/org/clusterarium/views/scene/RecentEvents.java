@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.InstanceReport;
@@ -35,6 +36,7 @@ final class RecentEvents {
 
     private final long nowMicros;
     private final long electionMicros;
+    private final Map<NodeId, NodeStatus> nodes;
     private final Map<NodeId, Long> silentSince = new HashMap<>();
     private final Map<NodeId, Set<NodeId>> suspecters = new HashMap<>();
     private final Map<NodeId, Integer> failureReports = new HashMap<>();
@@ -50,6 +52,7 @@ final class RecentEvents {
 
     RecentEvents(Moment moment) {
         nowMicros = moment.nowMicros();
+        nodes = moment.snapshot().nodes();
         electionMicros =
                 Math.max(MIN_ELECTION_MICROS, 2_000 * moment.nodeTimeoutMillis().orElse(0));
         moment.events().forEach(this::read);
@@ -78,12 +81,8 @@ final class RecentEvents {
             }
             case ElectionScheduled it when age < it.delayMillis() * 1_000 -> scheduledElections.put(it.candidate(), it);
             case TraceEvent.ElectionStarted it when age < electionMicros -> votes.put(it.candidate(), 0);
-            case TraceEvent.VoteGranted it -> {
-                votes.computeIfPresent(it.candidate(), (candidate, before) -> before + 1);
-                if (age < VOTED_MICROS) {
-                    votedFor.put(it.voter(), it.candidate());
-                }
-            }
+            case TraceEvent.VoteGranted it -> voteGranted(it);
+            case TraceEvent.VoteCounted it -> votes.replace(it.candidate(), it.votes());
             case TraceEvent.BecameReplica it -> endElection(it.node());
             case TraceEvent.SentinelPublished it
             when DOWN_STATES.containsKey(it.event()) ->
@@ -95,6 +94,17 @@ final class RecentEvents {
                 promotions.put(it.node(), it);
             }
             default -> {}
+        }
+    }
+
+    private void voteGranted(TraceEvent.VoteGranted vote) {
+        // a lab's candidate counts a vote when it arrives; logs show only that it was given
+        NodeStatus candidate = nodes.get(vote.candidate());
+        if (candidate == null || candidate.process() == ProcessState.UNKNOWN) {
+            votes.computeIfPresent(vote.candidate(), (same, before) -> before + 1);
+        }
+        if (nowMicros - vote.timeMicros() < VOTED_MICROS) {
+            votedFor.put(vote.voter(), vote.candidate());
         }
     }
 

@@ -123,6 +123,7 @@ final class HealthBannerView extends HBox {
                     moment.deployment().get().filter(shown -> moment.live().get()));
             answer.setText(
                     !lead.getValue().isEmpty() ? lead.getValue() : reason.isEmpty() ? words.meaning(now) : reason);
+            next.setAbove(answer.getText());
             Hint.explain(answer, answer.getText());
             fit();
             Hint.explain(state, messages.get("health.help"));

@@ -53,6 +53,8 @@ final class ClientField extends HBox {
                 }
                 KeyClient.send(lab, command);
                 line.clear();
+            } else {
+                Hint.showBelow(line);
             }
         });
     }

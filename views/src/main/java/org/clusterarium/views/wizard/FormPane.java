@@ -110,7 +110,12 @@ public final class FormPane extends VBox {
                     + each.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-'));
             button.setToggleGroup(group);
             button.setSelected(value.get() == each);
-            button.setOnAction(event -> value.set(each));
+            // arrow keys select a button without an action event
+            button.selectedProperty().subscribe((was, isSelected) -> {
+                if (isSelected) {
+                    value.set(each);
+                }
+            });
             value.addListener((observable, before, after) -> button.setSelected(after == each));
             buttons.getChildren().add(button);
         }

@@ -253,4 +253,20 @@ class RunningOperationViewModelTest {
         assertThat(shown().phase()).isEqualTo(OperationPhase.DONE);
         assertThat(shown().canBeUndone()).isFalse();
     }
+
+    @Test
+    void aHostIsNotFreeForWorkWhileAMasterIsDown() {
+        running.cancel();
+        Plan moved = port.started().getFirst();
+        PlanStep free = new PlanStep.HandOver("host03", List.of(SampleDeployment.HOST03_6382));
+        port.start(new Plan(PlanKind.MAINTENANCE, moved.madeFor(), moved.nodes(), List.of(free)), OperationPace.FULL);
+        happens(new OperationEvent.Begun(0));
+        assertThat(shown().handOver()).isPresent();
+        assertThat(running.isHandOverUnsafe().getValue()).isFalse();
+
+        sample.setNow(SampleDeployment.FAIL);
+        moment.pulse(0);
+
+        assertThat(running.isHandOverUnsafe().getValue()).isTrue();
+    }
 }

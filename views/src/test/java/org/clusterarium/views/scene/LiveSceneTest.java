@@ -90,6 +90,9 @@ class LiveSceneTest {
                         .timer())
                 .isPresent();
         assertThat(told(at(SampleDeployment.ELECTION), HOST01_6382)).isEqualTo("candidate, 0 of 2 votes");
+        assertThat(told(at(SampleDeployment.ELECTION + 29_500), HOST01_6382))
+                .as("the second vote is on its way")
+                .isEqualTo("candidate, 1 of 2 votes");
         assertThat(told(at(SampleDeployment.ELECTION), HOST02_6381)).isEqualTo("failed, 2 masters agree");
 
         LiveScene after = at(PROMOTION + 1_500_000);

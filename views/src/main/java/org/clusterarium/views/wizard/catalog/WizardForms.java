@@ -85,7 +85,11 @@ public final class WizardForms {
             button.setId("create-replicas-" + each);
             button.setToggleGroup(group);
             button.setSelected(request.replicas().get() == each);
-            button.setOnAction(event -> request.replicas().set(each));
+            button.selectedProperty().subscribe((was, isSelected) -> {
+                if (isSelected) {
+                    request.replicas().set(each);
+                }
+            });
             buttons.getChildren().add(button);
         }
         form.add("replicas", buttons);
