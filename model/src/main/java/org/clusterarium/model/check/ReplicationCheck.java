@@ -55,7 +55,7 @@ public final class ReplicationCheck {
                         replica.id(), master, own.maxMemoryBytes(), masterOrUnknown.usedMemoryBytes()));
             }
             if (own.hasKeysMissingOn(masterOrUnknown)) {
-                findings.add(new ReplicationFinding.KeysLeftBehind(replica.id(), own.keys(), master));
+                findings.add(new ReplicationFinding.LastCopy(replica.id(), own.keys(), master));
             }
             if (!own.masterLinkUp()) {
                 if (!isLost(master, merged)) {
@@ -230,13 +230,28 @@ public final class ReplicationCheck {
                             replica.id(), master.id(), String.join(", ", missing)));
                 }
             }
+            replicas.stream()
+                    .flatMap(replica ->
+                            lockedOut(master.id(), masters, replica.id(), observation.settingsOf(replica.id()))
+                                    .stream())
+                    .findFirst()
+                    .ifPresent(findings::add);
         }
         return findings;
     }
 
-    private static List<String> missingUsers(Map<String, String> master, Map<String, String> replica) {
-        return users(replica)
-                .flatMap(known -> users(master)
+    /** Returns the finding about users that a master lacks, although another server of its shard has them. Each map holds the settings of its server. */
+    public static Optional<Finding> lockedOut(
+            NodeId master, Map<String, String> masters, NodeId other, Map<String, String> others) {
+        List<String> missing = missingUsers(others, masters);
+        return missing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ReplicationFinding.MasterLacksUsers(master, other, String.join(", ", missing)));
+    }
+
+    private static List<String> missingUsers(Map<String, String> model, Map<String, String> server) {
+        return users(server)
+                .flatMap(known -> users(model)
                         .map(needed -> needed.stream()
                                 .filter(user -> !known.contains(user))
                                 .toList()))

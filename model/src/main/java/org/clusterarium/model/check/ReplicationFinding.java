@@ -159,8 +159,18 @@ public sealed interface ReplicationFinding extends Finding {
      * @param keys as the last answer of {@code holder} counted them
      */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
-    @WireName("KeysLeftBehind")
-    record KeysLeftBehind(NodeId holder, long keys, NodeId master) implements ReplicationFinding {}
+    @WireName("LastCopy")
+    record LastCopy(NodeId holder, long keys, NodeId master) implements ReplicationFinding {}
+
+    /**
+     * Clients of these users cannot log in to the master. Servers do not replicate their users, so it may have taken over without them.
+     *
+     * @param knownTo a server of the same shard that has the users
+     * @param users their names, with commas between them
+     */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("MasterLacksUsers")
+    record MasterLacksUsers(NodeId master, NodeId knownTo, String users) implements ReplicationFinding {}
 
     /** The ACL of this replica lets no user write, or no user read. As a master it would refuse those clients. */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)

@@ -36,6 +36,9 @@ public final class HealthEvidence {
     Map<NodeId, String> unwritableFiles = Map.of();
     Optional<Polled> polled = Optional.empty();
     Map<NodeId, Latencies.Slowness> slowNodes = Map.of();
+    /** The settings that each silent server had at its last survey. */
+    Map<NodeId, Map<String, String>> lastSettings = Map.of();
+
     boolean wantsAdvice;
 
     /**

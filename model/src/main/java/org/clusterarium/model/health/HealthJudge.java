@@ -118,7 +118,13 @@ public final class HealthJudge {
                 .map(fuller -> new Surveyed(DeploymentSnapshot.EMPTY, fuller, Optional.empty()))
                 .or(() -> lastSurvey)
                 .filter(one -> isPresent);
-        return () -> check(shown, deployment, isPresent, last, slow);
+        Map<NodeId, Map<String, String>> lastSettings = new HashMap<>();
+        lastRead.forEach((node, read) -> {
+            if (isPresent && !shown.answers(node)) {
+                lastSettings.put(node, read.survey().observation().settingsOf(node));
+            }
+        });
+        return () -> check(shown, deployment, isPresent, last, lastSettings, slow);
     }
 
     private Checked check(
@@ -126,6 +132,7 @@ public final class HealthJudge {
             Deployment deployment,
             boolean isPresent,
             Optional<Surveyed> last,
+            Map<NodeId, Map<String, String>> lastSettings,
             Map<NodeId, Slowness> slow) {
         Optional<Surveyed> upToDateSurvey = last.filter(one -> SurveyResult.isAlike(one.then(), shown));
         DeploymentSnapshot now = last.map(one -> withTrials(shown, one)).orElse(shown);
@@ -144,6 +151,7 @@ public final class HealthJudge {
         HealthEvidence evidence = new HealthEvidence(observation, now.sentinels());
         evidence.polled = Optional.of(new HealthEvidence.Polled(now, deployment.timeline(), hasSingleView));
         evidence.slowNodes = slow;
+        evidence.lastSettings = lastSettings;
         evidence.wantsAdvice = deployment.present().remote().isPresent();
         deployment
                 .remote()

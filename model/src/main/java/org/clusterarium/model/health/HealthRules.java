@@ -2,6 +2,7 @@ package org.clusterarium.model.health;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -18,6 +19,7 @@ import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.ProviderCheck;
+import org.clusterarium.model.check.ReplicationCheck;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.check.SentinelFinding;
@@ -68,8 +70,11 @@ public final class HealthRules {
         evidence.polled
                 .filter(polled -> hasUnexplainedRefusal(findings, polled))
                 .ifPresent(any -> findings.add(new ServiceFinding.LabClientRefused()));
-        evidence.polled.ifPresent(polled -> findings.addAll(LastCopies.find(polled.now(), polled.timeline())));
-        putLastCopiesFirst(findings);
+        evidence.polled.ifPresent(polled -> LastCopies.find(polled.now(), polled.timeline()).stream()
+                .filter(copy -> !findings.contains(copy))
+                .forEach(findings::addFirst));
+        evidence.polled.ifPresent(polled -> addUsersOfLostMasters(findings, evidence, polled));
+
         findings.addAll(findingsOfStoredState(evidence));
         findings.addAll(evidence.strayKeys);
         evidence.slowNodes.forEach((node, slowness) -> findings.add(slowNode(node, slowness)));
@@ -82,14 +87,31 @@ public final class HealthRules {
         return findings;
     }
 
-    /** The repairs of other risks can delete these keys, so the user must read of them first. */
-    private static void putLastCopiesFirst(List<Finding> findings) {
-        List<Finding> copies = findings.stream()
-                .filter(ReplicationFinding.KeysLeftBehind.class::isInstance)
-                .distinct()
-                .toList();
-        findings.removeAll(copies);
-        findings.addAll(0, copies);
+    /** Compares the users of each new master with those that the silent master before it had. */
+    private static void addUsersOfLostMasters(
+            List<Finding> findings, HealthEvidence evidence, HealthEvidence.Polled polled) {
+        if (evidence.lastSettings.isEmpty() || evidence.servers.isEmpty()) {
+            return;
+        }
+        DeploymentSnapshot now = polled.now();
+        for (TraceEvent event : polled.timeline().events(0, now.timeMicros() + 1)) {
+            if (event instanceof TraceEvent.Promoted promoted
+                    && now.answers(promoted.node())
+                    && now.topology()
+                            .node(promoted.node())
+                            .filter(now.topology()::isServing)
+                            .isPresent()
+                    && findings.stream()
+                            .noneMatch(known -> known instanceof ReplicationFinding.MasterLacksUsers users
+                                    && users.master().equals(promoted.node()))) {
+                ReplicationCheck.lockedOut(
+                                promoted.node(),
+                                evidence.servers.get().settingsOf(promoted.node()),
+                                promoted.formerMaster(),
+                                evidence.lastSettings.getOrDefault(promoted.formerMaster(), Map.of()))
+                        .ifPresent(findings::addFirst);
+            }
+        }
     }
 
     /**

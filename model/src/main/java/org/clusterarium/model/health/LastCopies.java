@@ -6,7 +6,9 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.KeyLoss;
 import org.clusterarium.model.trace.Timeline;
@@ -36,10 +38,16 @@ final class LastCopies {
         NodeStatus status = now.nodes().get(node.id());
         boolean isInUse = node.isReplica()
                 ? isLinked(node.id(), now)
-                : now.answers(node.id())
-                        && now.topology().isServing(node)
-                        && !now.sentinels().haveReplaced(node);
+                : now.answers(node.id()) && isOnlyMasterOfItsKeys(node, now);
         return status != null && status.keys() > 0 && !isInUse;
+    }
+
+    private static boolean isOnlyMasterOfItsKeys(ClusterNode master, DeploymentSnapshot now) {
+        ClusterTopology topology = now.topology();
+        boolean mayHaveRival = !topology.has(Capability.SHARDS)
+                && now.sentinels().isEmpty()
+                && topology.masters().size() > 1;
+        return topology.isServing(master) && !mayHaveRival && !now.sentinels().haveReplaced(master);
     }
 
     private static Stream<Finding> holders(KeyLoss loss, DeploymentSnapshot now, Timeline timeline) {
@@ -61,7 +69,7 @@ final class LastCopies {
                         .noneMatch(then -> isLinked(node, then)))
                 .flatMap(node -> Stream.ofNullable(now.nodes().get(node)))
                 .filter(status -> status.keys() > 2 * loss.keys())
-                .map(status -> new ReplicationFinding.KeysLeftBehind(status.id(), status.keys(), master));
+                .map(status -> new ReplicationFinding.LastCopy(status.id(), status.keys(), master));
     }
 
     /** Whether a node answers as a replica that is in sync. Sentinels list an old master as a replica before it is one, so its own view decides. */

@@ -265,6 +265,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record EmptySuccessor(NodeId replica, NodeId master) implements Risk {}
 
+    /** Another replica of the lost master has received this many more bytes of its writes. It drops them when it follows the successor. */
+    @WireName("StaleSuccessor")
+    @Rated(Level.HIGH)
+    record StaleSuccessor(NodeId replica, NodeId newer, long bytes) implements Risk {}
+
     /** The ACL of the new master lets no user write, or no user read. */
     @WireName("SuccessorRefuses")
     @Rated(Level.HIGH)

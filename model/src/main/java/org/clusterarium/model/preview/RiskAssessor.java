@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
@@ -300,6 +301,15 @@ final class RiskAssessor {
         }
         if (isSilent && picture.factsOf(replica).hasNoData()) {
             risks.add(new Risk.EmptySuccessor(replica, master));
+        }
+        if (isSilent) {
+            ToLongFunction<NodeId> lead = other -> picture.factsOf(other).replicationOffset()
+                    - picture.factsOf(replica).replicationOffset();
+            picture.topology().replicasOf(master).stream()
+                    .map(ClusterNode::id)
+                    .filter(other -> lead.applyAsLong(other) > 0)
+                    .max(Comparator.comparingLong(lead))
+                    .ifPresent(newer -> risks.add(new Risk.StaleSuccessor(replica, newer, lead.applyAsLong(newer))));
         }
     }
 

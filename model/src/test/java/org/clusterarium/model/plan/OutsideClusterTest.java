@@ -263,4 +263,22 @@ class OutsideClusterTest {
         assertThat(risks(empty, FailoverPlanner.plan(empty, new FailoverRequest(MASTER, Optional.of(id(2)), false))))
                 .noneMatch(Risk.EmptySuccessor.class::isInstance);
     }
+
+    @Test
+    void promotingTheReplicaWithTheOlderDataIsAHighRisk() {
+        ClusterPicture lost = new ClusterPicture(
+                Clusters.failed(SERVERS, MASTER),
+                Map.of(),
+                Map.of(
+                        id(1),
+                        ServerStates.state(100, 1_000, 0, 3_000, false),
+                        id(2),
+                        ServerStates.state(5_000, 1_000, 0, 170_000, false)),
+                SlotFigures.UNKNOWN);
+
+        assertThat(risks(lost, FailoverPlanner.plan(lost, new FailoverRequest(MASTER, Optional.of(id(1)), false))))
+                .contains(new Risk.StaleSuccessor(id(1), id(2), 167_000));
+        assertThat(risks(lost, FailoverPlanner.plan(lost, new FailoverRequest(MASTER, Optional.empty(), false))))
+                .noneMatch(Risk.StaleSuccessor.class::isInstance);
+    }
 }

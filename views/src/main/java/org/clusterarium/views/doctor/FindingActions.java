@@ -89,12 +89,13 @@ final class FindingActions {
             case ReplicationFinding.SplitMasters f -> demoteOneMaster(f.masters());
             case ReplicationFinding.SeveralMasters f -> demoteOneMaster(f.masters());
             case ReplicationFinding.ReplicaEmptied f -> failOver(f.master());
-            case ReplicationFinding.KeysLeftBehind f
+            case ReplicationFinding.LastCopy f
             when observation
                     .filter(known -> known.facts().containsKey(f.holder()))
                     .isPresent() -> send(f.holder(), "BGSAVE", "");
             case ReplicationFinding.ReplicaAclRefuses f ->
                 permit(f.replica(), f.refusesWrites() ? "+@write ~*" : "+@read ~*");
+            case ReplicationFinding.MasterLacksUsers f -> createUser(f.master(), f.users());
             case ReplicationFinding.ReplicaMissing _ -> openWizard(WizardKind.ADD_NODE, Optional.empty());
             case ReplicationFinding.ReplicaLacksKeys f -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.replica()));
             case ReplicationFinding.ReplicaTooSmall _ -> configure("maxmemory");
@@ -105,8 +106,7 @@ final class FindingActions {
             case ReplicationFinding.CopyRepeats f when f.remedy() != Finding.Remedy.FIX -> configure("repl-");
             // a plan must not hold a password
             case ReplicationFinding.ReplicaLoginRefused f -> draft(f.node(), "CONFIG SET masterauth", "");
-            case ReplicationFinding.ReplicaLacksUsers f ->
-                draft(f.replica(), "ACL SETUSER", f.users().split(",", 2)[0] + " on");
+            case ReplicationFinding.ReplicaLacksUsers f -> createUser(f.replica(), f.users());
             default -> Optional.empty();
         };
     }
@@ -163,6 +163,10 @@ final class FindingActions {
         };
     }
 
+    private static Optional<FindingAction> createUser(NodeId server, String users) {
+        return draft(server, "ACL SETUSER", users.split(",", 2)[0] + " on");
+    }
+
     /** Proposes these rights for the only user. With several users, a person must decide which of them gets them. */
     private Optional<FindingAction> permit(NodeId server, String rights) {
         String users = settings(server).getOrDefault(ConfigurationCheck.USERS, "");
@@ -211,11 +215,16 @@ final class FindingActions {
 
     /** Proposes to make the master with the fewest keys a replica, because the old master may have restarted empty. The user can choose another. */
     private Optional<FindingAction> demoteOneMaster(List<NodeId> masters) {
+        Optional<NodeId> emptiest = masters.stream().min(Comparator.comparingLong(this::keys));
         return masters.stream()
                 .filter(master ->
                         cluster.node(master).filter(cluster::canFollow).isPresent())
+                .filter(master -> keys(master) <= 2 * keys(emptiest.orElseThrow()))
                 .min(Comparator.comparingLong(this::keys))
-                .map(master -> new FindingAction.Wizard(WizardKind.REPLICATE, Optional.of(master), "action.follow"));
+                .<FindingAction>map(
+                        master -> new FindingAction.Wizard(WizardKind.REPLICATE, Optional.of(master), "action.follow"))
+                // a master can follow another one only after its replicas have left it
+                .or(() -> emptiest.flatMap(this::moveReplicaOf));
     }
 
     private Optional<FindingAction> moveReplicaOf(NodeId master) {

@@ -60,7 +60,9 @@ public final class HealthWords {
             return texts.get("health.silent", time(verdict.silentSince().getAsLong()));
         }
         String found = verdict.health().findings().stream()
-                .filter(finding -> isUrgent(finding) && verdict.health().state() == HealthState.AT_RISK)
+                .filter(finding -> isUrgent(finding) && verdict.health().state() == HealthState.AT_RISK
+                        || finding instanceof ReplicationFinding.LastCopy
+                                && verdict.health().state() == HealthState.UNKNOWN)
                 .findFirst()
                 .map(findings(names::of)::what)
                 .orElseGet(() -> describeWorstFindings(verdict, names));
@@ -77,9 +79,10 @@ public final class HealthWords {
                 : found;
     }
 
-    /** Whether keys are missing, clients cannot write or no failover is possible, which matters more than any other risk. */
+    /** Whether keys are missing, clients cannot log in or write, or no failover is possible, which matters more than any other risk. */
     private static boolean isUrgent(Finding finding) {
-        return finding instanceof ReplicationFinding.KeysLeftBehind
+        return finding instanceof ReplicationFinding.LastCopy
+                || finding instanceof ReplicationFinding.MasterLacksUsers
                 || finding instanceof ServiceFinding.ReadOnly
                 || finding instanceof SentinelFinding.QuorumLost
                 || finding instanceof SentinelFinding.MajorityLost;

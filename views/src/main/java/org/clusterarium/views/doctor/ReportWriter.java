@@ -76,16 +76,18 @@ final class ReportWriter {
         boolean hasRepairPlan =
                 diagnosis.repair().filter(made -> !made.fix().plan().isEmpty()).isPresent();
         List<Card> cards = new ArrayList<>();
-        words.describeGrouped(withoutRepetition(verdict.health().findings())).forEach((alike, what) -> {
-            Card usual = card(alike, what, words, names, diagnosis, merged, hasRepairPlan);
-            Card card = endangered(alike, usual, diagnosis, verdict)
-                    .map(holder -> usual.withAdviceOnly(texts.get("help.keysFirst", names.of(holder), usual.help())))
-                    .orElse(usual);
-            cards.add(
-                    verdict.health().isLeftToProvider(alike.getFirst())
-                            ? card.withAdviceOnly(words.providersHelp())
-                            : card);
-        });
+        words.describeGrouped(lastCopiesFirst(withoutRepetition(verdict.health().findings())))
+                .forEach((alike, what) -> {
+                    Card usual = card(alike, what, words, names, diagnosis, merged, hasRepairPlan);
+                    Card card = endangered(alike, usual, diagnosis, verdict)
+                            .map(holder ->
+                                    usual.withAdviceOnly(texts.get("help.keysFirst", names.of(holder), usual.help())))
+                            .orElse(usual);
+                    cards.add(
+                            verdict.health().isLeftToProvider(alike.getFirst())
+                                    ? card.withAdviceOnly(words.providersHelp())
+                                    : card);
+                });
         List<Accepted> accepted = new ArrayList<>();
         words.describeGrouped(verdict.health().accepted()).forEach((alike, what) -> {
             String kind = WireNames.of(alike.get(0));
@@ -115,6 +117,13 @@ final class ReportWriter {
                         .map(reasons::of)
                         .toList(),
                 hasRepairPlan);
+    }
+
+    /** The repairs of other findings can delete these keys, so the user must read of them first. */
+    private static List<Finding> lastCopiesFirst(List<Finding> all) {
+        return all.stream()
+                .sorted(Comparator.comparing(finding -> !(finding instanceof ReplicationFinding.LastCopy)))
+                .toList();
     }
 
     /** Drops "node failed" findings for masters whose slots have a card, because that card already says the master is down. */
@@ -169,14 +178,15 @@ final class ReportWriter {
                         || cause instanceof ReplicationFinding.ReplicaLinkDown
                         || cause instanceof ReplicaLoginRefused
                         || cause instanceof SentinelFinding.Refuses
+                        || cause instanceof SentinelFinding.MasterUnwatched
                         || cause.down().isPresent())
                 .flatMap(cause -> FindingSubjects.nodes(cause).stream())
                 .collect(Collectors.toSet());
         return first(
                         verdict.health().findings(),
-                        ReplicationFinding.KeysLeftBehind.class,
+                        ReplicationFinding.LastCopy.class,
                         copy -> joining.contains(copy.holder()))
-                .map(ReplicationFinding.KeysLeftBehind::holder);
+                .map(ReplicationFinding.LastCopy::holder);
     }
 
     /** The finding whose button repairs this one. */

@@ -3,11 +3,13 @@ package org.clusterarium.views.timeline;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.text.TextAlignment;
+import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.health.StatusLog;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.Timeline;
@@ -141,8 +143,20 @@ final class PhaseBar {
         boolean mayBeOlder = index == 1
                 && (phase.kind() == Phase.Kind.OUTAGE || phase.kind() == Phase.Kind.REFUSED)
                 && phase.fromMicros() - shown.getFirst().fromMicros() <= StatusLog.FIRST_CHECKS_MICROS;
+        // polls of real servers see the ends of a phase up to two seconds late
+        boolean isPolled = viewModel
+                .moment()
+                .deployment()
+                .get()
+                .filter(one -> one.present().kind() == DeploymentKind.REMOTE)
+                .isPresent();
         String length = quantities.seconds(phase.micros());
-        String timed = name(phase) + " · " + (mayBeOlder ? messages.get("phase.atLeast", length) : length);
+        if (mayBeOlder) {
+            length = messages.get("phase.atLeast", length);
+        } else if (isPolled && phase.micros() >= TimeUnit.SECONDS.toMicros(1)) {
+            length = messages.get("phase.about", Math.round(phase.micros() / 1e6));
+        }
+        String timed = name(phase) + " · " + length;
         boolean isOver = index > 0 && index < shown.size() - 1 && phase.micros() > 0;
         return isOver && brush.width(timed, Lettering.BODY) <= room
                 ? timed

@@ -190,7 +190,7 @@ public final class FindingWords {
                     ? ".memory"
                     : ConfigurationCheck.needsRestart(f.parameter()) ? ".restart" : "";
         }
-        return texts.get(kind(finding) + ".why" + variant);
+        return texts.get(kind(finding) + ".why" + variant, arguments(finding));
     }
 
     /** The remedy, or why the user must decide, for a finding that is not known to be improving. */

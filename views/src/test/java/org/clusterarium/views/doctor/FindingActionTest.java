@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -15,15 +17,20 @@ import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
 
@@ -189,5 +196,37 @@ class FindingActionTest {
         assertThat(action(new SentinelFinding.MasterDown(
                         "shop", master, FailoverOutlook.Obstacle.NO_DATA, List.of(replica), 5_000)))
                 .isEqualTo(new FindingAction.Command(replica, "CONFIG SET replica-priority 0", ""));
+    }
+
+    @Test
+    void aSplitBrainIsNotRepairedByEmptyingTheMasterWithTheKeys() {
+        ClusterNode full = topology.masters().getFirst().withSlots(SlotSet.EMPTY);
+        ClusterNode empty = topology.masters().getLast().withSlots(SlotSet.EMPTY);
+        ClusterNode follower = topology.replicasOf(empty.id()).getFirst();
+        ClusterTopology split = new ClusterTopology(Shape.REPLICATION, List.of(full, empty, follower));
+        Finding finding = new ReplicationFinding.SplitMasters(List.of(full.id(), empty.id()));
+        LongFunction<Optional<FindingAction>> repair = keysOfSuccessor -> new FindingActions(
+                        split,
+                        Optional.of(new ClusterObservation(
+                                List.of(new NodeView(full.id(), split)),
+                                Map.of(),
+                                Map.of(
+                                        full.id(),
+                                        holding(full.id(), 5_000),
+                                        empty.id(),
+                                        holding(empty.id(), keysOfSuccessor)),
+                                Map.of(),
+                                Map.of())))
+                .of(finding);
+
+        assertThat(repair.apply(0))
+                .contains(new FindingAction.Wizard(WizardKind.REPLICATE, Optional.of(follower.id())));
+        assertThat(repair.apply(4_990))
+                .contains(new FindingAction.Wizard(WizardKind.REPLICATE, Optional.of(full.id()), "action.follow"));
+    }
+
+    private static ServerState holding(NodeId node, long keys) {
+        return ServerState.of(new NodeStatus(
+                node, ProcessState.UNKNOWN, true, 1, keys, 0, 0, 0, OptionalLong.empty(), true, "", false));
     }
 }

@@ -48,7 +48,7 @@ class FindingWordsTest {
         for (Class<?> kind : WireNames.kinds(Finding.class).values()) {
             Finding finding = (Finding) sample(kind);
             assertThat(words.what(finding)).isNotBlank().doesNotContain("null", "{", "}");
-            assertThat(words.why(finding)).matches(".*[.。]");
+            assertThat(words.why(finding)).matches(".*[.。]").doesNotContainPattern("\\{\\d");
             assertThat(words.help(finding)).matches(".*[.。]");
             all.add(words.what(finding));
         }

@@ -80,7 +80,7 @@ public final class FailoverViewModel extends WizardRequest {
                 .max(Comparator.comparingLong(gain));
     }
 
-    /** Offers the chosen master's replicas: usable ones first, then by the smallest lag. */
+    /** Offers the chosen master's replicas: usable ones first, then by their replication offsets, which are known also when the master is down. */
     private void offerReplicas(WizardSubject surveyed) {
         Optional<NodeId> of = master.chosen().map(NodeOption::id);
         ClusterPicture picture = surveyed.picture();
@@ -91,7 +91,7 @@ public final class FailoverViewModel extends WizardRequest {
                 .nodes(node -> of.isPresent() && node.masterId().equals(of))
                 .stream()
                 .sorted(Comparator.comparing((NodeOption node) -> !node.usable())
-                        .thenComparing(node -> node.lagBytes().orElse(Long.MAX_VALUE))
+                        .thenComparing(node -> -picture.factsOf(node.id()).replicationOffset())
                         .thenComparing(NodeOption::name))
                 .toList();
         replica.offer(replicas);

@@ -99,15 +99,22 @@ final class PromoteStep implements Step {
     @Override
     public void run(StepIo io) {
         Deadline deadline = io.deadline(TIMEOUT);
+        Optional<Server> replaced = Optional.empty();
         while (true) {
-            List<Server> servers = poll(io, members);
+            // each question to a replaced master that hangs would cost a timeout
+            List<Server> servers = Stream.concat(
+                            replaced.stream(),
+                            poll(io, members.subList(replaced.isPresent() ? 1 : 0, members.size())).stream())
+                    .toList();
             Server old = servers.get(0);
             Server promoted = servers.get(1);
             requireAnswer(promoted, step.replica());
             if (!promoted.isMaster()) {
                 promote(io, old, promoted);
+                replaced = Optional.of(old).filter(one -> !one.reply().answered());
             } else if (!redirectReplicas(io, servers) && !(isOrderly() && old.isMaster())) {
-                io.askEach(List.of(replica, master), ServerRole.CONFIG_REWRITE);
+                io.askEach(
+                        replaced.isPresent() ? List.of(replica) : List.of(replica, master), ServerRole.CONFIG_REWRITE);
                 return;
             }
             deadline.retry(Reason.of(PlanObstacle.NOT_PROMOTED, step.replica()));

@@ -5,6 +5,11 @@ import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.find
 import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.open;
 
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
@@ -12,6 +17,7 @@ import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
@@ -21,6 +27,9 @@ import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
+import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.wizard.WizardViewModel;
+import org.clusterarium.views.wizard.failover.FailoverViewModel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +52,7 @@ class UnfitSuccessorTest {
             RedisProcess old = group.server(0);
             RedisProcess empty = group.server(1);
             emptyTheReplica(old, empty, session);
-            Finding lastCopy = new ReplicationFinding.KeysLeftBehind(id(old), KEYS, id(empty));
+            Finding lastCopy = new ReplicationFinding.LastCopy(id(old), KEYS, id(empty));
 
             old.pause();
             Await.until("the master is silent", () -> !session.latest().answers(id(old)));
@@ -61,7 +70,7 @@ class UnfitSuccessorTest {
                     empty.address().host(),
                     Integer.toString(empty.address().port()));
             Await.until("it is a replica", () -> session.latest().topology().follows(id(old), id(empty)));
-            assertThat(findings(session)).first().isEqualTo(lastCopy);
+            assertThat(findings(session)).containsOnlyOnce(lastCopy);
             try (RemoteSession later = open(old, journals)) {
                 Await.until(
                         "a new connection names it too", () -> findings(later).contains(lastCopy));
@@ -70,7 +79,7 @@ class UnfitSuccessorTest {
             old.send("CONFIG", "SET", "masterauth", "");
             Await.until(
                     "its keys are gone",
-                    () -> findings(session).stream().noneMatch(ReplicationFinding.KeysLeftBehind.class::isInstance));
+                    () -> findings(session).stream().noneMatch(ReplicationFinding.LastCopy.class::isInstance));
         }
     }
 
@@ -86,7 +95,7 @@ class UnfitSuccessorTest {
             group.server(0).send("FLUSHALL");
             Await.until("the master is empty", () -> keys(session, group.server(0)) == 0);
 
-            assertThat(findings(session)).noneMatch(ReplicationFinding.KeysLeftBehind.class::isInstance);
+            assertThat(findings(session)).noneMatch(ReplicationFinding.LastCopy.class::isInstance);
         }
     }
 
@@ -115,6 +124,65 @@ class UnfitSuccessorTest {
             assertThat(findings(session))
                     .contains(
                             new ServiceFinding.AclRefusesWrites(replica), new ServiceFinding.AclRefusesReads(replica));
+        }
+    }
+
+    @Test
+    void usersThatTheNewMasterLacksAreNamedWhileTheOldOneIsDownAndAfterItsReturn() {
+        try (TestDeployment group = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                RemoteSession session = open(group.server(0), journals)) {
+            RedisProcess old = group.server(0);
+            RedisProcess successor = group.server(1);
+            Finding lockedOut = new ReplicationFinding.MasterLacksUsers(id(successor), id(old), "shop");
+            old.send("ACL", "SETUSER", "shop", "on", "nopass");
+            Await.until("the replica is known", () -> session.latest().answers(id(successor)));
+            HealthJudge judge = new HealthJudge();
+            WatchedOutagesTest.survey(session, judge);
+
+            old.pause();
+            Await.until("the master is silent", () -> !session.latest().answers(id(old)));
+            successor.send("REPLICAOF", "NO", "ONE");
+            Await.until("the user is named", () -> {
+                WatchedOutagesTest.survey(session, judge);
+                return judge.diagnose(session.latest(), session, true, Map.of())
+                        .findings()
+                        .contains(lockedOut);
+            });
+
+            old.resume();
+            old.send(
+                    "REPLICAOF",
+                    successor.address().host(),
+                    Integer.toString(successor.address().port()));
+            Await.until("the servers alone show it", () -> findings(session).contains(lockedOut));
+        }
+    }
+
+    @Test
+    void theWizardProposesTheReplicaWithTheNewestDataAlsoWhenTheMasterIsDead() {
+        try (TestDeployment group = TestDeployment.replicated(TestServer.REDIS_7, 2);
+                RemoteSession session = open(group.server(0), journals)) {
+            RedisProcess newest = group.server(2);
+            group.server(1).send("CONFIG", "SET", "masterauth", "wrong");
+            group.server(1).send("CLIENT", "KILL", "TYPE", "master");
+            fill(group.server(0));
+            Await.until("one replica has the keys", () -> keys(session, newest) == KEYS);
+            group.server(0).kill();
+            Await.until("the master is silent", () -> !session.latest().answers(id(group.server(0))));
+            MomentViewModel moment = new MomentViewModel();
+            moment.deployment().set(Optional.of(session));
+            moment.pulse(0);
+            BlockingQueue<Runnable> windowThread = new LinkedBlockingQueue<>();
+            FailoverViewModel wizard = new FailoverViewModel(Optional.of(id(group.server(0))), Locale.ENGLISH);
+
+            new WizardViewModel(moment, windowThread::add, Runnable::run, (plan, survey) -> {}, Locale.ENGLISH)
+                    .open(wizard);
+            Await.until("a replica is chosen", () -> {
+                Optional.ofNullable(windowThread.poll()).ifPresent(Runnable::run);
+                return wizard.replica().chosen().isPresent();
+            });
+
+            assertThat(wizard.replica().chosen().orElseThrow().id()).isEqualTo(id(newest));
         }
     }
 

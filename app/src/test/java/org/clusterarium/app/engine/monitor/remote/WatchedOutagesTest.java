@@ -93,7 +93,7 @@ class WatchedOutagesTest {
         return judge.diagnose(session.latest(), session, true, Map.of()).findings();
     }
 
-    private static void survey(RemoteSession session, HealthJudge judge) {
+    static void survey(RemoteSession session, HealthJudge judge) {
         DeploymentSnapshot then = session.latest();
         SharedSurveys.Run run =
                 session.surveys().orElseThrow().start(session.inspection().orElseThrow(), then, false);
