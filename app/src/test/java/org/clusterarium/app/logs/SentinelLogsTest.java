@@ -25,8 +25,10 @@ import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.serverlog.LogReading;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.Timeline;
@@ -65,14 +67,33 @@ class SentinelLogsTest {
             start(version);
             Sightings seen = failOver();
             Recording read = readLogs(Files.createTempDirectory(folder, "logs"));
-            List<String> differences = seen.compare(read.events());
+            List<String> differences =
+                    seen.compare(version == TestServer.REDIS_6 ? withAddressIds(read.events()) : read.events());
             System.out.println(version + ": recorded so many milliseconds after the logs: " + seen.delaysMillis());
 
             assertThat(differences).as("what the logs tell otherwise").isEmpty();
             assertThat(String.join("\n", story(read)))
-                    .containsSubsequence("(SDOWN)", "(ODOWN", "leads the failover", "now get the address", "is back");
+                    .containsSubsequence("(SDOWN)", "(ODOWN", "leads the failover", "as the master of", "is back");
             stop();
         }
+    }
+
+    /** A Sentinel before Redis 6.2 writes its id into its log, but has no command that tells it. A recording knows it by its address. */
+    private List<TraceEvent> withAddressIds(List<TraceEvent> read) {
+        return read.stream()
+                .map(event -> event instanceof TraceEvent.SentinelPublished said
+                        ? new TraceEvent.SentinelPublished(
+                                said.timeMicros(), addressId(said.sentinel()), said.event(), said.text())
+                        : event)
+                .toList();
+    }
+
+    private NodeId addressId(NodeId sentinel) {
+        return processes.stream()
+                .filter(one -> one.log().contains("Sentinel ID is " + sentinel.value()))
+                .map(one -> AddressId.of(one.address()))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void start(TestServer version) throws IOException {

@@ -140,6 +140,7 @@ final class Sightings {
     }
 
     private static String what(TraceEvent event) {
-        return event.toString().replaceFirst("timeMicros=\\d+", "");
+        // logs do not say how many masters have agreed on a failure
+        return event.toString().replaceAll("(timeMicros|reports|needed)=\\d+", "");
     }
 }

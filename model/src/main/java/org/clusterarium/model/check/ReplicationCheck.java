@@ -2,6 +2,8 @@ package org.clusterarium.model.check;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -208,6 +210,7 @@ public final class ReplicationCheck {
     /** Replicas that could take over, but would then refuse clients. Servers replicate neither their settings nor their users. */
     static List<Finding> successors(ClusterObservation observation, ClusterTopology merged) {
         List<Finding> findings = new ArrayList<>();
+        Optional<NodeId> typical = ownerWithUsualUsers(observation, merged);
         for (ClusterNode master : merged.masters()) {
             Map<String, String> masters = observation.settingsOf(master.id());
             List<ClusterNode> replicas = merged.replicasOf(master.id());
@@ -230,17 +233,27 @@ public final class ReplicationCheck {
                             replica.id(), master.id(), String.join(", ", missing)));
                 }
             }
-            replicas.stream()
-                    .flatMap(replica ->
-                            lockedOut(master.id(), masters, replica.id(), observation.settingsOf(replica.id()))
-                                    .stream())
+            Stream.concat(replicas.stream().map(ClusterNode::id), typical.stream())
+                    .flatMap(other -> lockedOut(master.id(), masters, other, observation.settingsOf(other)).stream())
                     .findFirst()
                     .ifPresent(findings::add);
         }
         return findings;
     }
 
-    /** Returns the finding about users that a master lacks, although another server of its shard has them. Each map holds the settings of its server. */
+    /** One of the largest group of slot owners that have the same users. Clients of a cluster log in to every master. */
+    private static Optional<NodeId> ownerWithUsualUsers(ClusterObservation observation, ClusterTopology merged) {
+        Map<List<String>, List<NodeId>> byUsers = new LinkedHashMap<>();
+        merged.owners()
+                .forEach(owner -> users(observation.settingsOf(owner.id()))
+                        .ifPresent(names -> byUsers.computeIfAbsent(names, first -> new ArrayList<>())
+                                .add(owner.id())));
+        return byUsers.values().stream()
+                .max(Comparator.comparingInt(List::size))
+                .map(List::getFirst);
+    }
+
+    /** Returns the finding about users that a master lacks, although another server has them. Each map holds the settings of its server. */
     public static Optional<Finding> lockedOut(
             NodeId master, Map<String, String> masters, NodeId other, Map<String, String> others) {
         List<String> missing = missingUsers(others, masters);

@@ -165,7 +165,7 @@ public sealed interface ReplicationFinding extends Finding {
     /**
      * Clients of these users cannot log in to the master. Servers do not replicate their users, so it may have taken over without them.
      *
-     * @param knownTo a server of the same shard that has the users
+     * @param knownTo a server of its shard, or another master of its cluster, that has the users
      * @param users their names, with commas between them
      */
     @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)

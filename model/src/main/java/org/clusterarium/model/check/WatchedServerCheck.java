@@ -62,6 +62,9 @@ final class WatchedServerCheck {
 
     private void checkMaster() {
         NodeId server = idOf(master.instance());
+        if (reports.haveAllLeft(name, master.instance().address())) {
+            return;
+        }
         if (isSilent(master.instance(), MasterReport::instance)) {
             findings.add(down(reports, name, master));
         } else if (isReplica(server) && !reports.isSwitching(name)) {

@@ -68,7 +68,7 @@ final class LastCopies {
                 .filter(node -> timeline.snapshots(loss.timeMicros() + STALE_LINK_MICROS, now.timeMicros() + 1).stream()
                         .noneMatch(then -> isLinked(node, then)))
                 .flatMap(node -> Stream.ofNullable(now.nodes().get(node)))
-                .filter(status -> status.keys() > 2 * loss.keys())
+                .filter(status -> KeyLoss.isFewer(loss.keys(), status.keys()))
                 .map(status -> new ReplicationFinding.LastCopy(status.id(), status.keys(), master));
     }
 

@@ -11,12 +11,10 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.KeyLoss;
 
 /** Remembers how many keys each failed master had, and compares that with the count of the master that serves its shard next. */
 final class KeyCounts {
-    /** A restarted master with at least this share of its keys has lost none: some expire while it is down. */
-    private static final double KEPT_SHARE = 0.9;
-
     private final Map<NodeId, Former> formerKeys = new HashMap<>();
     private final Set<NodeId> restarted = new HashSet<>();
 
@@ -56,7 +54,7 @@ final class KeyCounts {
             if (formerKeys.containsKey(node.id()) && status != null && status.hasKeyCount() && !now.isLost(node)) {
                 Former last = formerKeys.remove(node.id());
                 long former = last.keys();
-                boolean isRolledBack = restarted.contains(node.id()) && status.keys() < KEPT_SHARE * former;
+                boolean isRolledBack = restarted.contains(node.id()) && KeyLoss.isFewer(status.keys(), former);
                 if (now.topology().isServing(node)
                         && (isRolledBack || status.hasLostKeysOf(former) && !last.explainsFewerKeys(node, status))) {
                     losses.add(new IncidentFact.KeysLost(changeMicros, node.id(), status.keys(), former));

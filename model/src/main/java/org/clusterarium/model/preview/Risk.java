@@ -270,6 +270,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record StaleSuccessor(NodeId replica, NodeId newer, long bytes) implements Risk {}
 
+    /** No Sentinel answers, so none learns of the promotion. If the old master returns before they have replaced it, they demote the new one. */
+    @WireName("SentinelsUninformed")
+    @Rated(Level.HIGH)
+    record SentinelsUninformed(NodeId old, NodeId replica) implements Risk {}
+
     /** The ACL of the new master lets no user write, or no user read. */
     @WireName("SuccessorRefuses")
     @Rated(Level.HIGH)

@@ -274,6 +274,10 @@ final class RiskAssessor {
                             ? new Risk.NoVotes(failover.replica())
                             : new Risk.TwoMasters(failover.master(), failover.replica()));
         }
+        SentinelReports sentinels = picture.watching().reports();
+        if (!sentinels.isEmpty() && sentinels.answering().isEmpty()) {
+            risks.add(new Risk.SentinelsUninformed(failover.master(), failover.replica()));
+        }
         assessFollowers(failover.master(), failover.replica());
         assessSuccessor(failover.master(), failover.replica());
         ServerState master = picture.facts().get(failover.master());

@@ -22,6 +22,9 @@ import org.clusterarium.model.topology.InstanceReport.DownState;
 public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionCheck> trials) {
     public static final SentinelReports EMPTY = new SentinelReports(List.of());
 
+    /** The state of a failover in which the leader makes the other replicas follow the new master. */
+    private static final String RECONFIGURING = "reconf_slaves";
+
     private static final long HALF_A_PING_MICROS = 500_000;
     /** This program notices a hang within this time. A peer with an older reply has lost the Sentinel for a reason of its own. */
     public static final long MAX_UNNOTICED_MILLIS = 15_000;
@@ -121,7 +124,16 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
     /** Whether a leader has promoted a replica. It then sends clients there, but lists the old master until all replicas follow. */
     public boolean isSwitching(String master) {
         return opinions(master).stream()
-                .anyMatch(one -> one.master().failoverState().equals("reconf_slaves"));
+                .anyMatch(one -> one.master().failoverState().equals(RECONFIGURING));
+    }
+
+    /** Whether a leader has promoted a replica, and every Sentinel that answers sends clients there, although some still list the old master. */
+    public boolean haveAllLeft(String master, NodeAddress old) {
+        return isSwitching(master)
+                && opinions(master).stream()
+                        .map(Opinion::master)
+                        .allMatch(one -> one.failoverState().equals(RECONFIGURING)
+                                || !AddressId.of(one.instance().address()).equals(AddressId.of(old)));
     }
 
     /** Whether Sentinels that answer watch this server, and none of them sends clients to its successor yet. */

@@ -7,13 +7,21 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.NodeId;
 
 /**
- * A master that has begun to serve with fewer than half of its shard's keys. Clients write at once, so it is seldom seen with none.
+ * A master that has begun to serve without many of its shard's keys. Clients write at once, so it is seldom seen with none.
  *
  * @param timeMicros when it came back or took over
  * @param former the master that had the keys; the same node if it has restarted
  * @param formerKeys as the last answer of {@code former} counted them
  */
 public record KeyLoss(long timeMicros, NodeId master, long keys, NodeId former, long formerKeys) {
+
+    /** A restarted master with at least this share of its keys has lost none: some expire while it is down. */
+    private static final double KEPT_SHARE = 0.9;
+
+    /** Whether expiry cannot explain that only so many keys are left. */
+    public static boolean isFewer(long keys, long formerKeys) {
+        return keys < KEPT_SHARE * formerKeys;
+    }
 
     /** Returns the loss that the first poll after a promotion or a return shows; empty for other events, and if no poll has counted the keys. */
     public static Optional<KeyLoss> after(TraceEvent event, Timeline timeline) {
@@ -37,8 +45,19 @@ public record KeyLoss(long timeMicros, NodeId master, long keys, NodeId former, 
                 .findFirst()
                 .filter(then -> isServing(master, then))
                 .map(then -> then.nodes().get(master))
-                .filter(status -> status.hasKeyCount() && 2 * status.keys() < had)
+                .filter(status -> before != null && isLoss(before, status))
                 .map(status -> new KeyLoss(time, master, status.keys(), former, had));
+    }
+
+    private static boolean isLoss(NodeStatus before, NodeStatus now) {
+        boolean isSame = before.id().equals(now.id());
+        if (isSame && now.hasRestartedSince(before)) {
+            return now.hasKeyCount() && isFewer(now.keys(), before.keys());
+        }
+        // a master beyond a partition goes on taking writes, which the split brain tells
+        return !isSame && before.reachable()
+                ? now.hasLostKeysOf(before.keys())
+                : now.hasKeyCount() && 2 * now.keys() < before.keys();
     }
 
     private static boolean isServing(NodeId node, DeploymentSnapshot then) {

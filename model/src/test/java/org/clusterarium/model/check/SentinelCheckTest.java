@@ -75,6 +75,16 @@ class SentinelCheckTest {
     }
 
     @Test
+    void theOutageEndsWhenTheOnlySentinelHasPromotedAReplica() {
+        Sentinels alone = new Sentinels(1).quorum(1).master("master,s_down,o_down,disconnected");
+
+        assertThat(check(alone.failingOver("wait_promotion")))
+                .hasAtLeastOneElementOfType(SentinelFinding.MasterDown.class);
+        assertThat(check(alone.failingOver("reconf_slaves")))
+                .doesNotHaveAnyElementsOfTypes(SentinelFinding.MasterDown.class);
+    }
+
+    @Test
     void deadSentinelsCountUntilNothingWorksAnyMore() {
         assertThat(check(new Sentinels(5).dead(5)))
                 .containsExactly(new SentinelFinding.Dead(Sentinels.id(5), NAME, 5, 3));

@@ -30,6 +30,7 @@ public final class MomentView extends Label {
     private long writtenAt = Long.MIN_VALUE;
     private MomentSentence sentence = MomentSentence.NONE;
     private Optional<StringProperty> headlineText = Optional.empty();
+    private final StringProperty loss = new SimpleStringProperty("");
     private String above = "";
     private boolean isNews;
     private String shownText = "";
@@ -56,7 +57,12 @@ public final class MomentView extends Label {
         return made;
     }
 
-    /** Sets the headline above this label, which has no full stop. The label does not repeat that sentence. */
+    /** The sentence about keys that were lost a short while ago; empty otherwise. */
+    public ObservableValue<String> loss() {
+        return loss;
+    }
+
+    /** Sets the headline above this label. The label does not repeat that sentence. */
     public void setAbove(String headline) {
         above = headline;
     }
@@ -75,21 +81,29 @@ public final class MomentView extends Label {
             explained = moment.explainedStep();
             Optional<MomentSentence> news = timeline.flatMap(past -> narrator.news(past, now, explained));
             isNews = news.isPresent();
+            loss.set(timeline.flatMap(past -> narrator.lostKeys(past, now)).orElse(""));
             sentence = news.or(() -> timeline.map(past -> narrator.say(past, now, Optional.empty())))
                     .orElse(MomentSentence.NONE);
         }
         MomentSentence displayed = explained.isPresent() ? sentence : lesson.apply(sentence);
         boolean isInHeadline = takesHeadline(displayed, now);
         headlineText.ifPresent(headline -> headline.set(isInHeadline ? displayed.now() : ""));
-        boolean isSaidAbove = isInHeadline
-                || !displayed.next().isEmpty()
-                        && displayed.now().length() == above.length() + 1
-                        && displayed.now().startsWith(above);
-        String whole = WrappedAddresses.unbroken(isSaidAbove ? displayed.next() : displayed.whole());
-        String text = isSaidAbove || fits(whole) ? whole : WrappedAddresses.unbroken(displayed.now());
+        MomentSentence rest = withoutHeadline(displayed);
+        String whole = WrappedAddresses.unbroken(isInHeadline ? displayed.next() : rest.whole());
+        String text = isInHeadline || fits(whole) ? whole : WrappedAddresses.unbroken(rest.now());
         if (!text.equals(getText())) {
             setText(text);
         }
+    }
+
+    private MomentSentence withoutHeadline(MomentSentence full) {
+        String now = full.now();
+        if (!loss.get().isEmpty() && above.equals(loss.get()) && now.startsWith(above)) {
+            return new MomentSentence(now.substring(above.length()).strip(), full.next());
+        }
+        // the reason of a verdict has no full stop
+        boolean isRepeated = !full.next().isEmpty() && now.length() == above.length() + 1 && now.startsWith(above);
+        return isRepeated ? new MomentSentence(full.next(), "") : full;
     }
 
     /** Whether the sentence takes over the headline. A step, key event or lesson result does so for a while; then the deployment's health returns. */

@@ -61,6 +61,10 @@ public final class MomentWriter {
     }
 
     /** The sentence about a master that has just come back or taken over without its keys. The deployment is healthy again then, so nothing else at the top would tell. */
+    Optional<String> lostKeys(Timeline timeline, long nowMicros) {
+        return lostKeys(timeline, nowMicros, NodeNames.of(timeline.snapshotAt(nowMicros)));
+    }
+
     private Optional<String> lostKeys(Timeline timeline, long nowMicros, NodeNames names) {
         boolean hasNewMaster = timeline.events(nowMicros - LOSS_MICROS, nowMicros + 1).stream()
                 .anyMatch(event -> event instanceof TraceEvent.Restarted

@@ -57,6 +57,11 @@ public final class Narrator {
                 .or(() -> keys.write(timeline, nowMicros));
     }
 
+    /** The sentence about keys that were lost a short while ago; {@link #say} begins with it. */
+    Optional<String> lostKeys(Timeline timeline, long nowMicros) {
+        return moments.lostKeys(timeline, nowMicros);
+    }
+
     /** A sentence of a story, with its reason. */
     public MomentSentence say(StorySentence sentence) {
         return new MomentSentence(sentence.text() + texts.get("moment.stop"), sentence.why());

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.FailoverOutlook.Obstacle;
@@ -48,7 +49,7 @@ final class SentinelMomentWriter {
                             "moment.group.split",
                             masters.size(),
                             String.join(masters.size() == 2 ? messages.get("moment.and") : ", ", masters)),
-                    messages.get("moment.group.split.next"));
+                    endOfSplit(shown, names));
         }
         Optional<ClusterNode> lost = shown.topology().masters().stream()
                 .filter(master -> !shown.answers(master.id())
@@ -107,6 +108,17 @@ final class SentinelMomentWriter {
     }
 
     /** Names of the masters that answer, or of all servers that do not. */
+    /** What the Sentinels will do about two masters. They keep the one that they name, which need not be the newer one. */
+    private String endOfSplit(DeploymentSnapshot shown, NodeNames names) {
+        SentinelReports reports = shown.sentinels();
+        return reports.masterNames().stream()
+                .flatMap(name -> reports.leading(name).stream())
+                .map(opinion -> AddressId.of(opinion.master().instance().address()))
+                .findFirst()
+                .map(named -> messages.get("moment.group.split.next", names.of(named)))
+                .orElse(reports.isEmpty() ? "" : messages.get("moment.group.split.unasked"));
+    }
+
     private static List<String> answering(DeploymentSnapshot shown, boolean answers, NodeNames names) {
         return shown.topology().nodes().stream()
                 .filter(node -> shown.answers(node.id()) == answers && (node.isMaster() || !answers))

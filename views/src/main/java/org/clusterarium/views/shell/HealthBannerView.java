@@ -68,6 +68,7 @@ final class HealthBannerView extends HBox {
         this.next = next;
         lead = next.lead();
         lead.subscribe(() -> show(health.verdict().get()));
+        next.loss().subscribe((before, after) -> show(health.verdict().get()));
         this.messages = messages;
         words = new HealthWords(messages.locale(), ZoneId.systemDefault());
         getStyleClass().add("answer");
@@ -121,8 +122,11 @@ final class HealthBannerView extends HBox {
                     known,
                     NodeNames.of(moment.snapshot().get()),
                     moment.deployment().get().filter(shown -> moment.live().get()));
-            answer.setText(
-                    !lead.getValue().isEmpty() ? lead.getValue() : reason.isEmpty() ? words.meaning(now) : reason);
+            // a loss comes before the meaning of a healthy state, which speaks of all keys
+            answer.setText(Stream.of(lead.getValue(), reason, next.loss().getValue())
+                    .filter(text -> !text.isEmpty())
+                    .findFirst()
+                    .orElseGet(() -> words.meaning(now)));
             next.setAbove(answer.getText());
             Hint.explain(answer, answer.getText());
             fit();

@@ -123,7 +123,13 @@ class ServerQuirksTest {
                     "sentinel monitor shop 127.0.0.1 " + master.address().port()
                             + " 1\nsentinel auth-pass shop \"two words\"\n");
             try (RedisProcess sentinel = RedisProcess.startSentinel(file)) {
-                Await.until("it knows the replica", () -> sentinel.log().contains("+slave"));
+                Await.until(
+                        "it has read the INFO of the replica",
+                        () -> sentinel.send("SENTINEL", "REPLICAS", "shop").items().stream()
+                                .anyMatch(known -> known.fields()
+                                        .getOrDefault("master-link-status", known)
+                                        .exact()
+                                        .equals("ok")));
                 CompletableFuture<Void> mended =
                         CompletableFuture.runAsync(() -> mend(sentinel, file), Thread::startVirtualThread);
                 Operator operator = new Operator(commands::err, question -> {

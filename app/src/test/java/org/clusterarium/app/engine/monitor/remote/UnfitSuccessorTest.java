@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
@@ -18,6 +19,13 @@ import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.FailoverPlanner;
+import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.preview.MoveRates;
+import org.clusterarium.model.preview.PlanPreview;
+import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
@@ -183,6 +191,53 @@ class UnfitSuccessorTest {
             });
 
             assertThat(wizard.replica().chosen().orElseThrow().id()).isEqualTo(id(newest));
+        }
+    }
+
+    @Test
+    void aMasterOfAClusterMustHaveTheUsersOfTheOthers() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
+                RemoteSession session = open(cluster.server(0), journals)) {
+            cluster.send(0, "ACL", "SETUSER", "shop", "on", "nopass");
+            cluster.send(1, "ACL", "SETUSER", "shop", "on", "nopass");
+            NodeId lacking = new NodeId(cluster.server(2).ask("CLUSTER", "MYID"));
+
+            assertThat(findings(session))
+                    .filteredOn(ReplicationFinding.MasterLacksUsers.class::isInstance)
+                    .singleElement()
+                    .extracting("master", "users")
+                    .containsExactly(lacking, "shop");
+        }
+    }
+
+    @Test
+    void aPromotionThatNoSentinelLearnsOfIsAHighRisk() {
+        try (TestDeployment group =
+                        TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1);
+                RemoteSession session = open(group.sentinels().getFirst(), journals)) {
+            NodeId master = id(group.server(0));
+            NodeId replica = id(group.server(1));
+            Await.until(
+                    "all answer",
+                    () -> session.latest().answers(replica)
+                            && !session.latest().sentinels().answering().isEmpty());
+            group.sentinels().getFirst().kill();
+            group.server(0).kill();
+            Await.until(
+                    "both are silent",
+                    () -> !session.latest().answers(master)
+                            && session.latest().sentinels().answering().isEmpty());
+
+            ClusterPicture picture = session.inspection()
+                    .orElseThrow()
+                    .survey(Set.of())
+                    .toCompletableFuture()
+                    .join()
+                    .picture();
+            Plan plan = FailoverPlanner.plan(picture, new FailoverRequest(master, Optional.of(replica), false));
+
+            assertThat(PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks())
+                    .contains(new Risk.SentinelsUninformed(master, replica));
         }
     }
 
