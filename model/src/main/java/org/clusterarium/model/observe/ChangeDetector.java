@@ -139,6 +139,14 @@ public final class ChangeDetector {
             boolean wasSuspected = last.filter(one -> one.has(NodeFlag.PFAIL)).isPresent();
             boolean hadFailed = last.filter(one -> one.has(NodeFlag.FAIL)).isPresent();
             boolean hasFailed = node.has(NodeFlag.FAIL);
+            // an observer that restarts forgets its flags, so their end proves no answer of a node that is still silent
+            boolean isForgotten = !hasFailed
+                    && !node.has(NodeFlag.PFAIL)
+                    && now.nodes().containsKey(node.id())
+                    && !now.answers(node.id());
+            if (isForgotten) {
+                continue;
+            }
             if (last.isPresent() && hasFailed != hadFailed) {
                 events.add(new TraceEvent.Failed(
                         now.timeMicros(), node.id(), observer, hasFailed, hasFailed ? needed : 0, needed));

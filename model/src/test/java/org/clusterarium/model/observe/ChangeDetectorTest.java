@@ -271,4 +271,14 @@ class ChangeDetectorTest {
         assertThat(ChangeDetector.isOwnRoleAgain(new TraceEvent.Promoted(3_000_000, REPLICA, MASTER, 0), past))
                 .isFalse();
     }
+
+    @Test
+    void aRestartedObserverHasGotNoAnswerFromAMasterThatIsStillSilent() {
+        DeploymentSnapshot suspected = at(1, false, WELL.replace("master -", "master,fail? -"));
+
+        assertThat(ChangeDetector.between(suspected, at(2, false, WELL)))
+                .noneMatch(TraceEvent.Suspected.class::isInstance);
+        assertThat(ChangeDetector.between(suspected, at(2, true, WELL)))
+                .contains(new TraceEvent.Suspected(2, MASTER, REPLICA, false));
+    }
 }

@@ -105,7 +105,10 @@ final class HealthBannerView extends HBox {
                         && verdict.filter(HealthBannerView::isRefusing).isEmpty());
         verdict.ifPresent(known -> {
             HealthState now = known.health().state();
-            HealthMark mark = HealthMark.of(now);
+            // the servers are well after a loss, but a green tick would deny it
+            boolean hasLostKeys =
+                    now == HealthState.HEALTHY && !next.loss().getValue().isEmpty();
+            HealthMark mark = HealthMark.of(hasLostKeys ? HealthState.OUTAGE : now);
             String since = moment.deployment()
                     .get()
                     .filter(shown -> moment.live().get() && shown.remote().isPresent())
@@ -113,7 +116,7 @@ final class HealthBannerView extends HBox {
                     .filter(any -> known.silentSince().orElse(0) == 0)
                     .map(shown -> fleet.since(shown, now, messages.locale()))
                     .orElse("");
-            state.setText((words.name(now) + " " + since).strip());
+            state.setText(hasLostKeys ? messages.get("health.keysLost") : (words.name(now) + " " + since).strip());
             FontIcon icon = mark.icon();
             Pill.setTone(icon, mark.tone());
             sign.getChildren().setAll(icon);

@@ -151,10 +151,10 @@ final class PhaseBar {
                 .filter(one -> one.present().kind() == DeploymentKind.REMOTE)
                 .isPresent();
         String length = quantities.seconds(phase.micros());
-        if (mayBeOlder) {
+        if (isPolled && phase.micros() >= TimeUnit.SECONDS.toMicros(1)) {
+            length = messages.get(mayBeOlder ? "phase.aboutOrMore" : "phase.about", Math.round(phase.micros() / 1e6));
+        } else if (mayBeOlder) {
             length = messages.get("phase.atLeast", length);
-        } else if (isPolled && phase.micros() >= TimeUnit.SECONDS.toMicros(1)) {
-            length = messages.get("phase.about", Math.round(phase.micros() / 1e6));
         }
         String timed = name(phase) + " · " + length;
         boolean isOver = index > 0 && index < shown.size() - 1 && phase.micros() > 0;

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ExchangeListener;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -24,6 +25,7 @@ public final class AclProbes {
     /** Matches rules that name keys which the user may write. */
     private static final Pattern WRITABLE_KEYS = Pattern.compile("(^| )(%R?WR?)?~");
 
+    private static final String ENABLED = "user \\S+ (.* )?on .*";
     private static final Pattern READABLE_KEYS = Pattern.compile("(^| )(%W?RW?)?~");
 
     private final NodeQueries questions;
@@ -46,7 +48,7 @@ public final class AclProbes {
         }
         List<String> users = rules.items().stream()
                 .flatMap(line -> line.text().stream())
-                .filter(line -> line.matches("user \\S+ (.* )?on .*"))
+                .filter(line -> line.matches(ENABLED))
                 // a selector grants rights that the other rules of its user cannot take away
                 .flatMap(line -> Stream.of(line.split("[()]", -1)))
                 .toList();
@@ -79,6 +81,16 @@ public final class AclProbes {
     private static boolean mayRead(String rules) {
         return READABLE_KEYS.matcher(rules).find()
                 && (" " + rules).replaceFirst(".*-@(all|read)\\b", "").contains(" +");
+    }
+
+    /** The users in a reply to ACL LIST that are off, have no way to log in, or may run no command. A new user begins like that. */
+    static Set<String> unusableUsers(NodeReply rules) {
+        return rules.items().stream()
+                .flatMap(line -> line.text().stream())
+                .filter(line -> line.startsWith("user ")
+                        && !(line.matches(ENABLED) && line.matches(".* (nopass|#).*") && line.matches(".*[ (]\\+.*")))
+                .map(line -> line.split(" ", 3)[1])
+                .collect(Collectors.toSet());
     }
 
     /** The commands that write on this server; empty if it does not list them. */

@@ -309,7 +309,7 @@ public final class Inspector {
 
     /**
      * Reads the settings that checks compare. Three kinds of facts about ACL users are added as if they were settings. They are whether a migration has made
-     * the server read-only, the names of the users, and the login of replicas.
+     * the server read-only, the names of the users that can log in, and the login of replicas.
      */
     private Map<String, String> configuration(NodeObservation server) {
         NodeAddress node = server.address();
@@ -330,14 +330,17 @@ public final class Inspector {
                         WriteCheck.READ_ONLY_AND_WRITTEN,
                         Boolean.toString(new AclProbes(queries, node).hasDeniedWrites(STILL_WRITTEN)));
             }
+            List<NodeReply> logins = queries.ask(node, ReplicaLogin.COMMANDS);
+            Set<String> unusable = logins.isEmpty() ? Set.of() : AclProbes.unusableUsers(logins.getLast());
             String users = all.stream()
+                    .filter(user -> !unusable.contains(user))
                     // a migration creates its users again after a failover
                     .filter(user -> !MigrationUsers.contains(user))
                     .collect(Collectors.joining(" "));
             if (!users.isEmpty()) {
                 configuration.put(ConfigurationCheck.USERS, users);
             }
-            configuration.putAll(ReplicaLogin.settings(queries.ask(node, ReplicaLogin.COMMANDS)));
+            configuration.putAll(ReplicaLogin.settings(logins));
         }
         return configuration;
     }

@@ -142,7 +142,7 @@ class UnfitSuccessorTest {
             RedisProcess old = group.server(0);
             RedisProcess successor = group.server(1);
             Finding lockedOut = new ReplicationFinding.MasterLacksUsers(id(successor), id(old), "shop");
-            old.send("ACL", "SETUSER", "shop", "on", "nopass");
+            old.send("ACL", "SETUSER", "shop", "on", "nopass", "~*", "+@all");
             Await.until("the replica is known", () -> session.latest().answers(id(successor)));
             HealthJudge judge = new HealthJudge();
             WatchedOutagesTest.survey(session, judge);
@@ -198,8 +198,10 @@ class UnfitSuccessorTest {
     void aMasterOfAClusterMustHaveTheUsersOfTheOthers() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0);
                 RemoteSession session = open(cluster.server(0), journals)) {
-            cluster.send(0, "ACL", "SETUSER", "shop", "on", "nopass");
-            cluster.send(1, "ACL", "SETUSER", "shop", "on", "nopass");
+            cluster.send(0, "ACL", "SETUSER", "shop", "on", "nopass", "~*", "+@all");
+            cluster.send(1, "ACL", "SETUSER", "shop", "on", "nopass", "~*", "+@all");
+            // a user without a password cannot log in
+            cluster.send(2, "ACL", "SETUSER", "shop", "on");
             NodeId lacking = new NodeId(cluster.server(2).ask("CLUSTER", "MYID"));
 
             assertThat(findings(session))
