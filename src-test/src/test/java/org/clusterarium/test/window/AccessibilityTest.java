@@ -13,6 +13,7 @@ import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.app.engine.monitor.fleet.FleetWatch;
@@ -140,7 +141,8 @@ class AccessibilityTest {
 
     private void wizards() {
         MenuButton menu = (MenuButton) window.node("operate-menu");
-        for (MenuItem item : window.get(() -> List.copyOf(menu.getItems()))) {
+        for (MenuItem item :
+                window.get(() -> List.copyOf(menu.getItems().filtered(one -> !(one instanceof SeparatorMenuItem))))) {
             window.onFx(item::fire);
             Await.until(
                     item.getId() + " has its form",

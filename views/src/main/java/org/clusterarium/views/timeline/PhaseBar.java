@@ -157,7 +157,8 @@ final class PhaseBar {
             length = messages.get("phase.atLeast", length);
         }
         String timed = name(phase) + " · " + length;
-        boolean isOver = index > 0 && index < shown.size() - 1 && phase.micros() > 0;
+        boolean isOver =
+                index > 0 && index < shown.size() - 1 && phase.micros() > 0 && phase.kind() != Phase.Kind.EMPTIED;
         return isOver && brush.width(timed, Lettering.BODY) <= room
                 ? timed
                 : brush.cut(name(phase), room, Lettering.BODY);
