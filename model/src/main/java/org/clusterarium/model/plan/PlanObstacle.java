@@ -379,6 +379,8 @@ public enum PlanObstacle {
             "the server at {0} came back with a new id and without a cluster. Add it as a replica (cluster add-node --replica), then continue"),
     CLIENTS_ASK("clients still ask node {0} for keys that have moved. It tells them the new owner, for {1} s at most"),
     NOT_RESTARTED("node {0} was not restarted. It still runs {1}"),
+    NEEDED_NOW(
+            "do not restart node {0}: it is a master now, or its master is down. Cancel this operation, and plan it again later"),
     OTHER_VERSION("node {0} runs {1}, expected {2}"),
     OTHER_SETTINGS("node {0} came back with other settings: {1}"),
     SETTING_DIFFERS("{0} is {1}, expected {2}"),

@@ -134,6 +134,21 @@ class UpgradeTest {
     }
 
     @Test
+    void aServerThatHasBecomeAMasterMeanwhileIsNotToBeRestarted() {
+        String masterPort = Integer.toString(servers.getFirst().address().port());
+        Operator operator = maintain(new ArrayDeque<>(List.of(
+                question -> {
+                    send(named(question), "REPLICAOF", "NO", "ONE");
+                    return "";
+                },
+                question -> restart(question, OLD, "--replicaof", "127.0.0.1", masterPort),
+                question -> restart(question, OLD),
+                question -> restart(question, OLD))));
+
+        assertThat(operator.questions().get(1)).contains("do not restart node").doesNotContain("was not restarted");
+    }
+
+    @Test
     void eachMistakeIsAQuestionBeforeAnotherMasterChangesPlaces() {
         Operator operator = maintain(new ArrayDeque<>(List.of(
                 question -> "",

@@ -36,6 +36,7 @@ import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
@@ -45,6 +46,7 @@ import org.clusterarium.model.topology.SlotSet;
 final class MigrateSlotsStep implements Step {
     private static final Duration BUS_PAUSE = Duration.ofMillis(50);
     private static final int BUS_POLLS = 200;
+    private static final int MAX_LISTED = 4;
 
     /** Maximum keys measured before the first one moves. A big key that is missed costs a few timeouts. */
     private static final long MAX_WEIGHED = 200_000;
@@ -258,8 +260,14 @@ final class MigrateSlotsStep implements Step {
                 ? new StepIo.Stopped()
                 : new RefusedException(
                         PlanObstacle.SLOTS_FAILED,
-                        SlotSet.ofSlots(failures.keySet()).toString(),
-                        failures.values().stream().distinct().toList());
+                        firstRanges(SlotSet.ofSlots(failures.keySet())),
+                        failures.values().stream().distinct().limit(MAX_LISTED).toList());
+    }
+
+    /** A server that stops answering fails hundreds of ranges, whose list would hide the reason. */
+    private static String firstRanges(SlotSet slots) {
+        List<SlotRange> ranges = slots.ranges();
+        return ranges.size() <= MAX_LISTED ? slots.toString() : SlotSet.ofRanges(ranges.subList(0, MAX_LISTED)) + " …";
     }
 
     private SlotKeys counter(StepIo io) {

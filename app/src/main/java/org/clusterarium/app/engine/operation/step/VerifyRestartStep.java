@@ -14,6 +14,9 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.OperationEvent.Noted;
 import org.clusterarium.model.operation.RestartCheck;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
@@ -99,8 +102,21 @@ final class VerifyRestartStep implements Step {
                 emptyRunIds.add(now.runId());
             }
             notes.add(now);
+            if (isNeeded(now, replies.get(i))) {
+                found.addFirst(Reason.of(PlanObstacle.NEEDED_NOW, now.node()));
+            }
             found.addAll(check.differences(now, emptyRunIds.contains(now.runId())));
         }
         return found.stream().findFirst();
+    }
+
+    /** Whether a server that is still to be restarted has meanwhile become the one that has its shard's keys. */
+    private boolean isNeeded(Noted now, List<NodeReply> replies) {
+        NodeInfo info = NodeInfo.of(InfoReply.of(replies.getFirst()));
+        return check.before(now.node())
+                        .filter(before -> before.runId().equals(now.runId()))
+                        .isPresent()
+                && now.keys() > 0
+                && (info.master() || !info.masterLinkUp());
     }
 }
