@@ -158,6 +158,11 @@ public final class SlotMigration {
         return phase == Phase.TELL_TARGET && isImporting && attempt == 0;
     }
 
+    /** Whether the next request is a SETSLOT NODE to the target after a failed attempt, which may have ended the import. */
+    boolean isAboutToAssignTargetAgain() {
+        return phase == Phase.TELL_TARGET && isImporting && attempt > 0;
+    }
+
     /** Keys that arrived so far. */
     int movedKeys() {
         return movedKeys;

@@ -2,12 +2,14 @@ package org.clusterarium.model.operation;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.operation.MigrateCommand.BigKeys;
@@ -59,28 +61,22 @@ public final class SlotMigrationPipeline {
             return List.of();
         }
         openMoreSlots();
+        Set<SlotMigration> quiet = new HashSet<>(quietAmong(SlotMigration::isAboutToAssignTarget, isEpochRaised));
+        // a target that was too slow once would never catch up with a broadcast for each slot
+        quiet.addAll(quietAmong(SlotMigration::isAboutToAssignTargetAgain, false));
         List<Request> requests = new ArrayList<>();
-        int assignments = 0;
-        for (SlotMigration move : open.values()) {
-            assignments += move.isAboutToAssignTarget() ? 1 : 0;
-        }
-        int assigned = 0;
-        for (SlotMigration move : open.values()) {
-            assigned += move.isAboutToAssignTarget() ? 1 : 0;
-            requests.addAll(move.next(size, move.isAboutToAssignTarget() && maySkipBroadcast(assigned, assignments)));
-        }
+        open.values().forEach(move -> requests.addAll(move.next(size, quiet.contains(move))));
         underWay.addAll(requests);
         return requests;
     }
 
     /**
-     * Whether the target may take a slot without raising its epoch and broadcasting that, which makes every node scan all slots. The first slot of a step must
+     * The slots that the target may take without raising its epoch and broadcasting that, which makes every node scan all slots. The first slot of a step must
      * raise the epoch, or the source's claim could win. The last slot of a wave must broadcast, so that the other nodes learn of all of them.
-     *
-     * @param number of this SETSLOT NODE in its wave, from 1 to {@code count}
      */
-    private boolean maySkipBroadcast(int number, int count) {
-        return (number > 1 || isEpochRaised) && number < count;
+    private List<SlotMigration> quietAmong(Predicate<SlotMigration> isAssigned, boolean includesFirst) {
+        List<SlotMigration> all = open.values().stream().filter(isAssigned).toList();
+        return all.size() < 2 ? List.of() : all.subList(includesFirst ? 0 : 1, all.size() - 1);
     }
 
     /** Slots are opened only while no stop is wanted and nothing has failed. */

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.MigrateCommand.BatchLimits;
 import org.clusterarium.model.operation.MigrateCommand.BatchSize;
 import org.clusterarium.model.operation.MigrateCommand.Outcome;
@@ -328,6 +329,26 @@ class SlotMigrationTest {
         }
         // slot 0 was not marked by us: it must not count as one that raises the epoch
         assertThat(quietly).containsExactly(false, false, true, true, false);
+        assertThat(move.isComplete()).isTrue();
+    }
+
+    @Test
+    void aWaveThatIsRepeatedAfterATimeoutDoesNotBroadcastEachSlot() {
+        SlotMigrationPipeline move = new SlotMigrationPipeline(
+                SlotSet.of(new SlotRange(0, 4)), ENDS, slot -> SlotSituation.FRESH, MoveOptions.DEFAULT, 5);
+        NodeReply late = new NodeReply.Unreachable("no answer in time", TroubleKind.NO_ANSWER);
+        List<Boolean> quietlyAgain = new ArrayList<>();
+        while (!move.isFinished()) {
+            for (Request command : move.take(SIZE)) {
+                if (tellsTarget(command) && command.attempt() > 0) {
+                    quietlyAgain.add(words(command).contains("STABLE"));
+                }
+                boolean timesOut = tellsTarget(command) && command.attempt() == 0;
+                move.answered(command, timesOut ? late : isList(command) ? keys() : OK);
+            }
+        }
+
+        assertThat(quietlyAgain).containsExactly(false, true, true, true, false);
         assertThat(move.isComplete()).isTrue();
     }
 
