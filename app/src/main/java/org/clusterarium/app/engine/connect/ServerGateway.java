@@ -99,7 +99,7 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
                 .toList());
     }
 
-    /** Sets the reply timeout of the command line. It is short during discovery, so that a hanging server is reported soon. */
+    /** Sets the reply timeout of operations and of the command line. It is short during discovery, so that a hanging server is reported soon. */
     public void timeout(Duration timeout) {
         direct.timeout(timeout);
     }

@@ -73,6 +73,8 @@ public final class LabSession implements AutoCloseable {
                 new ServerGateway(GatewayOptions.plain(ConnectionMode.LAB, secrets, GatewayLimits.DEFAULT)
                         .through(new LabTunnel(lab))
                         .withListener(log));
+        // polls must notice a paused node soon, but a node that stalls on a busy machine must not fail an operation
+        gateway.timeout(GatewayLimits.REMOTE.commandTimeout());
         this.watch = sentinels.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new SentinelWatch(

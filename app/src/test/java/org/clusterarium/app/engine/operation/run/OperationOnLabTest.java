@@ -68,6 +68,27 @@ class OperationOnLabTest {
         }
     }
 
+    /** On a busy machine, a node can get no processor time or wait for the disk for so long. */
+    @Test
+    void aMoveSurvivesATargetThatStallsForSomeSeconds() throws LabStartException {
+        LabOptions patient = new LabOptions(3, 3, 0, 0, 30_000);
+        try (LabSession session = LabSession.start("test", patient, Optional.of(OperationOnLabTest::work))) {
+            Deployment lab = session.cluster();
+            Operations operations = lab.operations().orElseThrow();
+            NodeId target = picture(operations).topology().masters().getFirst().id();
+            done(operations.start(reshard(operations, 200), new OperationPace(0, 50)));
+            Await.until("some have moved", () -> well(operations).doneSlots() > 0);
+
+            done(lab.lab().orElseThrow().inject(new Fault.PauseNode(target)));
+            long stalledMicros = lab.nowMicros();
+            Await.until("it has stalled for long", () -> lab.nowMicros() > stalledMicros + 3_500_000);
+            done(lab.lab().orElseThrow().inject(new Fault.ResumeNode(target)));
+            operations.setPace(OperationPace.FULL);
+
+            awaitDone(operations);
+        }
+    }
+
     @Test
     void theSameInASimulation() {
         VirtualLab.Options six = new VirtualLab.Options("test", LabOptions.DEFAULT, 11);
