@@ -3,10 +3,22 @@ package org.clusterarium.views.wizard.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.wizard.catalog.WizardRequests.make;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
+import org.clusterarium.views.wizard.NodeOption;
 import org.clusterarium.views.wizard.WizardBench;
 import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.junit.jupiter.api.Test;
@@ -35,5 +47,41 @@ class FailoverViewModelTest {
             assertThat(step.master())
                     .isEqualTo(request.master().chosen().orElseThrow().id());
         });
+    }
+
+    @Test
+    void theReplicaWithTheNewestDataIsProposedAlsoWhenTheMasterIsDead() {
+        DeploymentSnapshot now = bench.deployment().timeline().snapshotAt(SampleDeployment.START);
+        NodeId master = SampleDeployment.HOST02_6381;
+        NodeId stale = SampleDeployment.HOST01_6382;
+        NodeId newest = SampleDeployment.HOST03_6382;
+        ClusterTopology twoReplicas = new ClusterTopology(
+                now.topology().shape(),
+                now.topology().nodes().stream()
+                        .map(node -> node.id().equals(newest) ? node.asReplicaOf(master) : node)
+                        .toList());
+        ClusterSurvey seen = SampleOperations.survey(now, twoReplicas);
+        ClusterPicture picture = new ClusterPicture(
+                twoReplicas,
+                seen.picture().hosts(),
+                Map.of(stale, at(stale, 3_000), newest, at(newest, 170_000)),
+                SlotFigures.UNKNOWN);
+        bench.operations()
+                .showing(new ClusterSurvey(
+                        seen.timeMicros(),
+                        seen.observation(),
+                        picture,
+                        seen.holdings(),
+                        seen.troubles(),
+                        seen.stored()));
+
+        FailoverViewModel request = bench.open(make(WizardKind.FAILOVER, Optional.of(master), FailoverViewModel.class));
+
+        assertThat(request.replica().options().get()).extracting(NodeOption::id).containsExactly(newest, stale);
+    }
+
+    private static ServerState at(NodeId replica, long offset) {
+        return ServerState.of(new NodeStatus(
+                replica, ProcessState.UNKNOWN, true, 1, 1, 0, 0, offset, OptionalLong.empty(), false, "", false));
     }
 }

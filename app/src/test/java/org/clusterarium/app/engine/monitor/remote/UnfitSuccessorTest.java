@@ -5,12 +5,9 @@ import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.find
 import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.open;
 
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
@@ -35,9 +32,6 @@ import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
-import org.clusterarium.views.moment.MomentViewModel;
-import org.clusterarium.views.wizard.WizardViewModel;
-import org.clusterarium.views.wizard.failover.FailoverViewModel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -163,34 +157,6 @@ class UnfitSuccessorTest {
                     successor.address().host(),
                     Integer.toString(successor.address().port()));
             Await.until("the servers alone show it", () -> findings(session).contains(lockedOut));
-        }
-    }
-
-    @Test
-    void theWizardProposesTheReplicaWithTheNewestDataAlsoWhenTheMasterIsDead() {
-        try (TestDeployment group = TestDeployment.replicated(TestServer.REDIS_7, 2);
-                RemoteSession session = open(group.server(0), journals)) {
-            RedisProcess newest = group.server(2);
-            group.server(1).send("CONFIG", "SET", "masterauth", "wrong");
-            group.server(1).send("CLIENT", "KILL", "TYPE", "master");
-            fill(group.server(0));
-            Await.until("one replica has the keys", () -> keys(session, newest) == KEYS);
-            group.server(0).kill();
-            Await.until("the master is silent", () -> !session.latest().answers(id(group.server(0))));
-            MomentViewModel moment = new MomentViewModel();
-            moment.deployment().set(Optional.of(session));
-            moment.pulse(0);
-            BlockingQueue<Runnable> windowThread = new LinkedBlockingQueue<>();
-            FailoverViewModel wizard = new FailoverViewModel(Optional.of(id(group.server(0))), Locale.ENGLISH);
-
-            new WizardViewModel(moment, windowThread::add, Runnable::run, (plan, survey) -> {}, Locale.ENGLISH)
-                    .open(wizard);
-            Await.until("a replica is chosen", () -> {
-                Optional.ofNullable(windowThread.poll()).ifPresent(Runnable::run);
-                return wizard.replica().chosen().isPresent();
-            });
-
-            assertThat(wizard.replica().chosen().orElseThrow().id()).isEqualTo(id(newest));
         }
     }
 
