@@ -69,12 +69,7 @@ public final class LabSession implements AutoCloseable {
                 ? ProbeWorkload.start(lab.seeds(), writes, lab::nowMicros)
                 : ProbeWorkload.start(sentinels, options.masterNames(), writes, lab::nowMicros);
         RecentCommands log = new RecentCommands(lab::nowMicros, "");
-        ServerGateway gateway =
-                new ServerGateway(GatewayOptions.plain(ConnectionMode.LAB, secrets, GatewayLimits.DEFAULT)
-                        .through(new LabTunnel(lab))
-                        .withListener(log));
-        // polls must notice a paused node soon, but a node that stalls on a busy machine must not fail an operation
-        gateway.timeout(GatewayLimits.REMOTE.commandTimeout());
+        ServerGateway gateway = gateway(lab, secrets, log);
         this.watch = sentinels.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new SentinelWatch(
@@ -118,6 +113,16 @@ public final class LabSession implements AutoCloseable {
             follower.poll();
             rest(quiet.isAt(lab.nowMicros()));
         });
+    }
+
+    private static ServerGateway gateway(EmbeddedLab lab, SecretSupplier secrets, RecentCommands log) {
+        ServerGateway gateway =
+                new ServerGateway(GatewayOptions.plain(ConnectionMode.LAB, secrets, GatewayLimits.DEFAULT)
+                        .through(new LabTunnel(lab))
+                        .withListener(log));
+        // polls must notice a paused node soon, but a node that stalls on a busy machine must not fail an operation
+        gateway.timeout(GatewayLimits.REMOTE.commandTimeout());
+        return gateway;
     }
 
     private void onUserIdleChanged(boolean isUntouched) {
