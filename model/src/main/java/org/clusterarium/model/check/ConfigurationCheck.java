@@ -51,7 +51,7 @@ public final class ConfigurationCheck {
     /** Which replica Sentinels promote first; nodes may differ in it, and in {@link #SAVE}. */
     public static final String PRIORITY = "replica-priority";
 
-    /** The settings key for the user names from ACL USERS, separated by spaces. Absent if the node did not report them. */
+    /** The settings key of the ACL users that can log in and run a command, with spaces between their names. Absent if the node did not report them. */
     public static final String USERS = "acl-users";
 
     static final String SAVE = "save";

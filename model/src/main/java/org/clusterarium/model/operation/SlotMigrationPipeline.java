@@ -62,7 +62,7 @@ public final class SlotMigrationPipeline {
         }
         openMoreSlots();
         Set<SlotMigration> quiet = new HashSet<>(quietAmong(SlotMigration::isAboutToAssignTarget, isEpochRaised));
-        // a target that was too slow once would never catch up with a broadcast for each slot
+        // a broadcast for each slot would add work to a target that was too slow already
         quiet.addAll(quietAmong(SlotMigration::isAboutToAssignTargetAgain, false));
         List<Request> requests = new ArrayList<>();
         open.values().forEach(move -> requests.addAll(move.next(size, quiet.contains(move))));

@@ -55,17 +55,13 @@ public final class MomentWriter {
                                 slots(it.slots()))
                         : write(situation, names))
                 .orElseGet(() -> groups.write(timeline, shown, nowMicros, names));
-        return lostKeys(timeline, nowMicros, names)
+        return lostKeys(timeline, nowMicros)
                 .map(loss -> new MomentSentence(new MomentSentence(loss, state.now()).whole(), state.next()))
                 .orElse(state);
     }
 
     /** The sentence about a master that has just come back or taken over without its keys. The deployment is healthy again then, so nothing else at the top would tell. */
     Optional<String> lostKeys(Timeline timeline, long nowMicros) {
-        return lostKeys(timeline, nowMicros, NodeNames.of(timeline.snapshotAt(nowMicros)));
-    }
-
-    private Optional<String> lostKeys(Timeline timeline, long nowMicros, NodeNames names) {
         boolean hasNewMaster = timeline.events(nowMicros - LOSS_MICROS, nowMicros + 1).stream()
                 .anyMatch(event -> event instanceof TraceEvent.Restarted
                         || event instanceof TraceEvent.Promoted
@@ -73,6 +69,7 @@ public final class MomentWriter {
         if (!hasNewMaster) {
             return Optional.empty();
         }
+        NodeNames names = NodeNames.of(timeline.snapshotAt(nowMicros));
         return FailoverStory.latest(timeline, nowMicros).stream()
                 .flatMap(story -> story.steps().stream())
                 .filter(step -> step.kind() == StoryKind.RETURNED_EMPTY || step.kind() == StoryKind.PROMOTED_EMPTY)
