@@ -228,11 +228,11 @@ final class RandomIncident {
 
     private void note(Deeds.Kind kind, RedisProcess server, String detail) {
         int port = server.address().port();
-        boolean isSighting = kind == Deeds.Kind.LEADS || kind == Deeds.Kind.FOLLOWS;
-        if (!isSighting
-                || new Deeds(deeds)
-                        .of(port, kind)
-                        .noneMatch(known -> known.detail().equals(detail))) {
+        Optional<Deeds.Deed> lastSighting =
+                new Deeds(deeds).of(port, Deeds.Kind.LEADS, Deeds.Kind.FOLLOWS).reduce((earlier, later) -> later);
+        if (lastSighting
+                .filter(last -> last.kind() == kind && last.detail().equals(detail))
+                .isEmpty()) {
             deeds.add(new Deeds.Deed(kind, port, System.currentTimeMillis() * 1_000, detail));
         }
     }

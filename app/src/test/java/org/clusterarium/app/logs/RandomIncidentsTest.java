@@ -180,6 +180,7 @@ class RandomIncidentsTest {
             case CANNOT_WRITE, DISK_FULL -> deeds.has(port, Deeds.Kind.DISK_FILLED);
             case NO_MAJORITY, MINORITY_OR_SLOT -> hasMajorityDied;
             case DOWN_FOR, WRITES_STOPPED -> isAwayFor(claim.number(), port, deeds);
+            case WRITES_STOPPED_AT_MOST -> isServedWithin(claim.number(), port, deeds);
             // these repeat what the server itself has logged
             case CLUSTER_STAYS_DOWN, CLUSTER_WAS_DOWN, NO_QUORUM, TOO_OLD, VOTE_DENIED -> port != 0 && isAnyAway;
             case ELECTION_SEEN, NO_TAKEOVER, NO_LEADER, NO_GOOD_REPLICA, TOO_FEW_VOTES -> port != 0;
@@ -206,5 +207,19 @@ class RandomIncidentsTest {
                         .anyMatch(end -> deeds.of(port, Deeds.Kind.CAME_BACK)
                                 .noneMatch(back -> back.micros() > end.micros()
                                         && back.micros() + TOLERANCE_MICROS < end.micros() + micros));
+    }
+
+    /** Whether the process ended, and it was back or a server was seen to lead within this time, once. */
+    private static boolean isServedWithin(long micros, int port, Deeds deeds) {
+        return deeds.of(port, ENDED)
+                .anyMatch(end -> deeds.all().stream()
+                                .filter(deed -> deed.kind() == Deeds.Kind.LEADS
+                                        || deed.kind() == Deeds.Kind.CAME_BACK && deed.port() == port)
+                                .mapToLong(Deeds.Deed::micros)
+                                .filter(served -> served > end.micros())
+                                .findFirst()
+                                // the test does not look at the servers after its last deed
+                                .orElse(end.micros())
+                        <= end.micros() + micros + TOLERANCE_MICROS);
     }
 }

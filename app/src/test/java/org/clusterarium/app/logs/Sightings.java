@@ -38,7 +38,9 @@ final class Sightings {
         List<String> differences = new ArrayList<>();
         List<TraceEvent> left = new ArrayList<>(read);
         for (TraceEvent event : events) {
-            if (!isComparable(event, read)) {
+            boolean isComparable = isComparable(event, read);
+            // a short silence may be missing in the logs, but one that they have was recorded
+            if (!isComparable && !(event instanceof TraceEvent.Answering)) {
                 continue;
             }
             Optional<TraceEvent> same = left.stream()
@@ -47,8 +49,10 @@ final class Sightings {
                             && other.timeMicros() <= event.timeMicros() + TOLERANCE_MICROS)
                     .findFirst();
             same.ifPresent(left::remove);
-            same.ifPresentOrElse(
-                    other -> pairs.put(event, other), () -> differences.add("not read: " + event + near(event, read)));
+            same.ifPresent(other -> pairs.put(event, other));
+            if (same.isEmpty() && isComparable) {
+                differences.add("not read: " + event + near(event, read));
+            }
         }
         left.stream()
                 .filter(event -> event.timeMicros() > fromMicros)

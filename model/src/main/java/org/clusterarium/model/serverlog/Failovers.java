@@ -156,8 +156,11 @@ final class Failovers {
         if (ended.isPresent()
                 && ended.getAsLong() <= micros
                 && (report == null || ended.getAsLong() <= report.micros())) {
+            boolean isBound = promotion.isToldBySentinel() && micros < absence.endMicros();
             draft.notes.add(Claim.of(
-                    Kind.WRITES_STOPPED, absence.server, Math.min(micros, absence.endMicros()) - ended.getAsLong()));
+                    isBound ? Kind.WRITES_STOPPED_AT_MOST : Kind.WRITES_STOPPED,
+                    absence.server,
+                    Math.min(micros, absence.endMicros()) - ended.getAsLong()));
         } else if (report != null && report.micros() <= micros) {
             draft.notes.add(Claim.of(Kind.BEGINNING_UNKNOWN, absence.server, micros - report.micros()));
         }

@@ -37,6 +37,11 @@ final class Promotion {
         return !evidence.getFirst().is(RemarkKind.REPLACED);
     }
 
+    /** Whether {@link #micros} is the time at which a Sentinel noticed the promotion. That can be seconds after it. */
+    boolean isToldBySentinel() {
+        return evidence.getFirst().is(RemarkKind.EVENT);
+    }
+
     /** All promotions that the logs prove, in order of time. */
     static List<Promotion> find(Entries entries) {
         List<Promotion> found = new ArrayList<>();

@@ -1,6 +1,7 @@
 package org.clusterarium.model.serverlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Instant;
 import java.time.LocalTime;
@@ -464,5 +465,18 @@ class LogIncidentsTest {
 
         assertThat(report.incidents()).isEmpty();
         assertThat(report.servers()).hasSize(1);
+    }
+
+    @Test
+    void aPromotionThatOnlyASentinelHasLoggedBoundsTheOutage() {
+        String replica = "1 S * Connecting to MASTER 10.0.0.1:7000\n10 S * Connection with master lost.\n"
+                + "10 S * Reconnecting to MASTER 10.0.0.1:7000\n10 S # Error condition on socket for SYNC: Connection refused\n";
+        String sentinel =
+                "12 X # +sdown master main 10.0.0.1 7000\n14 X # +switch-master main 10.0.0.1 7000 10.0.0.2 7000";
+
+        assertThat(outcomes(read(List.of(replica, sentinel))))
+                .flatExtracting(outcome -> outcome.notes())
+                .extracting(Claim::kind, Claim::number)
+                .containsExactly(tuple(Claim.Kind.WRITES_STOPPED_AT_MOST, 4_000_000L));
     }
 }
