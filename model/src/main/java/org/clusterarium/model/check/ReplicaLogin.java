@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
@@ -26,7 +28,7 @@ public final class ReplicaLogin {
     private static final String SENT = "login-sent";
     private static final String ACCEPTED = "logins-accepted";
     private static final String WITHOUT_PASSWORD = "#";
-    private static final String ANY = "*";
+    static final String ANY = "*";
 
     private ReplicaLogin() {}
 
@@ -95,5 +97,13 @@ public final class ReplicaLogin {
         }
         String anyPassword = login.substring(0, login.lastIndexOf('#') + 1) + ANY;
         return Stream.of(accepted.split(" ")).noneMatch(one -> one.equals(login) || one.equals(anyPassword));
+    }
+
+    /** The labels of the passwords that a server accepts for a user, or {@link #ANY}; none if they are unknown. */
+    static Set<String> passwordsOf(String user, Map<String, String> settings) {
+        return Stream.of(settings.getOrDefault(ACCEPTED, "").split(" "))
+                .filter(login -> login.lastIndexOf('#') == user.length() && login.startsWith(user))
+                .map(login -> login.substring(user.length() + 1))
+                .collect(Collectors.toUnmodifiableSet());
     }
 }

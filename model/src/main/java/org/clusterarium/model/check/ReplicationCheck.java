@@ -227,15 +227,18 @@ public final class ReplicationCheck {
                         .aclRefusalBeyond(observation.factsOf(master.id()))
                         .ifPresent(refusal -> findings.add(
                                 new ReplicationFinding.ReplicaAclRefuses(replica.id(), refusal == WriteObstacle.ACL)));
-                List<String> missing = missingUsers(masters, own);
+                List<String> missing = UserLogins.of(masters).missingAt(UserLogins.of(own));
                 if (!missing.isEmpty()) {
                     findings.add(new ReplicationFinding.ReplicaLacksUsers(
                             replica.id(), master.id(), String.join(", ", missing)));
                 }
+                otherPasswords(replica.id(), own, master.id(), masters).ifPresent(findings::add);
             }
             Stream.concat(replicas.stream().map(ClusterNode::id), typical.stream())
                     .flatMap(other -> lockedOut(master.id(), masters, other, observation.settingsOf(other)).stream())
                     .findFirst()
+                    .ifPresent(findings::add);
+            typical.flatMap(other -> otherPasswords(master.id(), masters, other, observation.settingsOf(other)))
                     .ifPresent(findings::add);
         }
         return findings;
@@ -243,11 +246,13 @@ public final class ReplicationCheck {
 
     /** One of the largest group of slot owners that have the same users. Clients of a cluster log in to every master. */
     private static Optional<NodeId> ownerWithUsualUsers(ClusterObservation observation, ClusterTopology merged) {
-        Map<List<String>, List<NodeId>> byUsers = new LinkedHashMap<>();
-        merged.owners()
-                .forEach(owner -> users(observation.settingsOf(owner.id()))
-                        .ifPresent(names -> byUsers.computeIfAbsent(names, first -> new ArrayList<>())
-                                .add(owner.id())));
+        Map<UserLogins, List<NodeId>> byUsers = merged.owners().stream()
+                .map(ClusterNode::id)
+                .collect(Collectors.groupingBy(
+                        owner -> UserLogins.of(observation.settingsOf(owner)),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        byUsers.remove(UserLogins.UNKNOWN);
         return byUsers.values().stream()
                 .max(Comparator.comparingInt(List::size))
                 .map(List::getFirst);
@@ -256,22 +261,18 @@ public final class ReplicationCheck {
     /** Returns the finding about users that a master lacks, although another server has them. Each map holds the settings of its server. */
     public static Optional<Finding> lockedOut(
             NodeId master, Map<String, String> masters, NodeId other, Map<String, String> others) {
-        List<String> missing = missingUsers(others, masters);
+        List<String> missing = UserLogins.of(others).missingAt(UserLogins.of(masters));
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ReplicationFinding.MasterLacksUsers(master, other, String.join(", ", missing)));
     }
 
-    private static List<String> missingUsers(Map<String, String> model, Map<String, String> server) {
-        return users(server)
-                .flatMap(known -> users(model)
-                        .map(needed -> needed.stream()
-                                .filter(user -> !known.contains(user))
-                                .toList()))
-                .orElse(List.of());
-    }
-
-    private static Optional<List<String>> users(Map<String, String> settings) {
-        return Optional.ofNullable(settings.get(ConfigurationCheck.USERS)).map(names -> List.of(names.split(" ")));
+    /** Returns the finding about users whose passwords differ between two servers. Each map holds the settings of its server. */
+    public static Optional<Finding> otherPasswords(
+            NodeId server, Map<String, String> own, NodeId other, Map<String, String> others) {
+        List<String> users = UserLogins.of(own).withOtherPasswordsAt(UserLogins.of(others));
+        return users.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ReplicationFinding.PasswordsDiffer(server, other, String.join(", ", users)));
     }
 }

@@ -205,4 +205,25 @@ public sealed interface ReplicationFinding extends Finding {
     @Judgement(area = Area.REPLICATION, state = HealthState.HEALTHY, remedy = Remedy.DECIDE)
     @WireName("OtherProduct")
     record OtherProduct(String product) implements ReplicationFinding {}
+
+    /**
+     * A master has begun to serve without many of its shard's keys, within the last five minutes.
+     *
+     * @param keys as its first answer counted them
+     * @param formerKeys as the last answer before the failure counted them
+     * @param tookOver whether it has replaced another master; else it has restarted
+     */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
+    @WireName("MasterLostKeys")
+    record MasterLostKeys(NodeId master, long keys, long formerKeys, boolean tookOver) implements ReplicationFinding {}
+
+    /**
+     * Two servers that the same clients use have the same users, but not the same passwords for them. The servers cannot show which one the clients send.
+     *
+     * @param other a server of its shard, or another master of its cluster
+     * @param users their names, with commas between them
+     */
+    @Judgement(area = Area.REPLICATION, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
+    @WireName("PasswordsDiffer")
+    record PasswordsDiffer(NodeId server, NodeId other, String users) implements ReplicationFinding {}
 }

@@ -48,6 +48,7 @@ public record ServerState(
      * @param hiddenKeys keys that the server holds, but shows in none of its slots; see {@link org.clusterarium.model.parse.KnownDefect#KEYS_HIDDEN}
      * @param repeatedImport a slot migration to this server that keeps failing
      * @param config whether this user can run CONFIG
+     * @param logins of the users that clients can log in as
      */
     public record Probes(
             long maxMemoryBytes,
@@ -56,8 +57,8 @@ public record ServerState(
             int wantedReplicas,
             long hiddenKeys,
             Optional<RepeatedImport> repeatedImport,
-            ConfigAccess config) {
-
+            ConfigAccess config,
+            UserLogins logins) {
         public Probes {
             obstacles = Set.copyOf(obstacles);
         }
@@ -94,6 +95,10 @@ public record ServerState(
     /** Whether this user can run CONFIG, as far as a survey has found out. */
     public ConfigAccess config() {
         return probes.map(Probes::config).orElse(ConfigAccess.NOT_FORBIDDEN);
+    }
+
+    public UserLogins logins() {
+        return probes.map(Probes::logins).orElse(UserLogins.UNKNOWN);
     }
 
     /** The state of a server that has only answered INFO. */

@@ -19,6 +19,7 @@ import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.check.ProviderCheck;
+import org.clusterarium.model.check.RecentLoss;
 import org.clusterarium.model.check.ReplicationCheck;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.RivalOwners;
@@ -70,6 +71,9 @@ public final class HealthRules {
         evidence.polled
                 .filter(polled -> hasUnexplainedRefusal(findings, polled))
                 .ifPresent(any -> findings.add(new ServiceFinding.LabClientRefused()));
+        evidence.polled
+                .flatMap(polled -> RecentLoss.at(polled.timeline(), polled.now().timeMicros()))
+                .ifPresent(findings::addFirst);
         evidence.polled.ifPresent(polled -> LastCopies.find(polled.now(), polled.timeline()).stream()
                 .filter(copy -> !findings.contains(copy))
                 .forEach(findings::addFirst));
@@ -104,11 +108,12 @@ public final class HealthRules {
                     && findings.stream()
                             .noneMatch(known -> known instanceof ReplicationFinding.MasterLacksUsers users
                                     && users.master().equals(promoted.node()))) {
-                ReplicationCheck.lockedOut(
-                                promoted.node(),
-                                evidence.servers.get().settingsOf(promoted.node()),
-                                promoted.formerMaster(),
-                                evidence.lastSettings.getOrDefault(promoted.formerMaster(), Map.of()))
+                Map<String, String> own = evidence.servers.get().settingsOf(promoted.node());
+                Map<String, String> formers = evidence.lastSettings.getOrDefault(promoted.formerMaster(), Map.of());
+                ReplicationCheck.lockedOut(promoted.node(), own, promoted.formerMaster(), formers)
+                        .or(() ->
+                                ReplicationCheck.otherPasswords(promoted.node(), own, promoted.formerMaster(), formers))
+                        .filter(finding -> !findings.contains(finding))
                         .ifPresent(findings::addFirst);
             }
         }
@@ -145,7 +150,10 @@ public final class HealthRules {
                         .noneMatch(finding ->
                                 finding.state() == HealthState.OUTAGE || finding.state() == HealthState.UNKNOWN)
                 && now.nodes().keySet().stream().allMatch(now::answers)
-                && polled.timeline().events(sinceMicros, now.timeMicros() + 1).isEmpty()
+                && polled.timeline().events(sinceMicros, now.timeMicros() + 1).stream()
+                        // a followed key has events all the time
+                        .allMatch(event ->
+                                event instanceof TraceEvent.KeyCommand || event instanceof TraceEvent.KeyCopies)
                 && LastingFaults.at(polled.timeline(), now.timeMicros()).all().isEmpty();
     }
 

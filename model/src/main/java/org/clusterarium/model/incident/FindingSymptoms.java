@@ -320,6 +320,8 @@ final class FindingSymptoms {
                 .filter(finding -> finding.severity() != Finding.Severity.NOTE)
                 // this comes and goes with the replicas, but the Sentinels were missing all the time
                 .filter(finding -> !(finding instanceof ReplicationFinding.NoAutomaticFailover))
+                // KeyCounts reports the loss itself, and the finding must not prolong the incident
+                .filter(finding -> !(finding instanceof ReplicationFinding.MasterLostKeys))
                 .forEach(finding -> kinds.putIfAbsent(Kind.of(finding), finding));
         return kinds;
     }

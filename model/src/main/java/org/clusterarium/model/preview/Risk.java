@@ -279,4 +279,13 @@ public sealed interface Risk {
     @WireName("SuccessorRefuses")
     @Rated(Level.HIGH)
     record SuccessorRefuses(NodeId replica, boolean refusesWrites) implements Risk {}
+
+    /**
+     * The new master lacks users of the old one, or passwords of them.
+     *
+     * @param users their names, with commas between them
+     */
+    @WireName("SuccessorLacksUsers")
+    @Rated(Level.HIGH)
+    record SuccessorLacksUsers(NodeId replica, NodeId master, String users) implements Risk {}
 }

@@ -328,6 +328,10 @@ final class RiskAssessor {
         }
         own.aclRefusalBeyond(masterFacts)
                 .ifPresent(refusal -> risks.add(new Risk.SuccessorRefuses(successor, refusal == WriteObstacle.ACL)));
+        List<String> refused = masterFacts.logins().refusedAt(own.logins());
+        if (!refused.isEmpty()) {
+            risks.add(new Risk.SuccessorLacksUsers(successor, master, String.join(", ", refused)));
+        }
         if (picture.topology().follows(successor, master) && own.mayLackKeysOf(masterFacts)) {
             risks.add(new Risk.KeysMissing(successor, master, own.keys(), masterFacts.keys()));
         }

@@ -37,8 +37,10 @@ public enum ReplicaFitness {
     public static ReplicaFitness of(ReplicaReport replica, MasterReport master) {
         InstanceReport instance = replica.instance();
         boolean isDown = master.instance().state() != DownState.UP;
-        // while the master is down the replicas are read each second
-        long validInfo = isDown ? VALID_PINGS * PING_MILLIS : VALID_INFOS * INFO_MILLIS;
+        // a Sentinel reads replicas each second only from ODOWN on, and chooses one after that
+        boolean isReadOften = master.instance().state() == DownState.ODOWN
+                && master.instance().okMillis() > master.settings().downAfterMillis() + VALID_PINGS * PING_MILLIS;
+        long validInfo = isReadOften ? VALID_PINGS * PING_MILLIS : VALID_INFOS * INFO_MILLIS;
         long masterDown = isDown ? master.instance().okMillis() : 0;
         if (instance.state() != DownState.UP) {
             return DOWN;

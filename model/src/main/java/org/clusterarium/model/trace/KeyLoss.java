@@ -38,15 +38,17 @@ public record KeyLoss(long timeMicros, NodeId master, long keys, NodeId former, 
 
     private static Optional<KeyLoss> of(NodeId master, NodeId former, long time, Timeline timeline) {
         NodeStatus before = timeline.snapshotAt(time - 1).nodes().get(former);
-        long had = before == null ? 0 : before.keys();
+        if (before == null || before.keys() == 0) {
+            return Optional.empty();
+        }
         return timeline.snapshots(time, time + ProcessStory.NEAR_MICROS).stream()
                 // a lab reports a promotion before a poll shows it
                 .filter(then -> then.answers(master) && (former.equals(master) || isServing(master, then)))
                 .findFirst()
                 .filter(then -> isServing(master, then))
                 .map(then -> then.nodes().get(master))
-                .filter(status -> before != null && isLoss(before, status))
-                .map(status -> new KeyLoss(time, master, status.keys(), former, had));
+                .filter(status -> isLoss(before, status))
+                .map(status -> new KeyLoss(time, master, status.keys(), former, before.keys()));
     }
 
     private static boolean isLoss(NodeStatus before, NodeStatus now) {

@@ -30,6 +30,13 @@ public final class ServerStates {
                         "",
                         false))
                 .with(new ServerState.Probes(
-                        maxBytes, false, Set.of(), 0, 0, Optional.empty(), ServerState.ConfigAccess.NOT_FORBIDDEN));
+                        maxBytes,
+                        false,
+                        Set.of(),
+                        0,
+                        0,
+                        Optional.empty(),
+                        ServerState.ConfigAccess.NOT_FORBIDDEN,
+                        UserLogins.UNKNOWN));
     }
 }

@@ -325,7 +325,14 @@ class TroubledClustersTest {
                 node -> node.withOpenSlots(List.of(new OpenSlot(9, OpenSlot.Direction.MIGRATING, id(1)))));
         ServerState hiding = ServerStates.state(500, 0, 0, 0, true)
                 .with(new ServerState.Probes(
-                        0, false, Set.of(), 0, 500, Optional.empty(), ServerState.ConfigAccess.NOT_FORBIDDEN));
+                        0,
+                        false,
+                        Set.of(),
+                        0,
+                        500,
+                        Optional.empty(),
+                        ServerState.ConfigAccess.NOT_FORBIDDEN,
+                        UserLogins.UNKNOWN));
         ClusterObservation half = observation(views(open, Set.of()), Map.of(id(4), hiding), Map.of());
         assertThat(HealthCheck.check(half)).contains(new SlotFinding.KeysHidden(id(4), 500));
         assertThat(fix(half).steps()).startsWith(new PlanStep.MoveSlots(new SlotMove(id(0), id(4), slot)));
@@ -344,7 +351,14 @@ class TroubledClustersTest {
                 .forEach(node -> facts.put(
                         node.id(),
                         ServerState.UNKNOWN.with(new ServerState.Probes(
-                                0, false, Set.of(), 1, 0, Optional.empty(), ServerState.ConfigAccess.NOT_FORBIDDEN))));
+                                0,
+                                false,
+                                Set.of(),
+                                1,
+                                0,
+                                Optional.empty(),
+                                ServerState.ConfigAccess.NOT_FORBIDDEN,
+                                UserLogins.UNKNOWN))));
         ClusterPicture picture = new ClusterPicture(HEALTHY, Map.of(), facts, SlotFigures.UNKNOWN);
         assertThat(stops(
                         picture,

@@ -14,6 +14,7 @@ import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServerStates;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.check.UserLogins;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
@@ -206,7 +207,14 @@ class OddRepairsTest {
         Map<NodeId, ServerState> facts = Map.of(
                 id(0),
                 ServerState.UNKNOWN.with(new ServerState.Probes(
-                        0, true, Set.of(), 0, 0, Optional.empty(), ServerState.ConfigAccess.NOT_FORBIDDEN)));
+                        0,
+                        true,
+                        Set.of(),
+                        0,
+                        0,
+                        Optional.empty(),
+                        ServerState.ConfigAccess.NOT_FORBIDDEN,
+                        UserLogins.UNKNOWN)));
         ClusterObservation shared =
                 new ClusterObservation(views(replica, Set.of()), Map.of(), new TreeMap<>(facts), Map.of(), Map.of());
         assertThat(FixPlanner.plan(new FixRequest(shared, SlotHoldings.NONE, Set.of()))

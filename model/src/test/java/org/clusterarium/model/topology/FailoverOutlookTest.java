@@ -53,6 +53,21 @@ class FailoverOutlookTest {
                 .isNotIn(Obstacle.UNDER_WAY, Obstacle.NONE);
     }
 
+    /** The replicas of a hanging master keep their link, so Sentinels read them only every ten seconds until ODOWN. */
+    @Test
+    void anOldInfoIsNoObstacleBeforeTheSentinelsHadTimeToAskAgain() {
+        assertThat(outlook(new Sentinels(3).master("master,s_down").ages(5_500, 9_000))
+                        .hindrance())
+                .isEqualTo(Obstacle.NONE);
+        assertThat(outlook(new Sentinels(3).master("master,s_down,o_down").ages(5_500, 9_000))
+                        .hindrance())
+                .isEqualTo(Obstacle.NONE);
+        assertThat(outlook(new Sentinels(3).master("master,s_down,o_down").ages(20_000, 9_000))
+                        .unfit()
+                        .values())
+                .containsOnly(ReplicaFitness.UNREAD);
+    }
+
     @Test
     void aFailoverIsPromisedOnlyIfTheServersObey() {
         SentinelReports reports = new Sentinels(3).reports();

@@ -26,6 +26,8 @@ public final class Sentinels {
     private int priority = 100;
     private long linkDownMillis;
     private int followed;
+    private long silentMillis = 200;
+    private long infoMillis = 100;
     private String masterFlags = "master";
     private String replicaFlags = "slave";
     private String failoverState = "";
@@ -94,6 +96,13 @@ public final class Sentinels {
         return this;
     }
 
+    /** How long the master has been silent, and how old the last INFO of the replicas is. */
+    public Sentinels ages(long ofSilence, long ofInfo) {
+        silentMillis = ofSilence;
+        infoMillis = ofInfo;
+        return this;
+    }
+
     public Sentinels replicas(String flags) {
         replicaFlags = flags;
         return this;
@@ -147,7 +156,7 @@ public final class Sentinels {
                     linkDownMillis,
                     priority,
                     linkDownMillis < 0 ? 1 : host == 3 ? 500 : 400,
-                    100,
+                    infoMillis,
                     false));
         }
         List<InstanceReport> others = new ArrayList<>();
@@ -165,7 +174,8 @@ public final class Sentinels {
         }
         return new MasterReport(
                 name,
-                instance(server(first), "run" + first, masterFlags),
+                new InstanceReport(
+                        server(first), "run" + first, Set.of(masterFlags.split(",")), silentMillis, silentMillis, 0),
                 new MonitorSettings(quorum, 5_000, 10_000, 1),
                 isSwitched ? 1 : 0,
                 failoverState,

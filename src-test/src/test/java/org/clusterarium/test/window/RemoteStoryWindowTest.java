@@ -7,6 +7,9 @@ import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.lab.LabStartException;
 import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +40,24 @@ class RemoteStoryWindowTest {
                     () -> window.get(() -> window.find("#nodes-table .table-cell").stream()
                             .anyMatch(cell -> "no answer".equals(((Labeled) cell).getText()))));
             window.picture("remote-story");
+        }
+    }
+
+    @Test
+    void aMasterThatComesBackEmptyLooksHealthyNowhere() {
+        try (TestDeployment group = TestDeployment.replicated(TestServer.REDIS_7, 0);
+                ConnectedWindow window = new ConnectedWindow(folder)) {
+            RedisProcess server = group.server(0);
+            server.send("MSET", "cart", "lamp", "user", "ada");
+            window.operate(server.address().hostAndPort(), 1);
+            window.awaitText("health-state", "At risk");
+
+            server.kill();
+            server.startAgain();
+
+            window.awaitText("health-state", "Keys lost");
+            window.awaitText("health-reason", "came back with 0 of its 2 keys");
+            window.picture("keys-lost");
         }
     }
 }

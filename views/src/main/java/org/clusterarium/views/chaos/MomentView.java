@@ -30,7 +30,6 @@ public final class MomentView extends Label {
     private long writtenAt = Long.MIN_VALUE;
     private MomentSentence sentence = MomentSentence.NONE;
     private Optional<StringProperty> headlineText = Optional.empty();
-    private final StringProperty loss = new SimpleStringProperty("");
     private String above = "";
     private boolean isNews;
     private String shownText = "";
@@ -57,11 +56,6 @@ public final class MomentView extends Label {
         return made;
     }
 
-    /** The sentence about keys that were lost a short while ago; empty otherwise. */
-    public ObservableValue<String> loss() {
-        return loss;
-    }
-
     /** Sets the headline above this label. The label does not repeat that sentence. */
     public void setAbove(String headline) {
         above = headline;
@@ -81,7 +75,6 @@ public final class MomentView extends Label {
             explained = moment.explainedStep();
             Optional<MomentSentence> news = timeline.flatMap(past -> narrator.news(past, now, explained));
             isNews = news.isPresent();
-            loss.set(timeline.flatMap(past -> narrator.lostKeys(past, now)).orElse(""));
             sentence = news.or(() -> timeline.map(past -> narrator.say(past, now, Optional.empty())))
                     .orElse(MomentSentence.NONE);
         }
@@ -98,12 +91,16 @@ public final class MomentView extends Label {
 
     private MomentSentence withoutHeadline(MomentSentence full) {
         String now = full.now();
-        if (!loss.get().isEmpty() && above.equals(loss.get()) && now.startsWith(above)) {
-            return new MomentSentence(now.substring(above.length()).strip(), full.next());
-        }
         // the reason of a verdict has no full stop
-        boolean isRepeated = !full.next().isEmpty() && now.length() == above.length() + 1 && now.startsWith(above);
-        return isRepeated ? new MomentSentence(full.next(), "") : full;
+        String repeated = above + narrator.fullStop();
+        if (!now.startsWith(repeated)) {
+            return full;
+        }
+        String rest = now.substring(repeated.length()).strip();
+        if (!rest.isEmpty()) {
+            return new MomentSentence(rest, full.next());
+        }
+        return full.next().isEmpty() ? full : new MomentSentence(full.next(), "");
     }
 
     /** Whether the sentence takes over the headline. A step, key event or lesson result does so for a while; then the deployment's health returns. */

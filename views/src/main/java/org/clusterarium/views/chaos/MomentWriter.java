@@ -1,20 +1,16 @@
 package org.clusterarium.views.chaos;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Collectors;
+import org.clusterarium.model.check.RecentLoss;
 import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
-import org.clusterarium.model.trace.FailoverStory;
-import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.Timeline;
-import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
@@ -23,8 +19,6 @@ import org.clusterarium.views.words.Quantities;
 /** Says in one or two short sentences what happens at a moment, and what it waits for. Needs no toolkit. */
 public final class MomentWriter {
     private static final int MAX_LISTED = 3;
-    /** For how long the sentence tells that a real server has lost its keys. */
-    private static final long LOSS_MICROS = 300_000_000;
 
     private final Messages messages;
     private final Quantities quantities;
@@ -55,31 +49,11 @@ public final class MomentWriter {
                                 slots(it.slots()))
                         : write(situation, names))
                 .orElseGet(() -> groups.write(timeline, shown, nowMicros, names));
-        return lostKeys(timeline, nowMicros)
+        return RecentLoss.at(timeline, nowMicros)
+                .map(loss -> new FindingWords(messages.locale(), names::of, MAX_LISTED).what(loss)
+                        + messages.get("moment.stop"))
                 .map(loss -> new MomentSentence(new MomentSentence(loss, state.now()).whole(), state.next()))
                 .orElse(state);
-    }
-
-    /** The sentence about a master that has just come back or taken over without its keys. The deployment is healthy again then, so nothing else at the top would tell. */
-    Optional<String> lostKeys(Timeline timeline, long nowMicros) {
-        boolean hasNewMaster = timeline.events(nowMicros - LOSS_MICROS, nowMicros + 1).stream()
-                .anyMatch(event -> event instanceof TraceEvent.Restarted
-                        || event instanceof TraceEvent.Promoted
-                        || event instanceof TraceEvent.Answering answering && answering.answers());
-        if (!hasNewMaster) {
-            return Optional.empty();
-        }
-        NodeNames names = NodeNames.of(timeline.snapshotAt(nowMicros));
-        return FailoverStory.latest(timeline, nowMicros).stream()
-                .flatMap(story -> story.steps().stream())
-                .filter(step -> step.kind() == StoryKind.RETURNED_EMPTY || step.kind() == StoryKind.PROMOTED_EMPTY)
-                .filter(step -> nowMicros - step.timeMicros() <= LOSS_MICROS)
-                .max(Comparator.comparingLong(step -> Math.abs(step.needed() - step.count())))
-                .map(step -> messages.get(
-                        step.kind() == StoryKind.PROMOTED_EMPTY ? "moment.promotedEmpty" : "moment.emptied",
-                        step.subject().map(names::of).orElse(""),
-                        quantities.count(step.count()),
-                        quantities.count(step.needed())));
     }
 
     MomentSentence write(Situation situation, NodeNames names) {

@@ -57,14 +57,13 @@ public final class Narrator {
                 .or(() -> keys.write(timeline, nowMicros));
     }
 
-    /** The sentence about keys that were lost a short while ago; {@link #say} begins with it. */
-    Optional<String> lostKeys(Timeline timeline, long nowMicros) {
-        return moments.lostKeys(timeline, nowMicros);
+    String fullStop() {
+        return texts.get("moment.stop");
     }
 
     /** A sentence of a story, with its reason. */
     public MomentSentence say(StorySentence sentence) {
-        return new MomentSentence(sentence.text() + texts.get("moment.stop"), sentence.why());
+        return new MomentSentence(sentence.text() + fullStop(), sentence.why());
     }
 
     /** The lines that have a reason, from a moment on. */

@@ -19,6 +19,7 @@ import javafx.scene.text.Text;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.views.chaos.MomentView;
 import org.clusterarium.views.control.Hint;
@@ -68,7 +69,6 @@ final class HealthBannerView extends HBox {
         this.next = next;
         lead = next.lead();
         lead.subscribe(() -> show(health.verdict().get()));
-        next.loss().subscribe((before, after) -> show(health.verdict().get()));
         this.messages = messages;
         words = new HealthWords(messages.locale(), ZoneId.systemDefault());
         getStyleClass().add("answer");
@@ -105,9 +105,9 @@ final class HealthBannerView extends HBox {
                         && verdict.filter(HealthBannerView::isRefusing).isEmpty());
         verdict.ifPresent(known -> {
             HealthState now = known.health().state();
-            // the servers are well after a loss, but a green tick would deny it
-            boolean hasLostKeys =
-                    now == HealthState.HEALTHY && !next.loss().getValue().isEmpty();
+            // "At risk" would sound as if nothing had happened yet
+            boolean hasLostKeys = now == HealthState.AT_RISK
+                    && known.health().findings().stream().anyMatch(ReplicationFinding.MasterLostKeys.class::isInstance);
             HealthMark mark = HealthMark.of(hasLostKeys ? HealthState.OUTAGE : now);
             String since = moment.deployment()
                     .get()
@@ -125,8 +125,7 @@ final class HealthBannerView extends HBox {
                     known,
                     NodeNames.of(moment.snapshot().get()),
                     moment.deployment().get().filter(shown -> moment.live().get()));
-            // a loss comes before the meaning of a healthy state, which speaks of all keys
-            answer.setText(Stream.of(lead.getValue(), reason, next.loss().getValue())
+            answer.setText(Stream.of(lead.getValue(), reason)
                     .filter(text -> !text.isEmpty())
                     .findFirst()
                     .orElseGet(() -> words.meaning(now)));

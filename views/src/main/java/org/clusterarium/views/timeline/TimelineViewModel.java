@@ -237,7 +237,14 @@ public final class TimelineViewModel {
 
     /** One of {@link #speeds}. */
     double speed() {
-        return moment.explains() ? EXPLAIN : moment.speed().get();
+        if (moment.explains()) {
+            return EXPLAIN;
+        }
+        // the search for the next event runs at full speed, and leaves the chosen speed as it is
+        return moment.clock()
+                .map(SimulationClock::speed)
+                .filter(speed -> speed == SimulationClock.AS_FAST_AS_POSSIBLE)
+                .orElse(moment.speed().get());
     }
 
     /** The moments that show the events of a period. Their pictures must lie in the period too, so that a step always moves. */

@@ -170,6 +170,7 @@ public final class PlanWords {
             case Risk.TwoMasters(var old, var replica) -> of(old, replica);
             case Risk.NoHandover(var master, var replica) -> of(master, replica);
             case Risk.SuccessorRefuses(var replica, var refusesWrites) -> of(replica, refusesWrites ? 1 : 0);
+            case Risk.SuccessorLacksUsers(var replica, var master, var users) -> of(replica, master, users);
             case Risk.StaleSuccessor(var replica, var newer, var bytes) -> of(replica, newer, quantities.bytes(bytes));
             case Risk.SentinelsUninformed(var old, var replica) -> of(old, replica);
             case Risk.EmptySuccessor(var replica, var master) -> of(replica, master);

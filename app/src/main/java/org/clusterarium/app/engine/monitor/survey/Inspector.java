@@ -32,6 +32,7 @@ import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.ReplicaLogin;
 import org.clusterarium.model.check.ReplicaSettingCheck;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.check.UserLogins;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ClusterGateway;
@@ -295,7 +296,8 @@ public final class Inspector {
                         WriteCheck.wantedReplicas(configuration),
                         hiddenKeys,
                         repeatedImport,
-                        config));
+                        config,
+                        UserLogins.of(configuration)));
     }
 
     /** Whether a node has keys that are in none of its slots. */

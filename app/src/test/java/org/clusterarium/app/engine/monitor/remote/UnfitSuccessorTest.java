@@ -5,6 +5,7 @@ import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.find
 import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.open;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,6 +65,8 @@ class UnfitSuccessorTest {
                             .orElseThrow()
                             .steps())
                     .anyMatch(step -> step.kind() == StoryKind.PROMOTED_EMPTY && step.needed() == KEYS);
+
+            assertThat(findings(session)).contains(new ReplicationFinding.MasterLostKeys(id(empty), 0, KEYS, true));
 
             old.resume();
             old.send("CONFIG", "SET", "masterauth", "wrong");
@@ -160,6 +163,46 @@ class UnfitSuccessorTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6", "VALKEY_9"})
+    void aPasswordThatOnlyTheMasterAcceptsIsFoundAndIsARiskOfAFailover(TestServer version) {
+        try (TestDeployment group = TestDeployment.replicated(version, 1);
+                RemoteSession session = open(group.server(0), journals)) {
+            NodeId master = id(group.server(0));
+            NodeId replica = id(group.server(1));
+            group.send(0, "ACL", "SETUSER", "shop", "on", ">old", ">new", "~*", "+@all");
+            group.send(1, "ACL", "SETUSER", "shop", "on", ">old", "~*", "+@all");
+            Await.until("the replica is known", () -> session.latest().answers(replica));
+
+            assertThat(findings(session)).contains(new ReplicationFinding.PasswordsDiffer(replica, master, "shop"));
+            assertThat(risksOfFailover(session, master, replica))
+                    .contains(new Risk.SuccessorLacksUsers(replica, master, "shop"));
+
+            group.send(1, "ACL", "SETUSER", "shop", ">new");
+            assertThat(findings(session)).noneMatch(ReplicationFinding.PasswordsDiffer.class::isInstance);
+
+            group.send(1, "ACL", "SETUSER", "shop", ">next");
+            assertThat(risksOfFailover(session, master, replica)).noneMatch(Risk.SuccessorLacksUsers.class::isInstance);
+        }
+    }
+
+    @Test
+    void aMasterOfAClusterMustHaveThePasswordsOfTheOthers() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
+                RemoteSession session = open(cluster.server(0), journals)) {
+            IntStream.range(0, 3)
+                    .forEach(i ->
+                            cluster.send(i, "ACL", "SETUSER", "shop", "on", i == 1 ? ">old" : ">new", "~*", "+@all"));
+            NodeId odd = new NodeId(cluster.server(1).ask("CLUSTER", "MYID"));
+
+            assertThat(findings(session))
+                    .filteredOn(ReplicationFinding.PasswordsDiffer.class::isInstance)
+                    .singleElement()
+                    .extracting("server", "users")
+                    .containsExactly(odd, "shop");
+        }
+    }
+
     @Test
     void aMasterOfAClusterMustHaveTheUsersOfTheOthers() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 0);
@@ -196,15 +239,7 @@ class UnfitSuccessorTest {
                     () -> !session.latest().answers(master)
                             && session.latest().sentinels().answering().isEmpty());
 
-            ClusterPicture picture = session.inspection()
-                    .orElseThrow()
-                    .survey(Set.of())
-                    .toCompletableFuture()
-                    .join()
-                    .picture();
-            Plan plan = FailoverPlanner.plan(picture, new FailoverRequest(master, Optional.of(replica), false));
-
-            assertThat(PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks())
+            assertThat(risksOfFailover(session, master, replica))
                     .contains(new Risk.SentinelsUninformed(master, replica));
         }
     }
@@ -216,6 +251,17 @@ class UnfitSuccessorTest {
         master.send("CLIENT", "KILL", "TYPE", "replica");
         fill(master);
         Await.until("the keys are counted", () -> keys(session, master) == KEYS);
+    }
+
+    private static List<Risk> risksOfFailover(RemoteSession session, NodeId master, NodeId replica) {
+        ClusterPicture picture = session.inspection()
+                .orElseThrow()
+                .survey(Set.of())
+                .toCompletableFuture()
+                .join()
+                .picture();
+        Plan plan = FailoverPlanner.plan(picture, new FailoverRequest(master, Optional.of(replica), false));
+        return PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks();
     }
 
     private static void fill(RedisProcess master) {

@@ -435,6 +435,7 @@ class WatchedOutagesTest {
                             .write(session.timeline(), session.nowMicros())
                             .now()
                             .contains("came back with 0 of its 2 keys."));
+            assertThat(findings(session)).contains(new ReplicationFinding.MasterLostKeys(id, 0, 2, false));
         }
     }
 

@@ -1,0 +1,34 @@
+package org.clusterarium.model.check;
+
+import java.util.Comparator;
+import java.util.Optional;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.KeyLoss;
+import org.clusterarium.model.trace.StoryKind;
+import org.clusterarium.model.trace.Timeline;
+
+/** Finds keys that a shard has lost a short while ago. The servers are well again then, so only the timeline can tell. */
+public final class RecentLoss {
+    private static final long RECENT_MICROS = 300_000_000;
+
+    private RecentLoss() {}
+
+    /** The largest loss of the latest failure, if it happened in the five minutes before this time of the deployment's clock. */
+    public static Optional<ReplicationFinding.MasterLostKeys> at(Timeline timeline, long nowMicros) {
+        // the story is expensive, but only it knows whether the master had been replaced before it came back
+        if (timeline.events(nowMicros - RECENT_MICROS, nowMicros + 1).stream()
+                .noneMatch(event -> KeyLoss.after(event, timeline).isPresent())) {
+            return Optional.empty();
+        }
+        return FailoverStory.latest(timeline, nowMicros).stream()
+                .flatMap(story -> story.steps().stream())
+                .filter(step -> step.kind() == StoryKind.RETURNED_EMPTY || step.kind() == StoryKind.PROMOTED_EMPTY)
+                .filter(step -> nowMicros - step.timeMicros() <= RECENT_MICROS)
+                .max(Comparator.comparingLong(step -> step.needed() - step.count()))
+                .map(step -> new ReplicationFinding.MasterLostKeys(
+                        step.subject().orElseThrow(),
+                        step.count(),
+                        step.needed(),
+                        step.kind() == StoryKind.PROMOTED_EMPTY));
+    }
+}

@@ -1,0 +1,58 @@
+package org.clusterarium.model.check;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The users that can log in to one server, with labels for their passwords. Only logins that came through one gateway can be compared.
+ *
+ * @param passwords for each user; an empty set if its passwords are unknown. The map is empty if the users are unknown
+ */
+public record UserLogins(Map<String, Set<String>> passwords) {
+    public static final UserLogins UNKNOWN = new UserLogins(Map.of());
+
+    public UserLogins {
+        passwords = Collections.unmodifiableMap(new TreeMap<>(passwords));
+    }
+
+    /** Reads the entries of {@link ConfigurationCheck#USERS} and {@link ReplicaLogin#settings} among the settings of a server. */
+    public static UserLogins of(Map<String, String> settings) {
+        return new UserLogins(Stream.ofNullable(settings.get(ConfigurationCheck.USERS))
+                .flatMap(names -> Stream.of(names.split(" ")))
+                .distinct()
+                .collect(Collectors.toMap(user -> user, user -> ReplicaLogin.passwordsOf(user, settings))));
+    }
+
+    /** The users that another server lacks; none if its users are unknown. */
+    List<String> missingAt(UserLogins other) {
+        return passwords.keySet().stream()
+                .filter(user -> !other.passwords.isEmpty() && !other.passwords.containsKey(user))
+                .toList();
+    }
+
+    /** The users of both servers whose passwords are known to differ. */
+    List<String> withOtherPasswordsAt(UserLogins other) {
+        return passwords.keySet().stream()
+                .filter(user -> !of(user).isEmpty() && !other.of(user).isEmpty() && !of(user).equals(other.of(user)))
+                .toList();
+    }
+
+    /** The users whose clients another server may refuse: it lacks the user, or one of its passwords. */
+    public List<String> refusedAt(UserLogins other) {
+        Stream<String> withoutPassword = withOtherPasswordsAt(other).stream()
+                .filter(user ->
+                        !other.of(user).containsAll(of(user)) && !other.of(user).contains(ReplicaLogin.ANY));
+        return Stream.concat(missingAt(other).stream(), withoutPassword)
+                .sorted()
+                .toList();
+    }
+
+    private Set<String> of(String user) {
+        return passwords.getOrDefault(user, Set.of());
+    }
+}
