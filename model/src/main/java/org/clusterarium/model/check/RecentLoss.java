@@ -13,14 +13,12 @@ public final class RecentLoss {
 
     private RecentLoss() {}
 
-    /** The largest loss of the latest failure, if it happened in the five minutes before this time of the deployment's clock. */
+    /** The largest loss in the five minutes before this time of the deployment's clock. */
     public static Optional<ReplicationFinding.MasterLostKeys> at(Timeline timeline, long nowMicros) {
-        // the story is expensive, but only it knows whether the master had been replaced before it came back
-        if (timeline.events(nowMicros - RECENT_MICROS, nowMicros + 1).stream()
-                .noneMatch(event -> KeyLoss.after(event, timeline).isPresent())) {
-            return Optional.empty();
-        }
-        return FailoverStory.latest(timeline, nowMicros).stream()
+        return timeline.events(nowMicros - RECENT_MICROS, nowMicros + 1).stream()
+                .filter(event -> KeyLoss.after(event, timeline).isPresent())
+                // the story is expensive, but only it knows whether the master had been replaced before it came back
+                .flatMap(event -> FailoverStory.latest(timeline, event.timeMicros()).stream())
                 .flatMap(story -> story.steps().stream())
                 .filter(step -> step.kind() == StoryKind.RETURNED_EMPTY || step.kind() == StoryKind.PROMOTED_EMPTY)
                 .filter(step -> nowMicros - step.timeMicros() <= RECENT_MICROS)

@@ -77,6 +77,9 @@ public sealed interface Situation {
     /** Every slot has a living master, but some still refuse commands. */
     record Refused(int slots) implements Situation {}
 
+    /** A master sends the clients of some slots to the lost target of an unfinished move. */
+    record Misdirected(SlotFinding.MigrationTargetLost move) implements Situation {}
+
     /** Masters answer, but refuse writes. */
     record ReadOnly(List<NodeId> masters) implements Situation {}
 

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.LossForecast.ShardOutcome;
 import org.clusterarium.model.check.Situation.Split.Writes;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -77,7 +78,14 @@ final class SituationReader {
             return new Situation.Refused(refused);
         }
         List<NodeId> refusing = List.copyOf(shown.refusals().keySet());
-        return refusing.isEmpty() ? whenAllSlotsServed() : new Situation.ReadOnly(refusing);
+        if (!refusing.isEmpty()) {
+            return new Situation.ReadOnly(refusing);
+        }
+        return topology.owners().stream()
+                .flatMap(owner -> SlotCheck.lostTargets(owner, topology).stream())
+                .findFirst()
+                .<Situation>map(Situation.Misdirected::new)
+                .orElseGet(this::whenAllSlotsServed);
     }
 
     private Situation split(RivalOwners rivals) {
@@ -141,7 +149,11 @@ final class SituationReader {
             long rest = Math.max(0, last.timeMicros() + last.durationMicros() - now);
             return new Situation.Scheduled(List.of(master), agreeingVoters(master), forecast.votes(), candidate, rest);
         }
+        // a lab's candidate counts a vote when it arrives; logs show only that it was given
+        boolean counts = Stream.ofNullable(shown.nodes().get(candidate))
+                .anyMatch(status -> status.process() != ProcessState.UNKNOWN);
         Set<NodeId> voted = steps.stream()
+                .filter(step -> !counts || step.needed() > 0)
                 .filter(step -> step.kind() == StoryKind.VOTE
                         && step.actor().equals(last.actor())
                         && step.epoch() == last.epoch())

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
@@ -40,6 +41,9 @@ public final class SlotCheck {
         check.checkDisputes();
         check.checkAgreement();
         check.checkOpenSlots();
+        views.forEach(view -> view.topology()
+                .node(view.observer())
+                .ifPresent(self -> check.findings.addAll(lostTargets(self, merged))));
         return check.findings;
     }
 
@@ -128,6 +132,23 @@ public final class SlotCheck {
                                             ? new SlotFinding.SlotOpenOnReplica(self.id(), slot)
                                             : new SlotFinding.SlotOpen(self.id(), slot))));
         }
+    }
+
+    /** The targets of a master's open slots that cannot answer the clients which it sends there. {@code source} is its entry in its own view. */
+    static List<SlotFinding.MigrationTargetLost> lostTargets(ClusterNode source, ClusterTopology cluster) {
+        Map<NodeId, List<Integer>> byTarget = source.openSlots().stream()
+                .filter(open -> open.direction() == OpenSlot.Direction.MIGRATING
+                        && source.slots().contains(open.slot()))
+                .collect(Collectors.groupingBy(
+                        OpenSlot::peer, TreeMap::new, Collectors.mapping(OpenSlot::slot, Collectors.toList())));
+        return byTarget.entrySet().stream()
+                .filter(open -> cluster.node(open.getKey())
+                        .filter(target ->
+                                target.isReplica() || target.has(NodeFlag.FAIL) || target.has(NodeFlag.NOADDR))
+                        .isPresent())
+                .map(open -> new SlotFinding.MigrationTargetLost(
+                        source.id(), open.getKey(), SlotSet.ofSlots(open.getValue())))
+                .toList();
     }
 
     /** The slots that each node owns by some view. */

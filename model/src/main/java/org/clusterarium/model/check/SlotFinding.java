@@ -135,4 +135,13 @@ public sealed interface SlotFinding extends Finding {
     @Judgement(area = Area.EPOCHS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
     @WireName("ReplicaEpochOld")
     record ReplicaEpochOld(NodeId replica, NodeId master, long epoch, long newestEpoch) implements SlotFinding {}
+
+    /**
+     * A master still migrates slots to a node that has failed, or is a replica now. It answers ASK for each key that it lacks, and clients get no value there.
+     *
+     * @param slots those that the source marks as migrating to this target
+     */
+    @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.FIX)
+    @WireName("MigrationTargetLost")
+    record MigrationTargetLost(NodeId source, NodeId target, SlotSet slots) implements SlotFinding {}
 }

@@ -137,8 +137,17 @@ public final class StatusLog {
     /** When the masters fell silent that clients still need. A master that hangs beside stopped replicas is proven lost only seconds later. */
     private static LongStream lostMastersMicros(Incident incident, DeploymentSnapshot now) {
         return incident.facts().stream()
-                .filter(fact -> fact instanceof IncidentFact.MasterFailed failed && now.isLostMaster(failed.master()))
+                .filter(fact -> fact instanceof IncidentFact.MasterFailed failed
+                        && now.isLostMaster(failed.master())
+                        && !hasReturnedAfter(failed, incident))
                 .mapToLong(IncidentFact::timeMicros);
+    }
+
+    private static boolean hasReturnedAfter(IncidentFact.MasterFailed failure, Incident incident) {
+        return incident.facts().stream()
+                .anyMatch(fact -> fact instanceof IncidentFact.Returned back
+                        && back.node().equals(failure.master())
+                        && back.timeMicros() > failure.timeMicros());
     }
 
     /** When the present outage of an incident began, which can be long after the incident. In the future while the incident does not tell. */

@@ -327,6 +327,7 @@ public record Incident(
             case SlotFinding.SlotsOfLostOwner slots -> true;
             case SlotFinding.SlotsWithoutOwner slots -> true;
             case SlotFinding.ClusterDown down -> true;
+            case SlotFinding.MigrationTargetLost move -> true;
             default -> finding.state() == HealthState.OUTAGE && finding.area() == Area.SERVICE;
         };
     }

@@ -272,6 +272,7 @@ public enum PlanObstacle {
             "{0} is a secret and would appear in plans and journals. Set it on each Sentinel with redis-cli and SENTINEL SET"),
     SECRET_SETTING(
             "{0} is a secret and would appear in plans and journals. Set it on each server with redis-cli and CONFIG SET"),
+    NOTHING_MOVES("no key has moved for several seconds"),
     OTHER_PROMOTED("the Sentinels promoted {0} instead"),
     PRIORITY_UNREAD("the Sentinels have not read the new replica-priority of {0} yet"),
     FAILOVER_CALLED_OFF(
@@ -299,7 +300,8 @@ public enum PlanObstacle {
     SOURCE_SAYS("source: {0}"),
     TARGET_SAYS("target: {0}"),
     SLOT_TAKEN("another node owns the slot now"),
-    KEYS_IN_THE_WAY("BUSYKEY: {0} already has {1} keys of slots {2}, which it does not own{3}. No slot was opened"),
+    KEYS_IN_THE_WAY(
+            "BUSYKEY: {0} already has {1} keys of slots {2}, which it does not own{3}. These slots were not opened"),
     NO_MASTER_ANY_MORE("node {0} is no longer a master"),
     TAKES_NO_KEYS("node {0} no longer takes keys of these slots. It became a replica, or the slots were closed there"),
     ANOTHER_ANSWERS("another node is at the address of {0}"),

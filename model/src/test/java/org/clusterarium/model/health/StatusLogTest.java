@@ -129,6 +129,9 @@ class StatusLogTest {
     void anOutageBeginsWhenAMasterFallsSilentThatStillOwnsSlots() {
         facts = List.of(
                 new IncidentFact.ReplicaFailed(10 * SECOND, Sample.R1),
+                // an earlier hang of the same master is over
+                new IncidentFact.MasterFailed(10 * SECOND, Sample.M1),
+                new IncidentFact.Returned(11 * SECOND, Sample.M1),
                 new IncidentFact.MasterFailed(12 * SECOND, Sample.M1));
         since(1, HealthState.HEALTHY);
         since(13, HealthState.UNKNOWN);

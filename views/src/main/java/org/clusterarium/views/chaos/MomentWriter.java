@@ -98,6 +98,8 @@ public final class MomentWriter {
                 say(it.slots().size() == HashSlot.COUNT ? "unassigned.all" : "unassigned", slots(it.slots()));
             case Situation.Met it -> say("met", quantities.count(it.servers()));
             case Situation.Refused it -> say("refused", quantities.count(it.slots()), it.slots());
+            case Situation.Misdirected(var move) ->
+                say("misdirected", names.of(move.source()), names.of(move.target()), slots(move.slots()));
             case Situation.ReadOnly it ->
                 say("readOnly", list(it.masters(), names), it.masters().size());
             case Situation.Replaced it -> say("replaced", names.of(it.former()), names.of(it.by()));

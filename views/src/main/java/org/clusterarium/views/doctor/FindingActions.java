@@ -57,6 +57,8 @@ final class FindingActions {
 
     private Optional<FindingAction> ofSlots(SlotFinding finding) {
         return switch (finding) {
+            // a master that answers again gets its slots back within seconds
+            case SlotFinding.SlotsOfFailedOwner f when answers(f.owner()) -> failOver(f.owner());
             case SlotFinding.SlotsOfFailedOwner f -> failOverOrGiveUp(f.owner());
             case SlotFinding.SlotsOfLostOwner f -> failOverOrGiveUp(f.owner());
             case SlotFinding.ReplicaEpochOld f -> failOver(f.master());
@@ -236,7 +238,15 @@ final class FindingActions {
 
     /** Returns the action that moves a replica. With only one master it has no other place, and only a further replica helps. */
     private Optional<FindingAction> moveReplica(Optional<NodeId> replica) {
-        return openWizard(cluster.masters().size() > 1 ? WizardKind.REPLICATE : WizardKind.ADD_NODE, replica);
+        return cluster.masters().size() > 1
+                ? openWizard(WizardKind.REPLICATE, replica)
+                : openWizard(WizardKind.ADD_NODE, replica.flatMap(cluster::node).flatMap(ClusterNode::masterId));
+    }
+
+    private boolean answers(NodeId node) {
+        return observation.stream()
+                .flatMap(known -> known.views().stream())
+                .anyMatch(view -> view.observer().equals(node));
     }
 
     private long keys(NodeId node) {

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.WriteObstacle;
@@ -22,6 +23,8 @@ enum Refusal {
     READ_ONLY,
     ACL,
     ACL_READS,
+    /** Only some slots are affected: those that migrate to a lost node. */
+    MISDIRECTS,
     /** The client of a lab is refused, and no node tells why. */
     UNEXPLAINED;
 
@@ -76,6 +79,7 @@ enum Refusal {
             case ServiceFinding.MemoryFull it -> all.putIfAbsent(it.master(), MEMORY);
             case ServiceFinding.TooFewReplicas it -> all.putIfAbsent(it.master(), REPLICAS);
             case ServiceFinding.AclRefusesReads it -> all.putIfAbsent(it.master(), ACL_READS);
+            case SlotFinding.MigrationTargetLost it -> all.putIfAbsent(it.source(), MISDIRECTS);
             case ServiceFinding.ClientsPaused it -> all.putIfAbsent(it.master(), PAUSED);
             case ServiceFinding.DiskRefused it when it.refusesWrites() -> all.putIfAbsent(it.node(), DISK);
             case ServiceFinding.RefusesCommands it when it.isServing() -> all.putIfAbsent(it.node(), COMMANDS);

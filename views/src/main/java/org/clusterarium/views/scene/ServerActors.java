@@ -181,6 +181,7 @@ final class ServerActors {
                 .filter(other -> snapshot.topology()
                         .node(other)
                         .filter(snapshot.topology()::isVoting)
+                        .filter(voter -> !isDown(voter))
                         .isPresent())
                 .findFirst()
                 .map(master -> words.phrase(Token.WARN, "note.suspectedBy", words.name(master)))

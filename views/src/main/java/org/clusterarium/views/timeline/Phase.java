@@ -114,6 +114,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         long start = story.get().startMicros();
         List<StoryStep> steps = withoutReplicaFailures(story.get().steps(), timeline).stream()
                 .filter(step -> !isUnknownToSentinels(step, last))
+                .filter(step -> !isSdownOfEarlierLoss(step, timeline.snapshotAt(start - 1)))
                 .toList();
         // if the first step was left out, a replica had failed before the master did
         boolean keepsFirstStep = steps.stream()
@@ -341,6 +342,16 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 .filter(news -> news.event().endsWith("sdown")
                         && List.of("slave", "sentinel").contains(news.type()))
                 .isPresent();
+    }
+
+    /** Whether Sentinels report a replica that was off before this failure. They do so again for a former master, some seconds after they have replaced it. */
+    private static boolean isSdownOfEarlierLoss(StoryStep step, DeploymentSnapshot before) {
+        return isAboutReplica(step)
+                && step.news().filter(news -> news.event().equals("+sdown")).isPresent()
+                && lostNode(step)
+                        .map(before.nodes()::get)
+                        .filter(status -> status.process() == ProcessState.KILLED)
+                        .isPresent();
     }
 
     /** Whether a step is about a replica. After a promotion, Sentinels call the former master a replica too. */

@@ -120,6 +120,17 @@ public final class IncidentWords {
                 .collect(Collectors.joining(texts.get("between")));
     }
 
+    /** A refusal from the start of a finding that it continues, as when Sentinels replace a paused master. Its own length would read as the whole. */
+    private static IncidentFact.WritesRefused whole(IncidentFact.WritesRefused part, Incident incident) {
+        return incident.outages().stream()
+                .filter(outage -> part.slots() == 0 && outage.first() instanceof IncidentFact.NewFinding)
+                .filter(outage ->
+                        outage.first().timeMicros() < part.timeMicros() && part.timeMicros() <= outage.untilMicros())
+                .map(outage -> new IncidentFact.WritesRefused(outage.first().timeMicros(), 0, part.untilMicros()))
+                .findFirst()
+                .orElse(part);
+    }
+
     /** The sentence that gives the start and length of each outage, if there are several. Of many, it names the longest. */
     private Optional<String> outages(Incident incident) {
         List<Incident.Outage> all = incident.outages();
@@ -321,7 +332,7 @@ public final class IncidentWords {
             case IncidentFact.Gap f -> texts.get("gap", dateAndTime(f.fromMicros()), dateAndTime(f.timeMicros()));
             case IncidentFact.NotWatched f -> texts.get("notWatched");
             case IncidentFact.WritesRefused f ->
-                span(f.slots() == 0 ? "writes" : "slots", incident, f, quantities.count(f.slots()));
+                span(f.slots() == 0 ? "writes" : "slots", incident, whole(f, incident), quantities.count(f.slots()));
             case IncidentFact.WithoutReplica f -> span("alone", incident, f, name.apply(f.master()));
             case IncidentFact.SentinelSilent f -> span("sentinel", incident, f, name.apply(f.sentinel()));
             case IncidentFact.ClusterDown f -> span("clusterDown", incident, f, "");

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.check.Situation;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.SlotRange;
@@ -82,6 +83,7 @@ class MomentWriterTest {
                         new Situation.Met(6),
                         new Situation.Unassigned(SlotSet.ALL),
                         new Situation.Refused(some.size()),
+                        new Situation.Misdirected(new SlotFinding.MigrationTargetLost(one, other, slots)),
                         new Situation.Replaced(one, other),
                         new Situation.Away(some),
                         new Situation.CutOff(List.of("host01")),

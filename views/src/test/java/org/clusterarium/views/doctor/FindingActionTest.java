@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.ClusterObservation;
@@ -228,5 +229,19 @@ class FindingActionTest {
     private static ServerState holding(NodeId node, long keys) {
         return ServerState.of(new NodeStatus(
                 node, ProcessState.UNKNOWN, true, 1, keys, 0, 0, 0, OptionalLong.empty(), true, "", false));
+    }
+
+    @Test
+    void theKeysOfAMasterThatAnswersAgainAreNotOfferedToBeGivenUp() {
+        ClusterTopology alone = new ClusterTopology(Shape.CLUSTER, topology.masters());
+        Finding finding = new SlotFinding.SlotsOfFailedOwner(master, topology.slotsOf(master));
+        Function<NodeId, Optional<FindingAction>> repair = answering -> new FindingActions(
+                        alone,
+                        Optional.of(new ClusterObservation(
+                                List.of(new NodeView(answering, alone)), Map.of(), Map.of(), Map.of(), Map.of())))
+                .of(finding);
+
+        assertThat(repair.apply(topology.masters().getLast().id())).contains(new FindingAction.GiveUpSlots());
+        assertThat(repair.apply(master)).isEmpty();
     }
 }

@@ -45,7 +45,8 @@ class FormPaneTest {
 
     @Test
     void aHiddenFieldDoesNotTakeTheFocus() {
-        FormPane form = FxStage.onFx(() -> WizardForms.of(new AddNodeViewModel(Optional.empty(), Locale.ENGLISH), 0));
+        FormPane form = FxStage.onFx(
+                () -> WizardForms.of(new AddNodeViewModel(Optional.empty(), Optional.empty(), Locale.ENGLISH), 0));
         FxStage.show(new StackPane(form), Theme.DARK, 400, 600);
         FxStage.onFx(() -> {
             form.requestFocus();

@@ -19,6 +19,7 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.incident.Incident;
@@ -196,5 +197,17 @@ class FindingWordsTest {
                 boolean.class,
                 true);
         return type.isEnum() ? type.getEnumConstants()[0] : Objects.requireNonNull(values.get(type), type.toString());
+    }
+
+    @Test
+    void aRefusalThatContinuesAPauseHasTheLengthOfBoth() {
+        OptionalLong end = OptionalLong.of(8_000_000);
+        List<IncidentFact> facts = List.of(
+                new IncidentFact.NewFinding(0, new ServiceFinding.ClientsPaused(SampleDeployment.HOST01_6381), end),
+                new IncidentFact.WritesRefused(7_000_000, 0, end));
+
+        assertThat(new IncidentWords(Locale.ENGLISH, ZoneOffset.UTC)
+                        .summary(new Incident(0, end, HealthState.OUTAGE, facts, Map.of())))
+                .contains("Clients could not write for 8.0 s.");
     }
 }

@@ -61,23 +61,29 @@ public final class AddNodeViewModel extends WizardRequest {
     private final StringProperty address = new SimpleStringProperty("");
     private final ObjectProperty<Role> role = new SimpleObjectProperty<>(Role.REPLICA_OF_POOREST);
     private final BooleanProperty rebalance = new SimpleBooleanProperty(true);
-    private final NodeChoice master = new NodeChoice(Optional.empty());
+    private final NodeChoice master;
     private final AddressInputParser addresses;
     private final ObjectProperty<Kind> kind = new SimpleObjectProperty<>(Kind.SERVER);
     private final BooleanProperty isSentinelLab = new SimpleBooleanProperty();
     private final Optional<String> wantedHost;
+    private final Optional<NodeId> wantedMaster;
     private Optional<LabHosts> lab = Optional.empty();
     private Optional<EmptyNode> candidate = Optional.empty();
     private Optional<NodeAddress> sentinel = Optional.empty();
 
-    /** @param wantedHost the lab host that the user preselected, or {@link #NEW_HOST} */
-    public AddNodeViewModel(Optional<String> wantedHost, Locale language) {
+    /**
+     * @param wantedMaster the master that needs a replica
+     * @param wantedHost the lab host that the user preselected, or {@link #NEW_HOST}
+     */
+    public AddNodeViewModel(Optional<NodeId> wantedMaster, Optional<String> wantedHost, Locale language) {
         super("add-node", 2, Messages.of(AddNodeViewModel.class, "AddNode", language));
         addresses = new AddressInputParser(language);
         this.wantedHost = wantedHost;
+        this.wantedMaster = wantedMaster;
+        master = new NodeChoice(wantedMaster);
         watch(this::forgetNode, address, source, host, kind);
         watch(role, rebalance, master.value());
-        remember(role, Role::valueOf);
+        wantedMaster.ifPresentOrElse(any -> role.set(Role.REPLICA_OF_CHOSEN), () -> remember(role, Role::valueOf));
         kind.subscribe((before, after) -> lab.ifPresent(this::offer));
     }
 
@@ -108,7 +114,9 @@ public final class AddNodeViewModel extends WizardRequest {
                 .orElse(
                         kind.get() == Kind.SENTINEL
                                 ? known.hostWithoutSentinel(sentinels())
-                                : hosts.get().getFirst()));
+                                : wantedMaster
+                                        .map(known::hostApartFrom)
+                                        .orElse(hosts.get().getFirst())));
         source.set(Source.JAVA_NODE);
     }
 

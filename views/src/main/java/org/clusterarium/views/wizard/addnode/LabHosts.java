@@ -14,6 +14,7 @@ import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 
 /** The hosts of a lab or a simulation, as places for a further Java node, and the nodes that one wizard has started there. */
 final class LabHosts {
@@ -55,6 +56,16 @@ final class LabHosts {
                 .map(host -> host.host().name())
                 .findFirst()
                 .orElseGet(this::newHostName);
+    }
+
+    /** The first of {@link #names} that does not run this master. A replica beside it would fail with it. */
+    String hostApartFrom(NodeId master) {
+        return names().stream()
+                .filter(name -> hosts.stream()
+                        .noneMatch(host ->
+                                host.host().name().equals(name) && host.nodes().contains(master)))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The name of the new host. */

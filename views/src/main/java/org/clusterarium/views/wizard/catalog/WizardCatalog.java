@@ -35,7 +35,7 @@ public final class WizardCatalog {
             WizardKind kind, Optional<NodeId> node, Optional<String> host, Locale language) {
         return switch (kind) {
             case CREATE -> creation(List.of(), language);
-            case ADD_NODE -> new AddNodeViewModel(host, language);
+            case ADD_NODE -> new AddNodeViewModel(node, host, language);
             case REMOVE_NODE -> new RemoveNodeViewModel(node, language);
             case RESHARD -> new ReshardViewModel(node, language);
             case REBALANCE -> new RebalanceViewModel(language);

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.wizard.catalog.WizardRequests.make;
 
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.wizard.WizardBench;
 import org.clusterarium.views.wizard.catalog.WizardCatalog;
 import org.clusterarium.views.wizard.catalog.WizardKind;
@@ -44,7 +46,7 @@ class AddNodeViewModelTest {
 
     @Test
     void aLabProposesAJavaNodeAndReportsWhyItCannotStartOne() {
-        AddNodeViewModel request = bench.open(new AddNodeViewModel(Optional.empty(), Locale.ENGLISH));
+        AddNodeViewModel request = bench.open(new AddNodeViewModel(Optional.empty(), Optional.empty(), Locale.ENGLISH));
         assertThat(request.source().get()).isEqualTo(AddNodeViewModel.Source.JAVA_NODE);
         assertThat(request.hosts().get())
                 .contains("host01", "host03")
@@ -81,5 +83,18 @@ class AddNodeViewModelTest {
         bench.frame().next();
         assertThat(bench.problem()).isEqualTo("address: Nobody answers at 10.0.0.9:7009");
         assertThat(bench.frame().page().get()).isZero();
+    }
+
+    @Test
+    void aMasterThatNeedsAReplicaGetsItOnAnotherHost() {
+        Map.of(SampleDeployment.HOST01_6381, "host01", SampleDeployment.HOST02_6381, "host02")
+                .forEach((master, ownHost) -> {
+                    AddNodeViewModel request = bench.open((AddNodeViewModel) WizardCatalog.request(
+                            WizardKind.ADD_NODE, Optional.of(master), Optional.empty(), Locale.ENGLISH));
+
+                    assertThat(request.role().get()).isEqualTo(AddNodeViewModel.Role.REPLICA_OF_CHOSEN);
+                    assertThat(request.master().chosen().orElseThrow().id()).isEqualTo(master);
+                    assertThat(request.host().get()).isNotEqualTo(ownHost);
+                });
     }
 }

@@ -83,7 +83,7 @@ public final class OperationRun implements AutoCloseable {
         this.state = state;
         this.options = options;
         this.pace = pace;
-        this.progress = new RunProgress(this::state, listener);
+        this.progress = new RunProgress(this::state, listener, System::nanoTime);
     }
 
     /**

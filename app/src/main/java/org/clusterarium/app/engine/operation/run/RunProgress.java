@@ -4,12 +4,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class RunProgress implements OperationListener {
     private static final double NANOS_PER_MILLI = 1e6;
 
+    /** After this time without a moved key or slot, an estimate of the rest would be a guess. */
+    private static final long STALL_NANOS = 5_000_000_000L;
+
     private final Supplier<OperationState> state;
     private final OperationListener listener;
+    private final LongSupplier clock;
     private volatile @Nullable Progress latest;
     /** The progress of earlier attempts, if the current one started automatically. */
     private @Nullable Progress earlier;
@@ -31,6 +37,7 @@ final class RunProgress implements OperationListener {
 
     private volatile boolean isAttemptRunning;
     private volatile long runningSinceNanos;
+    private volatile long lastMoveNanos;
     private volatile Past past = new Past(0, 0);
 
     /** Time spent and keys moved by the finished attempts. */
@@ -39,8 +46,10 @@ final class RunProgress implements OperationListener {
     /**
      * @param state supplies the operation's state while no attempt runs
      * @param listener sees attempts that follow each other automatically as a single one
+     * @param clock monotonic, in nanoseconds
      */
-    RunProgress(Supplier<OperationState> state, OperationListener listener) {
+    RunProgress(Supplier<OperationState> state, OperationListener listener, LongSupplier clock) {
+        this.clock = clock;
         this.state = state;
         this.listener = listener;
     }
@@ -59,7 +68,8 @@ final class RunProgress implements OperationListener {
     /** An attempt begins. */
     void attemptStarted() {
         atAttemptStart = latest;
-        runningSinceNanos = System.nanoTime();
+        runningSinceNanos = clock.getAsLong();
+        lastMoveNanos = runningSinceNanos;
         isAttemptRunning = true;
     }
 
@@ -67,12 +77,19 @@ final class RunProgress implements OperationListener {
     void attemptEnded() {
         Progress last = latest;
         long keys = last == null || last == atAttemptStart ? 0 : last.keys();
-        past = new Past(past.nanos() + System.nanoTime() - runningSinceNanos, past.keys() + keys);
+        past = new Past(past.nanos() + clock.getAsLong() - runningSinceNanos, past.keys() + keys);
         isAttemptRunning = false;
     }
 
     @Override
     public void progressed(Progress progress) {
+        Progress last = latest;
+        if (last == null
+                || last.keys() != progress.keys()
+                || last.slots() != progress.slots()
+                || last.travelling() != progress.travelling()) {
+            lastMoveNanos = clock.getAsLong();
+        }
         latest = progress;
         listener.progressed(withEarlier(progress));
     }
@@ -100,7 +117,7 @@ final class RunProgress implements OperationListener {
         boolean isRunning = isAttemptRunning;
         // read after the running flag: a finished attempt has already stored its final state
         OperationState now = state.get();
-        long runsForNanos = isRunning ? System.nanoTime() - runningSinceNanos : 0;
+        long runsForNanos = isRunning ? clock.getAsLong() - runningSinceNanos : 0;
         long elapsed = TimeUnit.NANOSECONDS.toMillis(past.nanos() + runsForNanos);
         int all = now.operation().plan().movedSlots().size();
         if (last == null) {
@@ -124,6 +141,11 @@ final class RunProgress implements OperationListener {
         }
         int done = Math.min(all, last.slots() + last.foundSlots());
         long keys = past.keys() + (isRunning ? last.keys() : 0);
+        boolean isStalled = isRunning
+                && done > 0
+                && done < all
+                && !last.waitsForPerson()
+                && clock.getAsLong() - lastMoveNanos > STALL_NANOS;
         return new OperationProgress(
                 isRunning ? last.state() : now,
                 done,
@@ -132,10 +154,12 @@ final class RunProgress implements OperationListener {
                 keys,
                 isRunning ? last.travelling() : 0,
                 elapsed,
-                isRunning ? remaining(last, all - done, runsForNanos) : OptionalLong.empty(),
+                isRunning && !isStalled ? remaining(last, all - done, runsForNanos) : OptionalLong.empty(),
                 pace,
                 isRunning && last.waitsForPerson(),
-                last.awaited(),
+                last.awaited()
+                        .or(() -> Optional.of(Reason.of(PlanObstacle.NOTHING_MOVES))
+                                .filter(any -> isStalled)),
                 problem);
     }
 

@@ -10,10 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.topology.ClusterNode;
@@ -274,5 +276,44 @@ class TrueWordsTest {
                 .flatExtracting(snapshot -> snapshot.nodes().values())
                 .isNotEmpty()
                 .noneMatch(status -> status.opsPerSecond() > 2_000);
+    }
+
+    @Test
+    void theSdownOfAFormerMasterDoesNotNoticeTheNextFailure() {
+        VirtualLab lab = form(LabOptions.SENTINELS);
+        lab.inject(new Fault.KillHost("host01"));
+        while (!FailoverStory.latest(lab.timeline(), lab.nowMicros())
+                .filter(FailoverStory::hasPromotion)
+                .isPresent()) {
+            lab.runFor(SECOND / 10);
+        }
+        lab.runFor(2 * SECOND);
+        String replicasHost = lab.latest().hosts().stream()
+                .filter(host -> host.state() == ProcessState.RUNNING
+                        && lab.latest().topology().masters().stream()
+                                .noneMatch(master -> host.nodes().contains(master.id())))
+                .map(host -> host.host().name())
+                .findFirst()
+                .orElseThrow();
+        play(lab, new Fault.KillHost(replicasHost), 10);
+
+        assertThat(Phase.of(lab.timeline(), lab.nowMicros()))
+                .filteredOn(phase -> phase.kind() == Phase.Kind.OFF)
+                .singleElement()
+                .satisfies(phase ->
+                        assertThat(phase.toMicros() - phase.fromMicros()).isGreaterThan(4 * SECOND));
+    }
+
+    @Test
+    void lostKeysStayAFindingThroughALaterFailureAndEndAfterFiveMinutes() {
+        VirtualLab lab = form(new LabOptions(3, 3, 0, 7000, 2_000));
+        // the first keys have not reached the disk yet
+        play(lab, new Fault.KillHost("host01"), 5);
+        play(lab, new Fault.BootHost("host01"), 70);
+        play(lab, new Fault.PauseHost("host03"), 20);
+        assertThat(standing(lab).health().findings()).anyMatch(ReplicationFinding.MasterLostKeys.class::isInstance);
+
+        lab.runFor(220 * SECOND);
+        assertThat(standing(lab).health().findings()).noneMatch(ReplicationFinding.MasterLostKeys.class::isInstance);
     }
 }

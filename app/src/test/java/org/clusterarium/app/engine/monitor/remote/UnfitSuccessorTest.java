@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.Situation;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.health.HealthJudge;
@@ -27,6 +29,7 @@ import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.testservers.Await;
@@ -276,5 +279,30 @@ class UnfitSuccessorTest {
 
     private static NodeId id(RedisProcess server) {
         return AddressId.of(server.address());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REDIS_6_2", "REDIS_7"})
+    void slotsThatStillMigrateToAReplacedMasterAreAnOutage(TestServer version) {
+        try (TestDeployment cluster = TestDeployment.cluster(version, 3, 1);
+                RemoteSession session = open(cluster.server(1), journals)) {
+            NodeId target = new NodeId(cluster.server(0).ask("CLUSTER", "MYID"));
+            NodeId source = new NodeId(cluster.server(2).ask("CLUSTER", "MYID"));
+            String slot = "16000";
+            cluster.send(0, "CLUSTER", "SETSLOT", slot, "IMPORTING", source.value());
+            cluster.send(2, "CLUSTER", "SETSLOT", slot, "MIGRATING", target.value());
+            Await.until("all answer", () -> session.latest().health().ok());
+            assertThat(findings(session)).noneMatch(SlotFinding.MigrationTargetLost.class::isInstance);
+
+            cluster.server(0).kill();
+
+            SlotFinding.MigrationTargetLost lost = new SlotFinding.MigrationTargetLost(
+                    source, target, SlotSet.ofSlots(List.of(Integer.parseInt(slot))));
+            Await.until(
+                    "the replica serves, and the slot is named",
+                    () -> Situation.at(session.timeline(), session.nowMicros())
+                            .equals(Optional.of(new Situation.Misdirected(lost))));
+            assertThat(findings(session)).contains(lost);
+        }
     }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
@@ -24,7 +25,8 @@ class RunProgressTest {
 
     private final OperationState state = state();
     private final List<OperationListener.Progress> told = new ArrayList<>();
-    private final RunProgress progress = new RunProgress(() -> state, told::add);
+    private long nanos;
+    private final RunProgress progress = new RunProgress(() -> state, told::add, () -> nanos);
 
     @Test
     void legsThatFollowEachOtherByThemselvesAreReportedAsOne() {
@@ -69,8 +71,29 @@ class RunProgressTest {
                 .containsExactly(Optional.empty(), successor, Optional.empty());
     }
 
+    @Test
+    void aMoveThatStandsStillSaysSoAndEstimatesNoEnd() {
+        progress.attemptStarted();
+        report(4, 0, 100);
+        nanos += TimeUnit.SECONDS.toNanos(4);
+        assertThat(now().remainingMillis()).hasValue(6_000);
+
+        report(4, 0, 100);
+        nanos += TimeUnit.SECONDS.toNanos(2);
+        assertThat(now().remainingMillis()).isEmpty();
+        assertThat(now().awaited()).contains(Reason.of(PlanObstacle.NOTHING_MOVES));
+
+        report(4, 0, 101);
+        assertThat(now().awaited()).isEmpty();
+    }
+
     private void attempt(int slots, int found, long keys) {
         progress.attemptStarted();
+        report(slots, found, keys);
+        progress.attemptEnded();
+    }
+
+    private void report(int slots, int found, long keys) {
         progress.progressed(new OperationListener.Progress(
                 state,
                 slots,
@@ -81,7 +104,6 @@ class RunProgressTest {
                 0,
                 false,
                 Optional.empty()));
-        progress.attemptEnded();
     }
 
     private OperationProgress now() {
