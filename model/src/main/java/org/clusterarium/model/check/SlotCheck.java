@@ -70,7 +70,9 @@ public final class SlotCheck {
     /** The slots of a failed master that no other node serves. A partitioned master still claims the slots that its successor serves. */
     private SlotSet unserved(ClusterNode failed) {
         boolean answers = views.stream().anyMatch(view -> view.observer().equals(failed.id()));
-        return answers ? failed.slots().minus(merged.coveredSlots()) : failed.slots();
+        return answers
+                ? failed.slots().minus(merged.coveredSlots())
+                : merged.withClaimsOnFailed(merged.owners()).slotsOf(failed.id());
     }
 
     /** Finds slots that several nodes claim for themselves. */

@@ -106,10 +106,13 @@ public final class SnapshotAssembler {
                 .filter(node -> !knowsOthers && around.processes().containsKey(node.id()))
                 .forEach(node -> nodes.putIfAbsent(node.id(), node));
         return new ClusterTopology(
-                Shape.together(recent.stream().map(NodeObservation::shape)),
-                nodes.values().stream()
-                        .map(node -> node.with(NodeFlag.MYSELF, false))
-                        .map(node -> sharingSlots(node, previous))
+                        Shape.together(recent.stream().map(NodeObservation::shape)),
+                        nodes.values().stream()
+                                .map(node -> node.with(NodeFlag.MYSELF, false))
+                                .map(node -> sharingSlots(node, previous))
+                                .toList())
+                .withClaimsOnFailed(byId.values().stream()
+                        .flatMap(answer -> answer.self().stream())
                         .toList());
     }
 

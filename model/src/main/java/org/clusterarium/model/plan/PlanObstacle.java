@@ -286,6 +286,8 @@ public enum PlanObstacle {
             "A Sentinel at {1} watches {0}. It would fail over again, and clients that ask it could not write. Let it do the failover: send SENTINEL FAILOVER with the name of the master to the Sentinel"),
     SENTINEL_LEADS(
             "A Sentinel at {1} watches {0} and would soon make it follow the same master again. A replica can leave if it is shut down too. Otherwise first remove the master from each Sentinel: SENTINEL REMOVE with its name"),
+    SENTINEL_DEMOTES(
+            "A Sentinel at {1} watches {0}, and decides which master stays. It makes the other one a replica about ten seconds after it reaches both. To be quicker, send REPLICAOF to the master that the Sentinels do not name"),
     NO_AUDIT("Nothing was sent, because the audit log {0} cannot be written ({1})"),
     UNREADABLE("{0} sent an answer that cannot be read: {1}"),
 

@@ -22,7 +22,7 @@ public final class RemoveNodePlanner {
     private RemoveNodePlanner() {}
 
     /**
-     * @throws RefusedException if the node is no member, owns slots and is dead, or no other master can take them
+     * @throws RefusedException if the node is no member, is part of an unfinished move, owns slots and is dead, or no other master can take them
      */
     public static Plan plan(ClusterPicture picture, RemoveNodeRequest request) {
         ClusterNode leaving = picture.member(request.node());
@@ -30,6 +30,12 @@ public final class RemoveNodePlanner {
             return detach(picture, leaving, request.shutdown());
         }
         boolean isAlive = leaving.isUsable();
+        // FORGET clears the marks that name the node, and no one would look for the keys that have moved
+        if (picture.topology().nodes().stream()
+                .flatMap(node -> node.openSlots().stream())
+                .anyMatch(open -> open.peer().equals(leaving.id()))) {
+            picture.requireNoOpenSlots();
+        }
         PlanBuilder plan = PlanBuilder.of(PlanKind.REMOVE_NODE, picture);
         ClusterPicture drained = picture;
         if (!leaving.slots().isEmpty()) {

@@ -34,6 +34,7 @@ final class SlotDamage {
     /** The slots that others ascribe to each claimant, computed once: thousands of slots may be claimed twice. */
     private final Map<NodeId, SlotSet> believed = new TreeMap<>();
 
+    private final Map<NodeId, Optional<NodeId>> heirs = new TreeMap<>();
     private final Map<Integer, Map<NodeId, NodeId>> migrating = new TreeMap<>();
     private final Map<Integer, Map<NodeId, NodeId>> importing = new TreeMap<>();
 
@@ -181,11 +182,31 @@ final class SlotDamage {
         return facts.getOrDefault(node, ServerState.UNKNOWN).version();
     }
 
-    /** Returns the node if it is an answering master, or else the master that it now follows; empty if that could not be queried. */
+    /** Returns the node if it is an answering master, or else the master that it now follows or that has replaced it; empty if that could not be queried. */
     Optional<NodeId> masterFor(NodeId node) {
         if (masters.containsKey(node)) {
             return Optional.of(node);
         }
-        return merged.node(node).flatMap(ClusterNode::masterId).filter(masters::containsKey);
+        return merged.node(node)
+                .flatMap(known -> known.masterId().or(() -> heirs.computeIfAbsent(node, first -> heirOf(known))))
+                .filter(masters::containsKey);
+    }
+
+    /**
+     * The replica that has replaced a failed target of open slots. No view names it while the target is down. It is the only master that has keys of those slots,
+     * although it neither owns nor imports them.
+     */
+    private Optional<NodeId> heirOf(ClusterNode target) {
+        if (!target.has(NodeFlag.FAIL) || !target.slots().isEmpty()) {
+            return Optional.empty();
+        }
+        List<NodeId> holders = masters.keySet().stream()
+                .filter(node -> migrating.entrySet().stream()
+                        .filter(marks -> marks.getValue().containsValue(target.id()))
+                        .map(Map.Entry::getKey)
+                        .anyMatch(
+                                slot -> keys(slot, node) > 0 && !claimants(slot).contains(node) && !isOpen(slot, node)))
+                .toList();
+        return holders.size() == 1 ? Optional.of(holders.getFirst()) : Optional.empty();
     }
 }

@@ -270,4 +270,35 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
     public List<ClusterNode> owners() {
         return masters().stream().filter(master -> !master.slots().isEmpty()).toList();
     }
+
+    /**
+     * Returns a copy in which failed masters have lost the slots that these masters claim with a higher epoch. A node ignores gossip about a slot that it imports,
+     * so its view keeps the dead source as the owner ({@code cluster.c}, clusterUpdateSlotsConfigWith).
+     *
+     * @param claims nodes as they describe themselves; those that this topology does not list as masters are ignored
+     */
+    public ClusterTopology withClaimsOnFailed(Collection<ClusterNode> claims) {
+        ClusterTopology result = this;
+        for (ClusterNode failed :
+                owners().stream().filter(owner -> owner.has(NodeFlag.FAIL)).toList()) {
+            for (ClusterNode claim : claims) {
+                SlotSet won = claim.slots().and(failed.slots());
+                if (!won.isEmpty()
+                        && claim.configEpoch() > failed.configEpoch()
+                        && node(claim.id()).filter(ClusterNode::isMaster).isPresent()) {
+                    result = new ClusterTopology(
+                            shape(),
+                            result.nodes().stream()
+                                    .map(node -> node.id().equals(failed.id())
+                                            ? node.withSlots(node.slots().minus(won))
+                                            : node.id().equals(claim.id())
+                                                    ? node.withSlots(
+                                                            node.slots().plus(won))
+                                                    : node)
+                                    .toList());
+                }
+            }
+        }
+        return result;
+    }
 }

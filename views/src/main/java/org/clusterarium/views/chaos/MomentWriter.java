@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.RecentLoss;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.Capability;
@@ -50,10 +51,21 @@ public final class MomentWriter {
                         : write(situation, names))
                 .orElseGet(() -> groups.write(timeline, shown, nowMicros, names));
         return RecentLoss.at(timeline, nowMicros)
-                .map(loss -> new FindingWords(messages.locale(), names::of, MAX_LISTED).what(loss)
-                        + messages.get("moment.stop"))
+                .map(loss -> lostKeys(loss, names))
                 .map(loss -> new MomentSentence(new MomentSentence(loss, state.now()).whole(), state.next()))
                 .orElse(state);
+    }
+
+    /** The words of the finding. {@link FindingWords#what} reads its fields by reflection, which the web page lacks. */
+    private String lostKeys(ReplicationFinding.MasterLostKeys loss, NodeNames names) {
+        return Messages.of(FindingWords.class, "Finding", messages.locale())
+                        .get(
+                                "MasterLostKeys.what",
+                                names.of(loss.master()),
+                                loss.keys(),
+                                loss.formerKeys(),
+                                loss.tookOver() ? 1 : 0)
+                + messages.get("moment.stop");
     }
 
     MomentSentence write(Situation situation, NodeNames names) {

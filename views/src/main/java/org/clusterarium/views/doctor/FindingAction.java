@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.wizard.catalog.WizardKind;
@@ -76,12 +77,10 @@ public sealed interface FindingAction {
     /** Stages a plan for the Sentinels. */
     record Staged(Function<ClusterPicture, Plan> planner, String key, String subject) implements FindingAction {}
 
-    /** Stages the repair that gives the slots of lost shards to other masters, without their keys. */
-    record GiveUpSlots() implements FindingAction {
-        @Override
-        public String key() {
-            return "action.giveUp";
-        }
+    /** Stages the repair of a cluster, with one of the risky options that <i>Plan a fix</i> leaves out. */
+    record Fix(FixOption option, String key) implements FindingAction {
+        static final Fix GIVE_UP_SLOTS = new Fix(FixOption.GIVE_UP_SLOTS, "action.giveUp");
+        static final Fix BRING_BACK_KEYS = new Fix(FixOption.BRING_BACK_KEYS, "action.bringBack");
     }
 
     /** Ends a fault of a lab. */

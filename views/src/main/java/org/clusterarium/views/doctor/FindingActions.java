@@ -61,6 +61,8 @@ final class FindingActions {
             case SlotFinding.SlotsOfFailedOwner f when answers(f.owner()) -> failOver(f.owner());
             case SlotFinding.SlotsOfFailedOwner f -> failOverOrGiveUp(f.owner());
             case SlotFinding.SlotsOfLostOwner f -> failOverOrGiveUp(f.owner());
+            case SlotFinding.MigrationTargetLost _ -> Optional.of(FindingAction.Fix.GIVE_UP_SLOTS);
+            case SlotFinding.StrayKeys _ -> Optional.of(FindingAction.Fix.BRING_BACK_KEYS);
             case SlotFinding.ReplicaEpochOld f -> failOver(f.master());
             case SlotFinding.ImportRepeats f -> send(f.node(), "CLUSTER MIGRATION CANCEL", "ID " + f.task());
             default -> Optional.empty();
@@ -198,7 +200,7 @@ final class FindingActions {
     }
 
     private Optional<FindingAction> failOverOrGiveUp(NodeId master) {
-        return failOver(master).or(() -> Optional.of(new FindingAction.GiveUpSlots()));
+        return failOver(master).or(() -> Optional.of(FindingAction.Fix.GIVE_UP_SLOTS));
     }
 
     /** Fails over the master of these replicas. Empty if they only follow each other, so that there is no master to replace. */

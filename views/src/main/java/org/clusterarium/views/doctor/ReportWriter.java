@@ -150,6 +150,17 @@ final class ReportWriter {
                 .sorted(Comparator.comparing(NodeLink::name))
                 .limit(MAX_LINKS)
                 .toList();
+        Optional<FindingAction> action = labRepair
+                .apply(finding)
+                .or(() -> new FindingActions(merged, diagnosis.observation()).of(cause(finding, diagnosis)))
+                .filter(isPossible);
+        // nothing needs to be given up if the usual repair leaves nothing undone
+        boolean keepsAllKeys = hasRepairPlan
+                && action.equals(Optional.of(FindingAction.Fix.GIVE_UP_SLOTS))
+                && diagnosis
+                        .repair()
+                        .filter(repair -> repair.fix().left().isEmpty())
+                        .isPresent();
         return new Card(
                 finding.severity(),
                 words.severity(finding.severity()),
@@ -159,11 +170,8 @@ final class ReportWriter {
                 evidence(finding, words, diagnosis),
                 links,
                 FindingSubjects.slot(finding),
-                hasRepairPlan && finding.remedy() == Finding.Remedy.FIX,
-                labRepair
-                        .apply(finding)
-                        .or(() -> new FindingActions(merged, diagnosis.observation()).of(cause(finding, diagnosis)))
-                        .filter(isPossible),
+                hasRepairPlan && (finding.remedy() == Finding.Remedy.FIX || keepsAllKeys),
+                action.filter(any -> !keepsAllKeys),
                 finding.state() == HealthState.AT_RISK ? Optional.of(WireNames.of(finding)) : Optional.empty());
     }
 

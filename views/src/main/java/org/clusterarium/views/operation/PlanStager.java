@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.RefusedException;
@@ -45,11 +46,11 @@ public final class PlanStager {
 
     /** Returns at once. The planner may refuse with a {@link RefusedException}. */
     public void plan(Function<ClusterPicture, Plan> planner) {
-        planFromSurvey(survey -> planner.apply(survey.picture()));
+        planFromSurvey(Set.of(), survey -> planner.apply(survey.picture()));
     }
 
-    /** As {@link #plan}, for a planner that needs the whole survey. */
-    public void planFromSurvey(Function<ClusterSurvey, Plan> planner) {
+    /** As {@link #plan}, for a planner that needs the whole survey, with these measures of every slot. */
+    public void planFromSurvey(Set<Measure> measures, Function<ClusterSurvey, Plan> planner) {
         Optional<Inspection> inspection = moment.live().get() ? moment.inspection() : Optional.empty();
         if (inspection.isEmpty()) {
             onProblem.accept(Optional.of(texts.get("problem.past")));
@@ -58,7 +59,7 @@ public final class PlanStager {
         moment.resumeSimulation();
         inspection
                 .get()
-                .survey(Set.of())
+                .survey(measures)
                 .whenComplete((survey, failure) -> windowThread.execute(() -> {
                     onProblem.accept(Optional.ofNullable(failure).map(Failures::message));
                     if (failure == null) {

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
@@ -59,7 +60,10 @@ final class FindingButtons {
             case FindingAction.Wizard it -> wizards.open(it.kind(), it.node(), Optional.empty());
             case FindingAction.Page it -> window.navigation().show(it.id(), it.rows());
             case FindingAction.Staged it -> plans.plan(it.planner());
-            case FindingAction.GiveUpSlots _ -> plans.planFromSurvey(FindingButtons::giveUpSlots);
+            case FindingAction.Fix it ->
+                plans.planFromSurvey(
+                        it.option() == FixOption.BRING_BACK_KEYS ? Set.of(Measure.KEYS) : Set.of(),
+                        survey -> fix(survey, it.option()));
             case FindingAction.Heal it -> lab.inject(it.repair());
             case FindingAction.Command it ->
                 whenOperating(
@@ -72,9 +76,8 @@ final class FindingButtons {
         }
     }
 
-    private static Plan giveUpSlots(ClusterSurvey survey) {
-        FixPlan fix = FixPlanner.plan(
-                new FixRequest(survey.observation(), survey.holdings(), Set.of(FixOption.GIVE_UP_SLOTS)));
+    private static Plan fix(ClusterSurvey survey, FixOption option) {
+        FixPlan fix = FixPlanner.plan(new FixRequest(survey.observation(), survey.holdings(), Set.of(option)));
         if (fix.plan().isEmpty() && !fix.left().isEmpty()) {
             throw new RefusedException(fix.left().getFirst());
         }

@@ -135,7 +135,7 @@ class FindingActionTest {
 
         assertThat(new FindingActions(cluster, Optional.empty())
                         .of(new SlotFinding.SlotsOfFailedOwner(master, SlotSet.ALL)))
-                .contains(new FindingAction.GiveUpSlots());
+                .contains(FindingAction.Fix.GIVE_UP_SLOTS);
         assertThat(new FindingActions(cluster, Optional.empty()).of(new PlacementFinding.MasterWithoutReplica(master)))
                 .isEmpty();
     }
@@ -241,7 +241,7 @@ class FindingActionTest {
                                 List.of(new NodeView(answering, alone)), Map.of(), Map.of(), Map.of(), Map.of())))
                 .of(finding);
 
-        assertThat(repair.apply(topology.masters().getLast().id())).contains(new FindingAction.GiveUpSlots());
+        assertThat(repair.apply(topology.masters().getLast().id())).contains(FindingAction.Fix.GIVE_UP_SLOTS);
         assertThat(repair.apply(master)).isEmpty();
     }
 }

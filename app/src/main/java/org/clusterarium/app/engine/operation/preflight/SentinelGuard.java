@@ -65,7 +65,10 @@ final class SentinelGuard {
             }
         }
         promoted.forEach(node -> require(gateway, now, node, PlanObstacle.SENTINEL_PROMOTES));
-        repointed.forEach(node -> require(gateway, now, node, PlanObstacle.SENTINEL_LEADS));
+        for (NodeId node : repointed) {
+            boolean isMaster = now.node(node).filter(ClusterNode::isMaster).isPresent();
+            require(gateway, now, node, isMaster ? PlanObstacle.SENTINEL_DEMOTES : PlanObstacle.SENTINEL_LEADS);
+        }
     }
 
     private static void require(ClusterGateway gateway, ClusterTopology now, NodeId node, PlanObstacle obstacle) {

@@ -25,6 +25,8 @@ final class RunProgress implements OperationListener {
     /** After this time without a moved key or slot, an estimate of the rest would be a guess. */
     private static final long STALL_NANOS = 5_000_000_000L;
 
+    private static final long MIN_OVERDUE_NANOS = 1_000_000_000L;
+
     private final Supplier<OperationState> state;
     private final OperationListener listener;
     private final LongSupplier clock;
@@ -38,6 +40,7 @@ final class RunProgress implements OperationListener {
     private volatile boolean isAttemptRunning;
     private volatile long runningSinceNanos;
     private volatile long lastMoveNanos;
+    private volatile long lastSlotNanos;
     private volatile Past past = new Past(0, 0);
 
     /** Time spent and keys moved by the finished attempts. */
@@ -70,6 +73,7 @@ final class RunProgress implements OperationListener {
         atAttemptStart = latest;
         runningSinceNanos = clock.getAsLong();
         lastMoveNanos = runningSinceNanos;
+        lastSlotNanos = runningSinceNanos;
         isAttemptRunning = true;
     }
 
@@ -89,6 +93,9 @@ final class RunProgress implements OperationListener {
                 || last.slots() != progress.slots()
                 || last.travelling() != progress.travelling()) {
             lastMoveNanos = clock.getAsLong();
+        }
+        if (last == null || last.slots() != progress.slots() || last.travelling() != progress.travelling()) {
+            lastSlotNanos = clock.getAsLong();
         }
         latest = progress;
         listener.progressed(withEarlier(progress));
@@ -163,10 +170,15 @@ final class RunProgress implements OperationListener {
                 problem);
     }
 
-    private static OptionalLong remaining(Progress last, int left, long runsForNanos) {
+    /** Estimates by the slots so far. Empty if the present slot has already taken longer than that: it holds far more keys. */
+    private OptionalLong remaining(Progress last, int left, long runsForNanos) {
         double moved = last.slots() + last.travelling();
-        return moved == 0 || last.waitsForPerson()
+        if (moved == 0 || last.waitsForPerson()) {
+            return OptionalLong.empty();
+        }
+        double nanos = runsForNanos / moved * (left - last.travelling());
+        return clock.getAsLong() - lastSlotNanos > Math.max(nanos, MIN_OVERDUE_NANOS)
                 ? OptionalLong.empty()
-                : OptionalLong.of(Math.round(runsForNanos / moved * (left - last.travelling()) / NANOS_PER_MILLI));
+                : OptionalLong.of(Math.round(nanos / NANOS_PER_MILLI));
     }
 }

@@ -56,6 +56,7 @@ final class MigrateSlotsStep implements Step {
     private final ServerCapabilities capabilities;
     private final RunnerOptions options;
     private final Map<Integer, SlotSituation> situations = new HashMap<>();
+    private SlotSet markedAtTarget = SlotSet.EMPTY;
 
     MigrateSlotsStep(StepContext context, SlotMove move) {
         this.context = context;
@@ -116,6 +117,7 @@ final class MigrateSlotsStep implements Step {
         move.slots().stream()
                 .forEach(slot -> situations.put(
                         slot, SlotSituation.of(slot, source, target, thirdOwner(slot, fromSource, fromTarget))));
+        markedAtTarget = target.markedSlots();
         io.ask(move.target(), ownerCorrections(target, fromTarget, fromSource));
         return true;
     }
@@ -223,9 +225,15 @@ final class MigrateSlotsStep implements Step {
     /** Copies that another process has left in open slots are overwritten only if they are the same. */
     private MoveOptions withOwnCopies(StepIo io, MoveOptions moveOptions) {
         SlotSet open = slots(SlotSituation.OPEN).plus(slots(SlotSituation.COPYING));
-        return moveOptions.replace() || moveOptions.ownCopies() || open.isEmpty()
-                ? moveOptions
-                : moveOptions.withOwnCopies(new SameCopies(io, source(), target()).in(open));
+        if (moveOptions.replace() || moveOptions.ownCopies() || open.isEmpty()) {
+            return moveOptions;
+        }
+        // a replica that has replaced the target has its keys, but shows them only in slots that it imports
+        io.ask(
+                move.target(),
+                SlotCommands.setSlots(
+                        open.minus(markedAtTarget), "IMPORTING", move.source().value()));
+        return moveOptions.withOwnCopies(new SameCopies(io, source(), target()).in(open));
     }
 
     private SlotSet slots(SlotSituation situation) {

@@ -305,4 +305,27 @@ class UnfitSuccessorTest {
             assertThat(findings(session)).contains(lost);
         }
     }
+
+    @Test
+    void aSlotThatOnlyItsImporterAscribesToTheDeadSourceIsShownAtTheSuccessor() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 3);
+                RemoteSession session = open(cluster.server(0), journals)) {
+            NodeId source = new NodeId(cluster.server(2).ask("CLUSTER", "MYID"));
+            NodeId successor = new NodeId(cluster.server(5).ask("CLUSTER", "MYID"));
+            // both other masters import it, so that most views keep the dead owner
+            cluster.send(0, "CLUSTER", "SETSLOT", "16000", "IMPORTING", source.value());
+            cluster.send(1, "CLUSTER", "SETSLOT", "16000", "IMPORTING", source.value());
+            cluster.server(3).kill();
+            cluster.server(4).kill();
+
+            cluster.server(2).kill();
+
+            Await.until(
+                    "its replica has its slots",
+                    () -> !session.latest().topology().slotsOf(successor).isEmpty()
+                            && session.latest().topology().slotsOf(source).isEmpty());
+            assertThat(session.latest().topology().slotsOf(successor).contains(16_000))
+                    .isTrue();
+        }
+    }
 }

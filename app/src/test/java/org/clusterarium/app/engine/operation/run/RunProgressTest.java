@@ -87,6 +87,17 @@ class RunProgressTest {
         assertThat(now().awaited()).isEmpty();
     }
 
+    @Test
+    void aLastSlotThatTakesLongerThanTheEstimateEndsIt() {
+        progress.attemptStarted();
+        report(9, 0, 100);
+        nanos += TimeUnit.SECONDS.toNanos(3);
+        report(9, 0, 50_000);
+
+        assertThat(now().remainingMillis()).isEmpty();
+        assertThat(now().awaited()).isEmpty();
+    }
+
     private void attempt(int slots, int found, long keys) {
         progress.attemptStarted();
         report(slots, found, keys);
