@@ -38,8 +38,11 @@ class PageBenchmark {
             press('power-host01');
             const from = {real: performance.now(), simulated: simulator.now()};
             let frames = 0;
-            for (; performance.now() - from.real < 10000; frames++) await new Promise(requestAnimationFrame);
-            if (!simulator.events().includes('Promoted')) throw new Error('no failover');
+            // a slow machine simulates less than a second in a second, and needs longer to reach the failover
+            for (let until = 10000; until === 10000 || !simulator.events().includes('Promoted'); until += 2000) {
+              if (until > 40000) throw new Error('no failover');
+              for (; performance.now() - from.real < until; frames++) await new Promise(requestAnimationFrame);
+            }
             const passed = (performance.now() - from.real) / 1000;
             return [firstPicture, frames / passed, (simulator.now() - from.simulated) / 1e6 / passed].join(' ');
             """;
