@@ -139,15 +139,10 @@ public final class SlotCheck {
     /** The targets of a master's open slots that cannot answer the clients which it sends there. {@code source} is its entry in its own view. */
     static List<SlotFinding.MigrationTargetLost> lostTargets(ClusterNode source, ClusterTopology cluster) {
         Map<NodeId, List<Integer>> byTarget = source.openSlots().stream()
-                .filter(open -> open.direction() == OpenSlot.Direction.MIGRATING
-                        && source.slots().contains(open.slot()))
+                .filter(open -> cluster.leadsToLostNode(open) && source.slots().contains(open.slot()))
                 .collect(Collectors.groupingBy(
                         OpenSlot::peer, TreeMap::new, Collectors.mapping(OpenSlot::slot, Collectors.toList())));
         return byTarget.entrySet().stream()
-                .filter(open -> cluster.node(open.getKey())
-                        .filter(target ->
-                                target.isReplica() || target.has(NodeFlag.FAIL) || target.has(NodeFlag.NOADDR))
-                        .isPresent())
                 .map(open -> new SlotFinding.MigrationTargetLost(
                         source.id(), open.getKey(), SlotSet.ofSlots(open.getValue())))
                 .toList();

@@ -141,7 +141,7 @@ public sealed interface SlotFinding extends Finding {
      *
      * @param slots those that the source marks as migrating to this target
      */
-    @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.FIX)
+    @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.DECIDE)
     @WireName("MigrationTargetLost")
     record MigrationTargetLost(NodeId source, NodeId target, SlotSet slots) implements SlotFinding {}
 }

@@ -301,4 +301,13 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
         }
         return result;
     }
+
+    /** Whether a slot migrates to a node that has failed, has lost its address, or is a replica now. Clients that follow ASK get no value there. */
+    public boolean leadsToLostNode(ClusterNode.OpenSlot open) {
+        return open.direction() == ClusterNode.OpenSlot.Direction.MIGRATING
+                && node(open.peer())
+                        .filter(target ->
+                                target.isReplica() || target.has(NodeFlag.FAIL) || target.has(NodeFlag.NOADDR))
+                        .isPresent();
+    }
 }

@@ -357,7 +357,12 @@ final class StoryBuilder {
         if (event.coveredSlots() < covered) {
             add(new StoryStepBuilder(StoryKind.SLOTS_LOST, event).count(event.coveredSlots(), 0));
         } else if (event.coveredSlots() >= coveredBefore && covered < coveredBefore) {
-            add(new StoryStepBuilder(StoryKind.SLOTS_COVERED, event).count(event.coveredSlots(), 0));
+            ClusterTopology then = timeline.snapshotAt(event.timeMicros()).topology();
+            if (then.owners().stream()
+                    .flatMap(owner -> owner.openSlots().stream())
+                    .noneMatch(then::leadsToLostNode)) {
+                add(new StoryStepBuilder(StoryKind.SLOTS_COVERED, event).count(event.coveredSlots(), 0));
+            }
         } else if (covered == 0 && event.coveredSlots() > 0 && isConfirmedByNextPoll(event)) {
             add(new StoryStepBuilder(StoryKind.SLOTS_PARTLY_COVERED, event).count(event.coveredSlots(), 0));
         }

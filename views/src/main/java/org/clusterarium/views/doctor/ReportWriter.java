@@ -22,6 +22,7 @@ import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -154,13 +155,13 @@ final class ReportWriter {
                 .apply(finding)
                 .or(() -> new FindingActions(merged, diagnosis.observation()).of(cause(finding, diagnosis)))
                 .filter(isPossible);
-        // nothing needs to be given up if the usual repair leaves nothing undone
+        // nothing needs to be given up unless the usual repair waits for a silent master
         boolean keepsAllKeys = hasRepairPlan
                 && action.equals(Optional.of(FindingAction.Fix.GIVE_UP_SLOTS))
-                && diagnosis
-                        .repair()
-                        .filter(repair -> repair.fix().left().isEmpty())
-                        .isPresent();
+                && diagnosis.repair().stream()
+                        .flatMap(repair -> repair.fix().left().stream())
+                        .noneMatch(left ->
+                                left.what() == PlanObstacle.OWNER_SILENT || left.what() == PlanObstacle.TARGET_SILENT);
         return new Card(
                 finding.severity(),
                 words.severity(finding.severity()),

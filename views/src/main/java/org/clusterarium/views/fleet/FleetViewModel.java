@@ -109,12 +109,21 @@ public final class FleetViewModel {
 
     /** Returns since when a deployment is in this state, such as "since 02:47:10"; empty if it is in another one. */
     public String since(Deployment deployment, HealthState state, Locale language) {
+        return rowIn(deployment, state)
+                .map(new FleetWords(language, ZoneId.systemDefault())::since)
+                .orElse("");
+    }
+
+    /** When the outage of a deployment began, on its clock; empty if the list does not show one. The list also watches deployments that are not shown. */
+    public Optional<Long> outageSinceMicros(Deployment deployment) {
+        return rowIn(deployment, HealthState.OUTAGE).flatMap(FleetRow::status).map(DeploymentStatus::sinceMicros);
+    }
+
+    private Optional<FleetRow> rowIn(Deployment deployment, HealthState state) {
         return rows.get().stream()
                 .filter(row -> row.deployment().equals(Optional.of(deployment))
                         && row.state().equals(Optional.of(state)))
-                .findFirst()
-                .map(new FleetWords(language, ZoneId.systemDefault())::since)
-                .orElse("");
+                .findFirst();
     }
 
     /** Called once per frame, with the wall time since the last call. */

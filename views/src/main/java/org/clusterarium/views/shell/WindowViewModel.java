@@ -106,8 +106,8 @@ public final class WindowViewModel {
         operations = new OperationsViewModel(moment, selection, windowThread);
         health = new HealthViewModel(moment, answers, operations.running()::underWay, connections::get, windowThread);
         health.verdict()
-                .subscribe(verdict -> verdict.ifPresent(
-                        known -> timeline.noteVerdict(known.health().state())));
+                .subscribe(verdict -> verdict.ifPresent(known -> timeline.noteVerdict(
+                        known.health().state(), moment.deployment().get().flatMap(fleet::outageSinceMicros))));
         health.checkOn(task -> Thread.ofPlatform()
                 .daemon()
                 .name("health-check")

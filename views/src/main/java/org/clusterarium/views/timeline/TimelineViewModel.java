@@ -74,12 +74,19 @@ public final class TimelineViewModel {
         });
     }
 
-    /** Notes the verdict on the moment shown. Only that on the present of real servers counts: a lab has a client that sees its outages. */
-    public void noteVerdict(HealthState state) {
+    /**
+     * Notes the verdict on the moment shown. Only that on the present of real servers counts: a lab has a client that sees its outages.
+     *
+     * @param outageSinceMicros the start of an outage that is known already, for example from before this deployment was shown
+     */
+    public void noteVerdict(HealthState state, Optional<Long> outageSinceMicros) {
         if (moment.live().get()
                 && moment.deployment().get().flatMap(Deployment::remote).isPresent()) {
             DeploymentSnapshot now = moment.snapshot().get();
-            judgedOutage.note(now.timeMicros(), state, () -> masterLostMicros(now));
+            judgedOutage.note(
+                    now.timeMicros(),
+                    state,
+                    () -> Math.min(masterLostMicros(now), outageSinceMicros.orElse(Long.MAX_VALUE)));
         }
     }
 

@@ -303,6 +303,10 @@ class UnfitSuccessorTest {
                     () -> Situation.at(session.timeline(), session.nowMicros())
                             .equals(Optional.of(new Situation.Misdirected(lost))));
             assertThat(findings(session)).contains(lost);
+            assertThat(FailoverStory.latest(session.timeline(), session.nowMicros())
+                            .orElseThrow()
+                            .steps())
+                    .noneMatch(step -> step.kind() == StoryKind.SLOTS_COVERED);
         }
     }
 
