@@ -31,7 +31,8 @@ public record DeploymentIdentity(List<NodeId> nodes, long epoch, long slotMapHas
     /** Hashes which node owns which slots. The order of nodes, and nodes without slots, do not affect the result. */
     public static long slotMapHash(ClusterTopology topology) {
         long hash = FNV_OFFSET;
-        for (ClusterNode node : topology.nodes().stream()
+        // one view can still ascribe a slot to a failed master, and a survey and a poll may take different ones
+        for (ClusterNode node : topology.withClaimsOnFailed(topology.owners()).nodes().stream()
                 .filter(node -> !node.slots().isEmpty())
                 .sorted(java.util.Comparator.comparing(ClusterNode::id))
                 .toList()) {

@@ -84,6 +84,7 @@ public final class HealthWords {
         return finding instanceof ReplicationFinding.LastCopy
                 || finding instanceof ReplicationFinding.MasterLostKeys
                 || finding instanceof ReplicationFinding.MasterLacksUsers
+                || finding instanceof SlotFinding.StrayKeys
                 || finding instanceof ServiceFinding.ReadOnly
                 || finding instanceof SentinelFinding.QuorumLost
                 || finding instanceof SentinelFinding.MajorityLost;

@@ -171,9 +171,20 @@ final class ReportWriter {
                 evidence(finding, words, diagnosis),
                 links,
                 FindingSubjects.slot(finding),
-                hasRepairPlan && (finding.remedy() == Finding.Remedy.FIX || keepsAllKeys),
+                hasRepairPlan
+                        && (finding.remedy() == Finding.Remedy.FIX
+                                || keepsAllKeys
+                                || refusesForOpenSlot(finding, merged)),
                 action.filter(any -> !keepsAllKeys),
                 finding.state() == HealthState.AT_RISK ? Optional.of(WireNames.of(finding)) : Optional.empty());
+    }
+
+    /** Whether a node refuses commands while it has a slot open. It keeps the dead source of an import as the owner, until a repair closes the slot. */
+    private static boolean refusesForOpenSlot(Finding finding, ClusterTopology merged) {
+        return finding instanceof SlotFinding.ClusterDown down
+                && down.nodes().stream()
+                        .flatMap(node -> merged.node(node).stream())
+                        .anyMatch(node -> !node.openSlots().isEmpty());
     }
 
     /** The server whose last copy of keys a repair of these findings would delete, by letting it sync. Empty if the user has accepted that. */

@@ -75,7 +75,10 @@ final class RunningView extends VBox {
                 model.shown().subscribe(operation -> operation.ifPresent(this::show)),
                 model.shown().map(any -> List.of(hasEndedWell(), hasFailed())).subscribe(end -> arrange()),
                 model.isHandOverUnsafe().subscribe(unsafe -> model.shown().get().ifPresent(this::show)),
-                model.strayKeys().subscribe(left -> model.shown().get().ifPresent(this::show)));
+                model.strayKeys().subscribe(left -> {
+                    model.shown().get().ifPresent(this::show);
+                    arrange();
+                }));
     }
 
     /** Sets whether only title and buttons are shown, to leave room for the next plan. */
@@ -93,13 +96,18 @@ final class RunningView extends VBox {
                 .isPresent();
     }
 
+    /** Whether a finished repair has left keys where no client reads them. */
+    private boolean hasKeysLeft() {
+        return !model.strayKeys().get().isEmpty();
+    }
+
     private boolean hasFailed() {
         return model.shown().get().filter(OperationSummary::hasFailed).isPresent();
     }
 
     private void arrange() {
         getChildren().setAll(StripContext.row(title, Parts.gap(), phase, context.fold(folded)));
-        if (!isBrief && folded.get() && hasFailed()) {
+        if (!isBrief && folded.get() && (hasFailed() || hasKeysLeft())) {
             getChildren().addAll(notes, StripContext.filler());
         } else if (!isBrief && !(folded.get() && hasEndedWell())) {
             getChildren().addAll(bar, figures, notes, folded.get() ? StripContext.filler() : scroll, pace);
@@ -116,9 +124,10 @@ final class RunningView extends VBox {
         OperationWords words = context.words(plan);
         OperationPhase now = operation.phase();
         boolean isInDoubt = operation.isInDoubt();
-        Tone tone = isInDoubt ? Tone.WARN : tone(now);
+        Tone tone = isInDoubt || hasKeysLeft() ? Tone.WARN : tone(now);
         String doubt = operation.progress().state().isVerified() ? "unsaved" : "unverified";
-        phase.setText(words.get("phase." + (isInDoubt ? doubt : now.name().toLowerCase(Locale.ROOT))));
+        String usual = hasKeysLeft() ? "keysLeft" : now.name().toLowerCase(Locale.ROOT);
+        phase.setText(words.get("phase." + (isInDoubt ? doubt : usual)));
         phase.setTone(tone);
         title.setText(words.kind(plan));
         bar.setProgress(operation.fraction());
