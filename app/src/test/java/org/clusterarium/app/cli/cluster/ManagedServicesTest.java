@@ -98,7 +98,8 @@ class ManagedServicesTest {
                     "the replica is online",
                     () -> master.ask("INFO", "replication").contains("state=online"));
             replica.send("CONFIG", "SET", "requirepass", "only-here");
-            master.send("ACL", "SETUSER", "default", "-@admin");
+            // without REPLCONF, the master would drop the replica at its next acknowledgement
+            master.send("ACL", "SETUSER", "default", "-@admin", "+replconf");
 
             int code = commands.execute("cluster", "check", master.address().hostAndPort());
 
