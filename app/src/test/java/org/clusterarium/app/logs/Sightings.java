@@ -38,9 +38,7 @@ final class Sightings {
         List<String> differences = new ArrayList<>();
         List<TraceEvent> left = new ArrayList<>(read);
         for (TraceEvent event : events) {
-            boolean isComparable = isComparable(event, read);
-            // a short silence may be missing in the logs, but one that they have was recorded
-            if (!isComparable && !(event instanceof TraceEvent.Answering)) {
+            if (!isComparable(event, read)) {
                 continue;
             }
             Optional<TraceEvent> same = left.stream()
@@ -49,10 +47,8 @@ final class Sightings {
                             && other.timeMicros() <= event.timeMicros() + TOLERANCE_MICROS)
                     .findFirst();
             same.ifPresent(left::remove);
-            same.ifPresent(other -> pairs.put(event, other));
-            if (same.isEmpty() && isComparable) {
-                differences.add("not read: " + event + near(event, read));
-            }
+            same.ifPresentOrElse(
+                    other -> pairs.put(event, other), () -> differences.add("not read: " + event + near(event, read)));
         }
         left.stream()
                 .filter(event -> event.timeMicros() > fromMicros)
