@@ -193,8 +193,8 @@ final class SlotDamage {
     }
 
     /**
-     * The replica that has replaced a failed target of open slots. No view names it while the target is down. It is the only master that has keys of those slots,
-     * although it neither owns nor imports them.
+     * Infers the replica that has replaced a failed target of open slots, because no view names it while the target is down. It takes the only master that has
+     * keys of those slots, although it neither owns nor imports them. Older stray keys in such a slot would look the same.
      */
     private Optional<NodeId> heirOf(ClusterNode target) {
         if (!target.has(NodeFlag.FAIL) || !target.slots().isEmpty()) {

@@ -286,20 +286,24 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
                 if (!won.isEmpty()
                         && claim.configEpoch() > failed.configEpoch()
                         && node(claim.id()).filter(ClusterNode::isMaster).isPresent()) {
-                    result = new ClusterTopology(
-                            shape(),
-                            result.nodes().stream()
-                                    .map(node -> node.id().equals(failed.id())
-                                            ? node.withSlots(node.slots().minus(won))
-                                            : node.id().equals(claim.id())
-                                                    ? node.withSlots(
-                                                            node.slots().plus(won))
-                                                    : node)
-                                    .toList());
+                    result = result.withSlotsPassed(won, failed.id(), claim.id());
                 }
             }
         }
         return result;
+    }
+
+    private ClusterTopology withSlotsPassed(SlotSet slots, NodeId from, NodeId to) {
+        return new ClusterTopology(
+                shape(),
+                nodes().stream()
+                        .map(node -> node.id().equals(from)
+                                ? node.withSlots(node.slots().minus(slots))
+                                : node)
+                        .map(node -> node.id().equals(to)
+                                ? node.withSlots(node.slots().plus(slots))
+                                : node)
+                        .toList());
     }
 
     /** Whether a slot migrates to a node that has failed, has lost its address, or is a replica now. Clients that follow ASK get no value there. */

@@ -88,14 +88,11 @@ final class RunProgress implements OperationListener {
     @Override
     public void progressed(Progress progress) {
         Progress last = latest;
-        if (last == null
-                || last.keys() != progress.keys()
-                || last.slots() != progress.slots()
-                || last.travelling() != progress.travelling()) {
-            lastMoveNanos = clock.getAsLong();
-        }
         if (last == null || last.slots() != progress.slots() || last.travelling() != progress.travelling()) {
             lastSlotNanos = clock.getAsLong();
+            lastMoveNanos = lastSlotNanos;
+        } else if (last.keys() != progress.keys()) {
+            lastMoveNanos = clock.getAsLong();
         }
         latest = progress;
         listener.progressed(withEarlier(progress));
