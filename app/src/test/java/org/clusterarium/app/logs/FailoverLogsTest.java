@@ -71,6 +71,10 @@ class FailoverLogsTest {
                 ClusterSession session = watch(cluster)) {
             Await.until("all are in sync", () -> isWhole(session.latest()));
             long start = WallClock.micros();
+            // a silence is dated back to its unanswered question, which must not be older than the start
+            Await.until(
+                    "all were asked again",
+                    () -> session.latest().nodes().values().stream().allMatch(node -> node.asOfMicros() > start));
             failOver(cluster, session, number % 3);
             seen = new Sightings(session.timeline(), start);
             Files.writeString(

@@ -48,6 +48,9 @@ public final class Monitor {
     private long riskPauseMicros = TROUBLE_PAUSE_MICROS;
     private boolean hasSeenServers;
 
+    /** Whether slots were open during an outage, and no survey has counted the keys since they were closed. */
+    private boolean hadBrokenMove;
+
     /** @param analysis runs the task that plans the repairs of a survey, which takes a while for hundreds of nodes */
     public Monitor(Deployment deployment, Consumer<Runnable> analysis) {
         this.deployment = deployment;
@@ -94,20 +97,31 @@ public final class Monitor {
      */
     public boolean pulse(long elapsedMicros, DeploymentSnapshot now, HealthState state, boolean isAttended) {
         sinceSurveyMicros += elapsedMicros;
+        hadBrokenMove |= state == HealthState.OUTAGE && hasOpenSlots(now);
         if (takeResult()) {
             return true;
         }
         if (pending.isEmpty() && shared.latest().isPresent() && !shared.latest().equals(followedRun)) {
             follow(shared.latest().orElseThrow());
         } else if (pending.isEmpty() && isDue(now, state, isAttended)) {
-            start(now, !strayKeys.isEmpty());
+            start(now, !strayKeys.isEmpty() || hasBrokenMoveEnded(now));
         }
         return takeResult();
     }
 
-    /** Begins a survey that also counts the keys of all slots. That takes one command for each slot, so only a user may ask for it. */
+    /** Begins a survey that also counts the keys of all slots. That takes one command for each slot, so it needs a user or a broken move. */
     public void countKeys(DeploymentSnapshot now) {
         start(now, true);
+    }
+
+    /** Such a move often leaves stray keys, which only a count shows. */
+    private boolean hasBrokenMoveEnded(DeploymentSnapshot now) {
+        return hadBrokenMove && !hasOpenSlots(now);
+    }
+
+    private static boolean hasOpenSlots(DeploymentSnapshot now) {
+        return now.topology().nodes().stream()
+                .anyMatch(node -> now.answers(node.id()) && !node.openSlots().isEmpty());
     }
 
     private void start(DeploymentSnapshot now, boolean countsKeys) {
@@ -137,6 +151,7 @@ public final class Monitor {
         try {
             judge.acceptSurvey(then, ended.join());
             strayKeys = ended.join().strayKeys();
+            hadBrokenMove &= !ended.join().hasCountedKeys() || hasOpenSlots(then);
         } catch (CompletionException | CancellationException failed) {
             failure = Optional.of(Reason.of(failed));
         }

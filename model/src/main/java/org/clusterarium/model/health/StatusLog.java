@@ -1,10 +1,12 @@
 package org.clusterarium.model.health;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Health.HealthState;
@@ -13,6 +15,7 @@ import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.topology.NodeId;
 
 /** Builds the status of a deployment. Tracks when its state last changed, and its last 24 hours. Pure; not thread-safe. */
 public final class StatusLog {
@@ -60,6 +63,9 @@ public final class StatusLog {
 
     private List<Incident> recorded = List.of();
 
+    /** The nodes that have answered during the first checks. */
+    private final Set<NodeId> answeredNodes = new HashSet<>();
+
     /** Adds the slices and incidents recorded in the history. */
     public void remember(RecordedDay past) {
         day.remember(past.slices());
@@ -105,13 +111,16 @@ public final class StatusLog {
         }
         day.note(now.timeMicros(), next, figures.commandsPerSecond());
         firstMicros = Math.min(firstMicros, now.timeMicros());
+        if (now.timeMicros() - firstMicros <= FIRST_CHECKS_MICROS) {
+            now.nodes().keySet().stream().filter(now::answers).forEach(answeredNodes::add);
+        }
         if (!state.equals(Optional.of(next))) {
             enter(next, now.timeMicros());
             // polls see at once that a server has stopped
             mayBeOlder = lastKnown.isEmpty()
                     || next == HealthState.OUTAGE
                             && now.timeMicros() - firstMicros <= FIRST_CHECKS_MICROS
-                            && now.nodes().keySet().stream().allMatch(now::answers);
+                            && answeredNodes.stream().allMatch(now::answers);
         }
         wasSilent |= SnapshotCheck.isSilent(now) && now.timeMicros() - stateChangeMicros >= POLLS_MICROS;
         // backdate the state to the start of its incident, because the verdict comes seconds after the failure.

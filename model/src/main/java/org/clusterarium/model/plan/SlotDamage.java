@@ -193,14 +193,15 @@ final class SlotDamage {
     }
 
     /**
-     * Infers the replica that has replaced a failed target of open slots, because no view names it while the target is down. It takes the only master that has
-     * keys of those slots, although it neither owns nor imports them. Older stray keys in such a slot would look the same.
+     * Infers the replica that has replaced a failed target of open slots, because no view names it while the target is down. That is the only master which
+     * has keys of those slots without owning or importing them, and which may have taken over. The preview tells the user that this is an inference.
      */
     private Optional<NodeId> heirOf(ClusterNode target) {
         if (!target.has(NodeFlag.FAIL) || !target.slots().isEmpty()) {
             return Optional.empty();
         }
         List<NodeId> holders = masters.keySet().stream()
+                .filter(node -> mayHaveReplaced(node, target))
                 .filter(node -> migrating.entrySet().stream()
                         .filter(marks -> marks.getValue().containsValue(target.id()))
                         .map(Map.Entry::getKey)
@@ -208,5 +209,13 @@ final class SlotDamage {
                                 slot -> keys(slot, node) > 0 && !claimants(slot).contains(node) && !isOpen(slot, node)))
                 .toList();
         return holders.size() == 1 ? Optional.of(holders.getFirst()) : Optional.empty();
+    }
+
+    /** A promotion gives a replica a higher epoch than its old master has, and a second replication ID. */
+    private boolean mayHaveReplaced(NodeId node, ClusterNode failed) {
+        return facts.getOrDefault(node, ServerState.UNKNOWN).replicationIds().size() > 1
+                && merged.node(node)
+                        .filter(known -> known.configEpoch() > failed.configEpoch())
+                        .isPresent();
     }
 }

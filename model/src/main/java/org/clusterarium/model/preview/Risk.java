@@ -288,4 +288,14 @@ public sealed interface Risk {
     @WireName("SuccessorLacksUsers")
     @Rated(Level.HIGH)
     record SuccessorLacksUsers(NodeId replica, NodeId master, String users) implements Risk {}
+
+    /** A move to a lost target ends at its source. Clients no longer find the keys that only the target has. */
+    @WireName("MovedKeysGivenUp")
+    @Rated(Level.HIGH)
+    record MovedKeysGivenUp(NodeId target, SlotSet slots) implements Risk {}
+
+    /** A move to a lost target ends at another master, which only seems to have replaced the target. No server says so while the target is down. */
+    @WireName("SuccessorInferred")
+    @Rated(Level.MEDIUM)
+    record SuccessorInferred(NodeId successor, NodeId target) implements Risk {}
 }

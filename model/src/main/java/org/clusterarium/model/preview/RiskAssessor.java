@@ -223,6 +223,9 @@ final class RiskAssessor {
         switch (step) {
             case PlanStep.Failover failover -> assess(failover);
             case PlanStep.ClaimSlots claim -> assess(claim);
+            case PlanStep.CloseSlots close ->
+                lostTargets(close.node(), close.slots())
+                        .forEach((target, slots) -> risks.add(new Risk.MovedKeysGivenUp(target, slots)));
             case PlanStep.MoveSlots moved when plan.kind() != PlanKind.UNDO -> assess(moved);
             case SentinelStep.FailOver failover -> {
                 assessFollowers(failover.master(), failover.replica());
@@ -244,13 +247,36 @@ final class RiskAssessor {
         }
     }
 
-    /** Reports a move that cannot be undone, because the source cannot read keys in the format of the newer target. */
+    /** Reports a move that cannot be undone because of the newer format of its target, and one that replaces a move to a lost target. */
     private void assess(PlanStep.MoveSlots moved) {
         String source = picture.factsOf(moved.move().source()).version();
         String target = picture.factsOf(moved.move().target()).version();
         if (RdbVersions.excludes(source, target, RdbVersions::acceptsKeysOf)) {
             risks.add(new Risk.KeysStay(moved.move().source(), moved.move().target()));
         }
+        lostTargets(moved.move().source(), moved.move().slots()).keySet().stream()
+                .filter(lost -> !lost.equals(moved.move().target()))
+                .map(lost -> new Risk.SuccessorInferred(moved.move().target(), lost))
+                .filter(risk -> !risks.contains(risk))
+                .forEach(risks::add);
+    }
+
+    /** The slots among these that a source still migrates to a master that cannot be asked, by that master. */
+    private Map<NodeId, SlotSet> lostTargets(NodeId source, SlotSet slots) {
+        return picture.topology().node(source).stream()
+                .flatMap(node -> node.openSlots().stream())
+                .filter(open ->
+                        open.direction() == ClusterNode.OpenSlot.Direction.MIGRATING && slots.contains(open.slot()))
+                .filter(open -> picture.topology()
+                        .node(open.peer())
+                        .filter(peer -> peer.isMaster() && !peer.isUsable())
+                        .isPresent())
+                .collect(Collectors.groupingBy(
+                        ClusterNode.OpenSlot::peer,
+                        TreeMap::new,
+                        Collectors.collectingAndThen(
+                                Collectors.mapping(ClusterNode.OpenSlot::slot, Collectors.toList()),
+                                SlotSet::ofSlots)));
     }
 
     private void assessKeys(PlanStep.Replicate replicate) {

@@ -14,6 +14,7 @@ import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.topology.NodeId;
@@ -116,6 +117,45 @@ class StatusLogTest {
         since(20, HealthState.HEALTHY);
         since(60, HealthState.OUTAGE);
         assertThat(last.mayBeOlder()).isFalse();
+    }
+
+    @Test
+    void anOutageThatOnlyTheFirstSurveyShowsMayBeOlderUnlessAServerHasStoppedSince() {
+        assertThat(mayBeOlderWithout(Sample.R1, 1)).isTrue();
+        assertThat(mayBeOlderWithout(Sample.R1, 2)).isFalse();
+    }
+
+    /** A risk at second 1 becomes an outage at second 2. One node is silent from a second on. */
+    private static boolean mayBeOlderWithout(NodeId silent, int fromSecond) {
+        StatusLog log = new StatusLog();
+        boolean mayBeOlder = false;
+        for (int second = 1; second <= 2; second++) {
+            DeploymentSnapshot all = Sample.snapshot(second * SECOND, Sample.healthy());
+            NodeStatus status = new NodeStatus(
+                    silent,
+                    ProcessState.RUNNING,
+                    second < fromSecond,
+                    0,
+                    0,
+                    0,
+                    0,
+                    0,
+                    OptionalLong.empty(),
+                    true,
+                    "",
+                    false);
+            Map<NodeId, NodeStatus> answers = Map.of(silent, status);
+            Health health = new Health(second == 1 ? HealthState.AT_RISK : HealthState.OUTAGE, List.of(), List.of());
+            mayBeOlder = log.note(
+                            "shop",
+                            new DeploymentSnapshot(
+                                    all.timeMicros(), all.topology(), all.hosts(), answers, all.health(), all.probe()),
+                            Optional.empty(),
+                            new HealthVerdict(health, AlarmSuppression.NONE, false, OptionalLong.empty()),
+                            List.of())
+                    .mayBeOlder();
+        }
+        return mayBeOlder;
     }
 
     @Test

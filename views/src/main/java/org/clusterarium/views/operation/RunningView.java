@@ -1,9 +1,11 @@
 package org.clusterarium.views.operation;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javafx.beans.property.BooleanProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -21,6 +23,7 @@ import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.DetailsScroll;
@@ -271,8 +274,10 @@ final class RunningView extends VBox {
 
     private List<HBox> verification(OperationWords words, OperationState state) {
         List<HBox> all = new ArrayList<>();
+        // one reason of each kind, because a silent server must not hide missing keys
         state.unverifiedReasons().stream()
-                .limit(1)
+                .collect(Collectors.toMap(Reason::what, doubt -> doubt, (first, later) -> first, LinkedHashMap::new))
+                .values()
                 .forEach(doubt -> all.add(warning(words.get("running.unverified", words.reason(doubt)))));
         state.unsaved().forEach(unsaved -> all.add(warning(words.get("running.unsaved", words.reason(unsaved)))));
         if (state.unverifiedReasons().isEmpty()) {

@@ -186,6 +186,8 @@ public final class PlanWords {
             case Risk.FewMasters(var masters) -> of(masters);
             case Risk.Emptied(var node) -> of(node);
             case Risk.KeysLeftBehind(var node, var slots) -> of(node, slots);
+            case Risk.MovedKeysGivenUp(var target, var slots) -> of(target, slots);
+            case Risk.SuccessorInferred(var successor, var target) -> of(successor, target);
             case Risk.Irreversible(PlanStep.Forget forget) -> of(forget.node());
             case Risk.Irreversible(var step) -> new Object[] {step(step)};
             case Risk.FullSync(var replica, var master, var bytes) -> of(replica, master, quantities.bytes(bytes));

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.topology.HashSlot;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
@@ -39,7 +42,9 @@ class DeathInMoveTest {
             String target = cluster.server(TARGET).ask("CLUSTER", "MYID");
             RedisProcess heir = killInMove(cluster, TARGET);
             Commands commands = new Commands(folder);
-            if (cluster.server(SOURCE).ask("CLUSTER", "NODES").contains("->-" + target)) {
+            boolean isOpenToDead =
+                    cluster.server(SOURCE).ask("CLUSTER", "NODES").contains("->-" + target);
+            if (isOpenToDead) {
                 assertThat(commands.execute("cluster", "del-node", seed(cluster), target, "--yes"))
                         .isNotZero();
                 assertThat(commands.said()).contains("Fix the cluster first");
@@ -48,6 +53,9 @@ class DeathInMoveTest {
             commands.execute("cluster", "fix", seed(cluster), "--yes");
 
             assertThat(commands.said()).contains("[OK] 1 slot with 2 keys moved");
+            assertThat(commands.said().contains("seems to have replaced"))
+                    .as(commands.said())
+                    .isEqualTo(isOpenToDead);
             assertThat(KEYS).allMatch(key -> heir.ask("GET", key).equals("value"));
         }
     }
@@ -66,6 +74,46 @@ class DeathInMoveTest {
                     .as(commands.said())
                     .isZero();
             assertThat(KEYS).allMatch(key -> heir.ask("GET", key).equals("value"));
+        }
+    }
+
+    @Test
+    void anOldStrayKeyDoesNotMakeItsHolderTheSuccessorOfADeadTarget() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
+            RedisProcess source = cluster.server(SOURCE);
+            RedisProcess bystander = cluster.server(BYSTANDER);
+            NodeId target = new NodeId(cluster.server(TARGET).ask("CLUSTER", "MYID"));
+            source.send("SET", "{foo}stray", "value");
+            bystander.send("CLUSTER", "SETSLOT", SLOT, "IMPORTING", source.ask("CLUSTER", "MYID"));
+            String port = Integer.toString(bystander.address().port());
+            source.send("MIGRATE", bystander.address().host(), port, "{foo}stray", "0", "5000");
+            bystander.send("CLUSTER", "SETSLOT", SLOT, "STABLE");
+            // the target owns nothing, as after a failover
+            cluster.server(TARGET).ask("CLUSTER", "FLUSHSLOTS");
+            SlotSet freed =
+                    ClusterNodesParser.parse(source.ask("CLUSTER", "NODES")).slotsOf(target);
+            String first = Integer.toString(freed.ranges().getFirst().first());
+            String last = Integer.toString(freed.ranges().getFirst().last());
+            bystander.send("CLUSTER", "DELSLOTSRANGE", first, last);
+            source.send("CLUSTER", "DELSLOTSRANGE", first, last);
+            source.send("CLUSTER", "ADDSLOTSRANGE", first, last);
+            source.send("CLUSTER", "SETSLOT", SLOT, "MIGRATING", target.value());
+            cluster.server(TARGET).kill();
+            Await.until(
+                    "both know of the failure",
+                    () -> Stream.of(source, bystander)
+                            .map(server -> ClusterNodesParser.parse(server.ask("CLUSTER", "NODES")))
+                            .allMatch(view -> view.node(target).orElseThrow().has(NodeFlag.FAIL)
+                                    && view.slotsOf(target).isEmpty()));
+            Commands commands = new Commands(folder);
+
+            assertThat(commands.execute("cluster", "fix", seed(cluster), "--yes"))
+                    .isNotZero();
+            assertThat(commands.said()).contains("does not answer and may have keys");
+            assertThat(source.ask("CLUSTER", "NODES")).contains("->-" + target.value());
+
+            commands.execute("cluster", "fix", seed(cluster), "--with-unreachable-masters", "--yes");
+            assertThat(commands.said()).contains("Clients lose the keys of");
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.findings;
 import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.open;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -11,11 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.monitor.fleet.FleetWatch;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
+import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.health.HealthJudge;
@@ -28,6 +32,7 @@ import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.FailoverStory;
@@ -308,6 +313,43 @@ class UnfitSuccessorTest {
                             .steps())
                     .noneMatch(step -> step.kind() == StoryKind.SLOTS_COVERED);
         }
+    }
+
+    @Test
+    void keysThatABrokenMoveHasLeftAreFoundWithoutAnExamination() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1);
+                RemoteSession session = open(cluster.server(1), journals);
+                FleetWatch fleet = new FleetWatch(name -> AlarmSuppression.NONE)) {
+            RedisProcess target = cluster.server(0);
+            RedisProcess source = cluster.server(2);
+            String slot = Integer.toString(HashSlot.of("foo".getBytes(StandardCharsets.UTF_8)));
+            source.send("SET", "foo", "value");
+            target.send("CLUSTER", "SETSLOT", slot, "IMPORTING", source.ask("CLUSTER", "MYID"));
+            source.send("CLUSTER", "SETSLOT", slot, "MIGRATING", target.ask("CLUSTER", "MYID"));
+            source.send(
+                    "MIGRATE",
+                    target.address().host(),
+                    Integer.toString(target.address().port()),
+                    "foo",
+                    "0",
+                    "5000");
+            Await.until(
+                    "the replica has the key",
+                    () -> cluster.server(3).send("DBSIZE").equals(new NodeReply.Int(1)));
+            fleet.watch(List.of(session));
+            target.kill();
+            Await.until("the outage is found", () -> has(fleet, SlotFinding.MigrationTargetLost.class));
+
+            source.send("CLUSTER", "SETSLOT", slot, "STABLE");
+
+            Await.until("the key on the successor is found", () -> has(fleet, SlotFinding.StrayKeys.class));
+        }
+    }
+
+    private static boolean has(FleetWatch fleet, Class<? extends Finding> kind) {
+        return fleet.now().stream()
+                .flatMap(status -> status.verdict().health().findings().stream())
+                .anyMatch(kind::isInstance);
     }
 
     @Test
