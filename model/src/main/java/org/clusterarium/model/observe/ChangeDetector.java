@@ -144,7 +144,7 @@ public final class ChangeDetector {
                     && !node.has(NodeFlag.PFAIL)
                     && now.nodes().containsKey(node.id())
                     && !now.answers(node.id());
-            if (isForgotten) {
+            if (isForgotten && !(hadFailed && hasKeptRunning(observer))) {
                 continue;
             }
             if (last.isPresent() && hasFailed != hadFailed) {
@@ -154,6 +154,17 @@ public final class ChangeDetector {
                 events.add(new TraceEvent.Suspected(now.timeMicros(), node.id(), observer, !wasSuspected));
             }
         }
+    }
+
+    /** Whether the same process has answered both polls. It clears a FAIL flag only after an answer, which it may get before this program does. */
+    private boolean hasKeptRunning(NodeId node) {
+        NodeStatus earlier = before.nodes().get(node);
+        NodeStatus status = now.nodes().get(node);
+        return earlier != null
+                && status != null
+                && earlier.reachable()
+                && status.reachable()
+                && !status.hasRestartedSince(earlier);
     }
 
     private void addClusterStateEvents() {

@@ -93,6 +93,24 @@ class ChangeDetectorTest {
         assertThat(FailoverStory.latest(timeline, 1_500_000)).isEqualTo(Optional.empty());
     }
 
+    @Test
+    void aFailFlagCanEndBeforeThePollReachesItsNodeButNotByARestartOfTheObserver() {
+        DeploymentSnapshot failed = at(1, false, WELL.replace("master -", "master,fail -"));
+        DeploymentSnapshot observerAway = new DeploymentSnapshot(
+                1,
+                failed.topology(),
+                List.of(),
+                Map.of(MASTER, status(MASTER, false), REPLICA, status(REPLICA, false)),
+                failed.health(),
+                ProbeReport.NONE,
+                failed.views());
+
+        assertThat(ChangeDetector.between(failed, at(2, false, WELL)))
+                .contains(new TraceEvent.Failed(2, MASTER, REPLICA, false, 0, 1));
+        assertThat(ChangeDetector.between(observerAway, at(2, false, WELL)))
+                .noneMatch(TraceEvent.Failed.class::isInstance);
+    }
+
     /** Sentinels list it as a replica from the failover on. */
     @Test
     void aDeadMasterIsAReplicaWhenItIsBack() {
