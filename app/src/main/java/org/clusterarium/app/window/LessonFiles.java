@@ -30,6 +30,9 @@ final class LessonFiles extends WindowFiles {
     private final Supplier<byte[]> picture;
     private volatile @Nullable Path watched;
 
+    /** The lesson as it was last read from the watched file. Belongs to the window's thread. */
+    private Optional<Lesson> opened = Optional.empty();
+
     /** @param picture of the window now, as PNG; called on a thread that may wait for it */
     LessonFiles(WindowViewModel window, FileDialogs dialogs, Supplier<byte[]> picture) {
         super(window, dialogs);
@@ -86,10 +89,10 @@ final class LessonFiles extends WindowFiles {
             window.onWindowThread(() -> {
                 if (isFirst) {
                     window.lesson().open(lesson);
-                } else if (window.lesson().lesson().get().isPresent()) {
+                    opened = window.lesson().lesson().get();
+                } else if (isStillShown(file)) {
                     window.lesson().revise(lesson);
-                } else {
-                    watched = null;
+                    opened = window.lesson().lesson().get();
                 }
             });
             return true;
@@ -100,10 +103,25 @@ final class LessonFiles extends WindowFiles {
             if (isFirst) {
                 tell(what);
             } else {
-                window.onWindowThread(() -> window.lesson().showProblem(what));
+                window.onWindowThread(() -> {
+                    if (isStillShown(file)) {
+                        window.lesson().showProblem(what);
+                    }
+                });
             }
             return false;
         }
+    }
+
+    /** Whether the window shows the lesson of this file. Stops watching the file if the user has closed its lesson, or opened another one. */
+    private boolean isStillShown(Path file) {
+        boolean isShown = file.equals(watched)
+                && opened.isPresent()
+                && opened.equals(window.lesson().lesson().get());
+        if (!isShown && file.equals(watched)) {
+            watched = null;
+        }
+        return isShown;
     }
 
     private void writeHandout(Path file) throws IOException {

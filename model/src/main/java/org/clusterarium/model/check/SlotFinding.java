@@ -144,4 +144,13 @@ public sealed interface SlotFinding extends Finding {
     @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.DECIDE)
     @WireName("MigrationTargetLost")
     record MigrationTargetLost(NodeId source, NodeId target, SlotSet slots) implements SlotFinding {}
+
+    /**
+     * A master holds keys of slots that it imports from a node which no longer owns them. The new owner sends no client there.
+     *
+     * @param owner the master that has replaced the source of the move
+     */
+    @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.FIX)
+    @WireName("KeysStranded")
+    record KeysStranded(NodeId node, NodeId owner, SlotSet slots, long keys) implements SlotFinding {}
 }

@@ -18,7 +18,7 @@ import org.clusterarium.model.topology.ClusterNode;
  *
  * @param nodesUp nodes that answer
  * @param nodes all that belong to the deployment
- * @param freeBytes memory that the masters may still use; empty if one of them has no {@code maxmemory}, or does not report it
+ * @param freeBytes memory that the masters with a {@code maxmemory} may still use; empty if none has one, or if a master does not answer
  * @param limitBytes the sum of the {@code maxmemory} of the masters; empty if {@code freeBytes} is
  * @param commandsPerSecond of clients, at all masters together; empty if no master reports it
  * @param version the oldest product version that a node reports; empty if none does
@@ -47,12 +47,13 @@ public record Figures(
                             .maxMemoryBytes())
                     .orElse(0L);
             NodeStatus status = now.nodes().get(master.id());
-            areAllLimitsKnown &= maxMemory > 0 && status != null && status.reachable();
-            if (areAllLimitsKnown && status != null) {
+            areAllLimitsKnown &= status != null && status.reachable();
+            if (maxMemory > 0 && status != null) {
                 limit += maxMemory;
                 free += Math.max(0, maxMemory - status.usedMemoryBytes());
             }
         }
+        areAllLimitsKnown &= limit > 0;
         double[] rates = masters.stream()
                 .flatMap(master -> Stream.ofNullable(now.nodes().get(master.id())))
                 .filter(NodeStatus::reachable)

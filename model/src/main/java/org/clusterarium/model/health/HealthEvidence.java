@@ -13,9 +13,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Trouble;
 import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.plan.ClusterSurvey;
-import org.clusterarium.model.plan.FixPlanner;
 import org.clusterarium.model.plan.StoredFacts;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -82,9 +80,7 @@ public final class HealthEvidence {
 
     /** Adds the stray keys that a survey has counted, and asks for advice on settings. */
     public HealthEvidence withDeepCheck(ClusterSurvey counted) {
-        strayKeys = counted.picture().topology().has(Capability.SLOTS)
-                ? FixPlanner.strayKeys(counted.observation(), counted.holdings())
-                : List.of();
+        strayKeys = SurveyResult.of(counted, true, List.of()).strayKeys();
         wantsAdvice = true;
         return this;
     }

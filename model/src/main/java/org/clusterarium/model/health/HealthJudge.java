@@ -46,6 +46,7 @@ public final class HealthJudge {
     private record Surveyed(DeploymentSnapshot then, SurveyResult found, Optional<ClusterObservation> earlier) {}
 
     private final RecentFindings recent = new RecentFindings();
+    private final PastOutages outages = new PastOutages();
     private Optional<Surveyed> lastSurvey = Optional.empty();
 
     /** For each server, the latest survey that has read its settings. */
@@ -164,6 +165,7 @@ public final class HealthJudge {
         });
         List<Finding> findings = HealthRules.findings(evidence);
         return () -> {
+            rememberOrRecall(findings, now.timeMicros(), isPresent);
             Map<Finding, Long> past = recent.with(findings, now.topology(), now.timeMicros());
             slow.forEach((node, slowness) -> past.put(HealthRules.slowNode(node, slowness), slowness.lastMicros()));
             return new Diagnosis(
@@ -177,6 +179,14 @@ public final class HealthJudge {
                     Set.of(),
                     !hasSingleView);
         };
+    }
+
+    private void rememberOrRecall(List<Finding> findings, long micros, boolean isPresent) {
+        if (isPresent) {
+            outages.note(micros, findings);
+        } else {
+            findings.addAll(outages.at(micros));
+        }
     }
 
     /** Adds the survey's trials to the snapshot. Only a survey tests how servers would reply to commands from Sentinels. */

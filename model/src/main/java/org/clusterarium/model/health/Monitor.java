@@ -8,10 +8,12 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.SharedSurveys;
@@ -92,7 +94,7 @@ public final class Monitor {
      * @param elapsedMicros wall time since the last call
      * @param now the latest snapshot
      * @param state the latest verdict
-     * @param isAttended whether a user sees the findings. Simulations are surveyed only then
+     * @param isAttended whether a user sees the findings. Simulated clusters and Sentinels are surveyed only then
      * @return whether a survey has ended, so that a new verdict is due
      */
     public boolean pulse(long elapsedMicros, DeploymentSnapshot now, HealthState state, boolean isAttended) {
@@ -150,7 +152,9 @@ public final class Monitor {
         hasSeenServers |= isAnswering(then);
         try {
             judge.acceptSurvey(then, ended.join());
-            strayKeys = ended.join().strayKeys();
+            strayKeys = ended.join().strayKeys().stream()
+                    .filter(SlotFinding.StrayKeys.class::isInstance)
+                    .toList();
             hadBrokenMove &= !ended.join().hasCountedKeys() || hasOpenSlots(then);
         } catch (CompletionException | CancellationException failed) {
             failure = Optional.of(Reason.of(failed));
@@ -159,7 +163,10 @@ public final class Monitor {
     }
 
     private boolean isDue(DeploymentSnapshot now, HealthState state, boolean isAttended) {
-        if (deployment.clock().isPresent() && !isAttended) {
+        // only a survey finds that nothing would replace the master of plain replication
+        boolean isWatched =
+                now.topology().has(Capability.BUS) || !now.sentinels().isEmpty();
+        if (deployment.clock().isPresent() && !isAttended && isWatched) {
             return false;
         }
         if (!hasSeenServers && !isAnswering(now) && sinceSurveyMicros < MIN_PAUSE_MICROS) {

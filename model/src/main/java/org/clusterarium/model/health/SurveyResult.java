@@ -3,6 +3,7 @@ package org.clusterarium.model.health;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -31,10 +32,14 @@ public record SurveyResult(
             return new SurveyResult(survey, hasCountedKeys, List.of(), Optional.empty());
         }
         FixRequest request = new FixRequest(survey.observation(), survey.holdings(), Set.of());
+        List<Finding> strays = hasCountedKeys ? FixPlanner.strayKeys(survey.observation(), survey.holdings()) : before;
         return new SurveyResult(
                 survey,
                 hasCountedKeys,
-                hasCountedKeys ? FixPlanner.strayKeys(survey.observation(), survey.holdings()) : before,
+                Stream.concat(
+                                FixPlanner.strandedKeys(survey.observation(), survey.holdings()).stream(),
+                                strays.stream())
+                        .toList(),
                 Optional.of(new Repair(FixPlanner.plan(request), survey)));
     }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -232,14 +233,22 @@ public final class ChangeDetector {
                         .flatMap(ClusterNode::masterId));
     }
 
-    /** Whether an old master has returned while its successor is still a master. That is no promotion: Sentinels will demote it. */
+    /** Whether an old master has returned while its successor is still a master, or the one that Sentinels name. That is no promotion: Sentinels will demote it. */
     private boolean isReturningOldMaster(NodeId successor, NodeId node) {
         return !answers(before, node)
-                && answers(now, successor)
                 && now.topology()
                         .node(successor)
-                        .filter(now.topology()::isServing)
+                        .filter(known ->
+                                answers(now, successor) && now.topology().isServing(known) || isNamedByASentinel(known))
                         .isPresent();
+    }
+
+    /** One is enough: a Sentinel that has started with the old master still names that one. */
+    private boolean isNamedByASentinel(ClusterNode master) {
+        return now.sentinels().all().stream()
+                .filter(SentinelReports.SentinelReport::answers)
+                .flatMap(sentinel -> sentinel.masters().stream())
+                .anyMatch(named -> AddressId.of(named.instance().address()).equals(master.id()));
     }
 
     /** Whether a node counts as answering. A node that was not polled yet, right after connecting, counts unless others suspect it. */

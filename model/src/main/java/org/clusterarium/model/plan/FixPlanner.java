@@ -58,11 +58,20 @@ public final class FixPlanner {
         for (NodeId node : damage.masters.keySet()) {
             SlotSet slots = damage.strays(node).values().stream().reduce(SlotSet.EMPTY, SlotSet::plus);
             if (!slots.isEmpty()) {
-                long keys = slots.stream()
-                        .mapToLong(slot -> holdings.keys(slot, node))
-                        .sum();
-                findings.add(new SlotFinding.StrayKeys(node, slots, keys));
+                findings.add(new SlotFinding.StrayKeys(node, slots, damage.keys(slots, node)));
             }
+        }
+        return findings;
+    }
+
+    /** Returns findings for keys that a move has brought to its target before its source was replaced. Every survey counts the keys of open slots. */
+    public static List<Finding> strandedKeys(ClusterObservation observation, SlotHoldings holdings) {
+        SlotDamage damage = new SlotDamage(observation, holdings);
+        List<Finding> findings = new ArrayList<>();
+        for (NodeId node : damage.masters.keySet()) {
+            damage.stranded(node)
+                    .forEach((owner, slots) ->
+                            findings.add(new SlotFinding.KeysStranded(node, owner, slots, damage.keys(slots, node))));
         }
         return findings;
     }

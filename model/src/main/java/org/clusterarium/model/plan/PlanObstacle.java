@@ -266,6 +266,8 @@ public enum PlanObstacle {
             "The Sentinels of {1} would forget {0}, which does not answer. If it starts again, it takes writes as a second master, and no Sentinel makes it a replica. Start it before the reset"),
     SENTINELS_LACK_RIGHTS(
             "{0} would refuse the orders of the Sentinels, so nothing was changed: their user {1} lacks {2} there. ACL SETUSER {1} {2} grants it"),
+    LAST_SENTINEL("No other Sentinel that answers watches {0}. Add or start another Sentinel first"),
+    LEAVING_SENTINEL_SILENT("This Sentinel does not answer, so it cannot be told to leave. Start it first"),
     BAD_QUORUM("The quorum must be 1 to {0}, the number of Sentinels, not {1}"),
     IS_A_REPLICA("{0} is a replica of {1}. Let the Sentinels watch that master"),
     SECRET_OPTION(
@@ -368,6 +370,7 @@ public enum PlanObstacle {
                     + ", or the master is newer than it can read"),
     NO_TAKEOVER("replica {0} does not take over: {1}"),
     OTHER_NAME("master {0} lists its replica {1} as {2}, but it is not there. Set replica-announce-ip on the replica"),
+    LOST_NODE_ANSWERS("{0} answers again, and this plan would give up its keys. Discard the plan"),
     LIVES_AGAIN("master {0} answers again. Make a new plan, so that it can take part in the failover"),
     NOT_DETACHED("node {0} still follows its master: {1}"),
     NOT_PROMOTED("not all nodes that answer have seen the promotion of replica {0}"),

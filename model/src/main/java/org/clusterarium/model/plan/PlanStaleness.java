@@ -29,8 +29,13 @@ public record PlanStaleness(List<Difference> differences) {
         return differences.stream().anyMatch(Difference::blocking);
     }
 
-    /** Compares a plan with the current cluster. A CREATE plan is only checked step by step, because its nodes need not know each other yet. */
-    public static PlanStaleness of(Plan plan, ClusterTopology now) {
+    /**
+     * Compares a plan with the current cluster. A CREATE plan is only checked step by step, because its nodes need not know each other yet.
+     *
+     * @param now each node as it describes itself
+     * @param answers whether a node answers this program
+     */
+    public static PlanStaleness of(Plan plan, ClusterTopology now, Predicate<NodeId> answers) {
         List<Difference> differences = new ArrayList<>();
         if (plan.kind() != PlanKind.CREATE) {
             compare(plan, now, differences);
@@ -38,9 +43,13 @@ public record PlanStaleness(List<Difference> differences) {
         ClusterTopology projected = now;
         for (PlanStep step : plan.steps()) {
             step.rule().violation(projected).ifPresent(reason -> differences.add(new Difference(true, reason)));
+            if (plan.kind() == PlanKind.FIX) {
+                ReturnedNodes.violation(step, plan, projected, answers)
+                        .ifPresent(reason -> differences.add(new Difference(true, reason)));
+            }
             projected = Projection.after(projected, plan, List.of(step));
         }
-        return new PlanStaleness(differences);
+        return new PlanStaleness(differences.stream().distinct().toList());
     }
 
     private static void compare(Plan plan, ClusterTopology now, List<Difference> differences) {

@@ -95,16 +95,21 @@ public final class SentinelPlanner {
     /**
      * A Sentinel stops watching, and the others forget it. Otherwise it would still count for their majority.
      *
-     * @throws RefusedException if fewer Sentinels than the quorum would be left, or as {@link #forgetDead}
+     * @throws RefusedException if it does not answer, if fewer Sentinels than the quorum would be left, or as {@link #forgetDead}
      */
     public static Plan retire(ClusterPicture picture, SentinelReport leaving) {
+        if (!leaving.answers()) {
+            throw new RefusedException(PlanObstacle.LEAVING_SENTINEL_SILENT);
+        }
         SentinelPlanner planner = new SentinelPlanner(picture, PlanKind.REMOVE_NODE);
         for (MasterReport master : leaving.masters()) {
             List<SentinelReports.Opinion> others = planner.opinions(master.name()).stream()
                     .filter(one -> !one.sentinel().address().equals(leaving.address()))
                     .toList();
             int quorum = master.settings().quorum();
-            if (others.size() < quorum) {
+            if (others.isEmpty()) {
+                throw new RefusedException(PlanObstacle.LAST_SENTINEL, master.name());
+            } else if (others.size() < quorum) {
                 throw new RefusedException(PlanObstacle.BAD_QUORUM, others.size(), quorum);
             }
             planner.plan.add(

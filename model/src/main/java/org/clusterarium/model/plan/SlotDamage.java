@@ -108,6 +108,17 @@ final class SlotDamage {
         return byOwner;
     }
 
+    /** Returns the slots in which this master has imported keys from a former owner, by their present owner. That owner must not know of the move. */
+    Map<NodeId, SlotSet> stranded(NodeId holder) {
+        Map<NodeId, SlotSet> byOwner = new TreeMap<>();
+        importing.forEach((slot, sources) -> claimants(slot).stream()
+                .filter(owner -> !owner.equals(holder) && !owner.equals(sources.getOrDefault(holder, owner)))
+                .filter(owner ->
+                        keys(slot, holder) > 0 && migratingTo(slot, owner).isEmpty())
+                .forEach(owner -> byOwner.merge(owner, SlotSet.ofSlots(List.of(slot)), SlotSet::plus)));
+        return byOwner;
+    }
+
     /** Whether any other node considers this node the slot's owner. */
     boolean isBelieved(int slot, NodeId node) {
         return believed.computeIfAbsent(node, this::ascribedByOthers).contains(slot);
@@ -161,6 +172,10 @@ final class SlotDamage {
 
     long keys(int slot, NodeId node) {
         return holdings.keys(slot, node);
+    }
+
+    long keys(SlotSet slots, NodeId node) {
+        return slots.stream().mapToLong(slot -> keys(slot, node)).sum();
     }
 
     /** Whether the node holds keys that it lists in no slot. */

@@ -32,7 +32,7 @@ final class IncidentFinder {
         failovers = new Failovers(entries, absences, obstacles);
     }
 
-    /** All incidents, the worst first. Equally bad ones are ordered from the newest to the oldest. */
+    /** All incidents, the worst first. Of equally bad ones, that with the longest outage of a cluster comes first, and then the newest. */
     static List<LogIncident> find(Entries entries) {
         return new IncidentFinder(entries).incidents();
     }
@@ -197,9 +197,19 @@ final class IncidentFinder {
             }
         }
         return groups.reversed().stream()
-                .sorted(Comparator.comparing(group -> Collections.min(group, Draft.WORST_FIRST), Draft.WORST_FIRST))
+                .sorted(Comparator.comparing(
+                                (List<Draft> group) -> Collections.min(group, Draft.WORST_FIRST), Draft.WORST_FIRST)
+                        .thenComparingLong(group -> -clusterDownMicros(group)))
                 .map(IncidentFinder::incident)
                 .toList();
+    }
+
+    private static long clusterDownMicros(List<Draft> group) {
+        return group.stream()
+                .filter(draft -> draft.result.kind() == Kind.CLUSTER_WAS_DOWN)
+                .mapToLong(draft -> draft.result.number())
+                .max()
+                .orElse(0);
     }
 
     private static LogIncident incident(List<Draft> drafts) {

@@ -76,6 +76,10 @@ final class LogReplay {
             case CLUSTER_STATE -> {
                 boolean isOk = remark.subject().equals("ok");
                 member(by).isRefusing = !isOk;
+                if (remark.role() == 'M' && member(by).isReplica && !isOk) {
+                    // CLUSTER RESET makes a replica a master without slots, and logs nothing else about it
+                    member(by).promote(Optional.empty());
+                }
                 events.add(new TraceEvent.ClusterStateChanged(now, by, isOk));
             }
             case SUSPECTS -> {

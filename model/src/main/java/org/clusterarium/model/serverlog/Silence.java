@@ -2,10 +2,12 @@ package org.clusterarium.model.serverlog;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 
@@ -37,6 +39,14 @@ record Silence(long micros, NodeId node, boolean isOver) {
 
     /** Scans the statements for the times at which servers went down and came back. */
     private static final class Finder {
+        private static final Set<RemarkKind> SIGNS_OF_LIFE = EnumSet.of(
+                RemarkKind.CLUSTER_STATE,
+                RemarkKind.AGREED,
+                RemarkKind.TOLD,
+                RemarkKind.CLEARED,
+                RemarkKind.VOTED,
+                RemarkKind.ASKED);
+
         private final Directory directory;
         private final Map<NodeId, NodeId> masterByReplica = new HashMap<>();
         /** When each server was first missed. {@link #markDown} turns this time into a silence; a successful sync discards it. */
@@ -52,6 +62,10 @@ record Silence(long micros, NodeId node, boolean isOver) {
         List<Silence> find(List<Statement> statements) {
             for (Statement statement : statements) {
                 Remark remark = statement.remark();
+                if (SIGNS_OF_LIFE.contains(remark.kind())) {
+                    // a link also ends when a replica changes its master
+                    linkLostMicros.remove(statement.by());
+                }
                 switch (remark.kind()) {
                     case CONNECTS ->
                         directory.at(remark.subject()).ifPresent(master -> masterByReplica.put(statement.by(), master));

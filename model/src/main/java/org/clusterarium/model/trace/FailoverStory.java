@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.Capability;
@@ -68,8 +69,31 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     /** When the {@linkplain #whole whole story} began to which a fault at this moment belongs. */
     public static long wholeStartMicros(Timeline timeline, long faultMicros) {
+        return firstFaultMicros(timeline, faultMicros, micros -> isBroken(timeline, micros));
+    }
+
+    /** Returns the {@linkplain #latest latest story}, from the first of several faults that came during one outage. */
+    public static Optional<FailoverStory> ofLatestOutage(Timeline timeline, long nowMicros) {
+        return latestStartMicros(timeline, nowMicros).stream()
+                .map(last -> firstFaultMicros(timeline, last, micros -> isInOutage(timeline, micros)))
+                .mapToObj(start -> since(timeline, start, nowMicros))
+                .findFirst();
+    }
+
+    private static boolean isInOutage(Timeline timeline, long micros) {
+        DeploymentSnapshot then = timeline.snapshotAt(micros);
+        boolean isRefused = !then.refusals().isEmpty()
+                || then.probe().outages().stream()
+                        .anyMatch(outage -> outage.toMicros().isEmpty());
+        return isRefused
+                && (isBroken(timeline, micros)
+                        || !LastingFaults.at(timeline, micros).all().isEmpty());
+    }
+
+    /** Goes back from fault to fault, as long as a condition held just before each. */
+    private static long firstFaultMicros(Timeline timeline, long faultMicros, LongPredicate continues) {
         long start = faultMicros;
-        while (isBroken(timeline, start - 1)) {
+        while (continues.test(start - 1)) {
             OptionalLong earlier = lastFault(timeline.events(Long.MIN_VALUE, start));
             // the timeline may have forgotten how the lab was before
             if (earlier.isEmpty()

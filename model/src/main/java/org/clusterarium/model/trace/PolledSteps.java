@@ -6,11 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
-/** Completes a story with what only the polls of real servers show: that a silent node was removed, and when a returned replica is in sync. */
+/** Completes a story with what only polls show: that a silent node was removed, when a returned replica is in sync, and when a broken move has ended. */
 final class PolledSteps {
     /** A poll that is this much later than a step says nothing about it. */
     private static final long NEXT_POLL_MICROS = 3_000_000;
@@ -18,7 +19,8 @@ final class PolledSteps {
     private PolledSteps() {}
 
     /** Returns the completed steps, in order of time. */
-    static List<StoryStep> complete(List<StoryStep> steps, Timeline timeline, long startMicros, long nowMicros) {
+    static List<StoryStep> complete(List<StoryStep> told, Timeline timeline, long startMicros, long nowMicros) {
+        List<StoryStep> steps = withCoverageAfterMoves(told, timeline, startMicros, nowMicros);
         if (steps.stream().noneMatch(PolledSteps::isLoss)) {
             return steps;
         }
@@ -42,6 +44,39 @@ final class PolledSteps {
         }
         all.sort(Comparator.comparingLong(StoryStep::timeMicros));
         return all;
+    }
+
+    /** Postpones each return of all slots until no slot migrates to a lost node any more. Leaves it out if that has not happened before the next loss. */
+    private static List<StoryStep> withCoverageAfterMoves(
+            List<StoryStep> steps, Timeline timeline, long startMicros, long nowMicros) {
+        List<StoryStep> all = new ArrayList<>();
+        for (StoryStep step : steps) {
+            if (step.kind() != StoryKind.SLOTS_COVERED || !misdirects(timeline.snapshotAt(step.timeMicros()))) {
+                all.add(step);
+                continue;
+            }
+            long untilMicros = steps.stream()
+                    .filter(later -> later.kind() == StoryKind.SLOTS_LOST && later.timeMicros() > step.timeMicros())
+                    .mapToLong(later -> later.timeMicros() - 1)
+                    .findFirst()
+                    .orElse(Math.min(nowMicros, timeline.endMicros()));
+            if (!misdirects(timeline.snapshotAt(untilMicros))) {
+                long time = firstMicros(timeline, step.timeMicros(), untilMicros, poll -> !misdirects(poll));
+                all.add(new StoryStepBuilder(step.kind(), time)
+                        .count(step.count(), 0)
+                        .since(startMicros));
+            }
+        }
+        if (!all.equals(steps)) {
+            all.sort(Comparator.comparingLong(StoryStep::timeMicros));
+        }
+        return all;
+    }
+
+    private static boolean misdirects(DeploymentSnapshot poll) {
+        return poll.topology().owners().stream()
+                .flatMap(owner -> owner.openSlots().stream())
+                .anyMatch(poll.topology()::leadsToLostNode);
     }
 
     private static boolean isLoss(StoryStep step) {
@@ -79,7 +114,9 @@ final class PolledSteps {
                 .filter(silent ->
                         lacks(now, silent.getKey()) && !lacks(timeline.snapshotAt(silent.getValue()), silent.getKey()))
                 .map(silent -> Map.entry(
-                        silent.getKey(), removalMicros(silent.getKey(), timeline, silent.getValue(), now.timeMicros())))
+                        silent.getKey(),
+                        firstMicros(
+                                timeline, silent.getValue(), now.timeMicros(), poll -> lacks(poll, silent.getKey()))))
                 .sorted(Map.Entry.<NodeId, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
                 .toList();
         List<StoryStep> all = new ArrayList<>();
@@ -106,19 +143,20 @@ final class PolledSteps {
         return since;
     }
 
-    /** Finds the first moment without the node by bisection, because a story can last for hours. */
-    private static long removalMicros(NodeId node, Timeline timeline, long listedMicros, long goneMicros) {
-        long listed = listedMicros;
-        long gone = goneMicros;
-        while (gone - listed > 1) {
-            long middle = listed + (gone - listed) / 2;
-            if (lacks(timeline.snapshotAt(middle), node)) {
-                gone = middle;
+    /** Finds when a condition began to hold that is false at one moment and true at a later one. It bisects, because a story can last for hours. */
+    private static long firstMicros(
+            Timeline timeline, long falseMicros, long trueMicros, Predicate<DeploymentSnapshot> holds) {
+        long before = falseMicros;
+        long after = trueMicros;
+        while (after - before > 1) {
+            long middle = before + (after - before) / 2;
+            if (holds.test(timeline.snapshotAt(middle))) {
+                after = middle;
             } else {
-                listed = middle;
+                before = middle;
             }
         }
-        return gone;
+        return after;
     }
 
     private static boolean lacks(DeploymentSnapshot snapshot, NodeId node) {

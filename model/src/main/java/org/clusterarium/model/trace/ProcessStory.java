@@ -3,6 +3,8 @@ package org.clusterarium.model.trace;
 import java.util.Optional;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
 
 /** Derives the story steps that no event reports: why a process ended, and how much data it came back with. */
 final class ProcessStory {
@@ -64,5 +66,33 @@ final class ProcessStory {
     private static boolean lacksMaster(DeploymentSnapshot then) {
         return then.nodes().keySet().stream().anyMatch(then::answers)
                 && then.topology().masters().stream().noneMatch(master -> then.answers(master.id()));
+    }
+
+    /** Whether processes stop or fall silent. A partition does not count, because the hosts that it cuts off may be the majority. */
+    static boolean takesNodesAway(TraceEvent event) {
+        return switch (event) {
+            case TraceEvent.FaultInjected it ->
+                it.fault() instanceof Fault.OfProcesses && it.fault().healedBy().isPresent();
+            case TraceEvent.ProcessChanged it -> it.state() != ProcessState.RUNNING;
+            case TraceEvent.Answering it -> !it.answers();
+            default -> false;
+        };
+    }
+
+    /** Whether the first poll from a moment on finds a host of a lab off or paused. It may have stopped before the story began. */
+    static boolean hasStoppedHost(long timeMicros, Timeline timeline) {
+        return timeline.snapshots(timeMicros, timeMicros + NEAR_MICROS).stream()
+                .findFirst()
+                .orElseGet(() -> timeline.snapshotAt(timeMicros))
+                .hosts()
+                .stream()
+                .anyMatch(host -> host.state() == ProcessState.KILLED || host.state() == ProcessState.PAUSED);
+    }
+
+    /** Whether a process that runs now was killed before, and not only paused. */
+    static boolean isStart(TraceEvent.ProcessChanged running, Timeline timeline) {
+        NodeStatus before =
+                timeline.snapshotAt(running.timeMicros() - 1).nodes().get(running.node());
+        return before != null && before.process() == ProcessState.KILLED;
     }
 }

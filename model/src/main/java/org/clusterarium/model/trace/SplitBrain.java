@@ -3,6 +3,7 @@ package org.clusterarium.model.trace;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -22,10 +23,20 @@ public final class SplitBrain {
 
     /** Whether one of these masters was seen to take the place of another of them, both answer in the snapshot, and no Sentinel watches them. */
     public static boolean isAmong(List<NodeId> masters, DeploymentSnapshot shown, Timeline timeline) {
+        return unwatchedPromotions(shown, timeline)
+                .anyMatch(promoted -> masters.containsAll(List.of(promoted.node(), promoted.formerMaster())));
+    }
+
+    /** The latest promotion after which both masters still take writes, and no cluster or Sentinel will end that. */
+    public static Optional<TraceEvent.Promoted> unwatched(DeploymentSnapshot shown, Timeline timeline) {
+        return unwatchedPromotions(shown, timeline).reduce((earlier, later) -> later);
+    }
+
+    private static Stream<TraceEvent.Promoted> unwatchedPromotions(DeploymentSnapshot shown, Timeline timeline) {
         return timeline.events(Long.MIN_VALUE, shown.timeMicros() + 1).stream()
-                .anyMatch(event -> event instanceof TraceEvent.Promoted promoted
-                        && masters.containsAll(List.of(promoted.node(), promoted.formerMaster()))
-                        && bothWrite(promoted.formerMaster(), promoted.node(), shown));
+                .filter(TraceEvent.Promoted.class::isInstance)
+                .map(TraceEvent.Promoted.class::cast)
+                .filter(promoted -> bothWrite(promoted.formerMaster(), promoted.node(), shown));
     }
 
     /** A split-brain story step, if both nodes are masters after the event. */

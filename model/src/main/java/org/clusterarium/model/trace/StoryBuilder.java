@@ -117,7 +117,7 @@ final class StoryBuilder {
             case Promoted promoted -> onPromoted(promoted);
             default -> elections.accept(event, this::addOnce);
         }
-        if (event instanceof FaultInjected || event instanceof ProcessChanged || event instanceof Answering) {
+        if (ProcessStory.takesNodesAway(event)) {
             addFailoverBlockers(event);
         }
         addAllReturned(event.timeMicros());
@@ -169,7 +169,13 @@ final class StoryBuilder {
                 ProcessStory.stopped(change, timeline).ifPresent(this::add);
             }
             case PAUSED -> markAbsent(change.node(), false);
-            case RUNNING -> onNodeBack(change.node(), change);
+            case RUNNING -> {
+                if (ProcessStory.isStart(change, timeline)) {
+                    // a node starts with cluster_state:fail, and reports only the end of it
+                    reportingClusterDown.add(change.node());
+                }
+                onNodeBack(change.node(), change);
+            }
             case UNKNOWN -> {}
         }
     }
@@ -218,11 +224,9 @@ final class StoryBuilder {
         return line.isPresent();
     }
 
-    /** Adds why no failover can happen: no live replica, or no majority. Partitions are skipped, because the cut-off hosts may be the majority. */
+    /** Adds why no failover can happen: no live replica, or no majority. */
     private void addFailoverBlockers(TraceEvent event) {
-        if (event instanceof FaultInjected injected && !(injected.fault() instanceof Fault.OfProcesses)) {
-            return;
-        }
+
         int all = 0;
         int living = 0;
         for (NodeId shard : slotsOfMaster.keySet()) {
@@ -311,6 +315,10 @@ final class StoryBuilder {
     }
 
     private void onFailed(Failed event) {
+        if (event.failed() && event.reports() < event.needed()) {
+            // the node has only received a FAIL message, which can have waited for it during a long pause
+            return;
+        }
         if (!event.failed()) {
             // the only sign that a node behind a cut is back: its process never stopped
             absent.running(event.subject());
@@ -337,7 +345,9 @@ final class StoryBuilder {
                     new StoryStepBuilder(StoryKind.CLUSTER_DOWN, event)
                             .actor(event.observer())
                             .count(slotsOfTheFailed(), 0));
-        } else if (reportingClusterDown.remove(event.observer()) && reportingClusterDown.isEmpty()) {
+        } else if (reportingClusterDown.remove(event.observer())
+                && reportingClusterDown.isEmpty()
+                && steps.stream().anyMatch(step -> step.kind() == StoryKind.CLUSTER_DOWN)) {
             addOnce(StoryKind.CLUSTER_UP, new StoryStepBuilder(StoryKind.CLUSTER_UP, event).actor(event.observer()));
         }
     }
@@ -357,12 +367,7 @@ final class StoryBuilder {
         if (event.coveredSlots() < covered) {
             add(new StoryStepBuilder(StoryKind.SLOTS_LOST, event).count(event.coveredSlots(), 0));
         } else if (event.coveredSlots() >= coveredBefore && covered < coveredBefore) {
-            ClusterTopology then = timeline.snapshotAt(event.timeMicros()).topology();
-            if (then.owners().stream()
-                    .flatMap(owner -> owner.openSlots().stream())
-                    .noneMatch(then::leadsToLostNode)) {
-                add(new StoryStepBuilder(StoryKind.SLOTS_COVERED, event).count(event.coveredSlots(), 0));
-            }
+            add(new StoryStepBuilder(StoryKind.SLOTS_COVERED, event).count(event.coveredSlots(), 0));
         } else if (covered == 0 && event.coveredSlots() > 0 && isConfirmedByNextPoll(event)) {
             add(new StoryStepBuilder(StoryKind.SLOTS_PARTLY_COVERED, event).count(event.coveredSlots(), 0));
         }
@@ -445,6 +450,7 @@ final class StoryBuilder {
                 && isServed
                 && !hasReportedAllReturned
                 && !ProcessStory.lacksService(now, timeline, coveredBefore)
+                && !ProcessStory.hasStoppedHost(now, timeline)
                 && ProcessStory.wasPolled(now, timeline);
         if (isNews) {
             add(new StoryStepBuilder(StoryKind.ALL_RETURNED, now).count(absent.size(), 0));

@@ -5,6 +5,9 @@ public interface SimulationClock {
     /** The speed value for running without a limit. */
     double AS_FAST_AS_POSSIBLE = Double.POSITIVE_INFINITY;
 
+    /** Microseconds from a poll to its snapshot, and so from a fault to its picture. All replies have arrived by then: the network takes less than a millisecond. */
+    long POLL_DURATION_MICROS = 20_000;
+
     /** The requested speed in virtual seconds per real second; 0 while paused. A slow computer may not reach it. */
     double speed();
 

@@ -87,14 +87,14 @@ class PlanFileTest {
     void aPlanFitsTheClusterItWasMadeForAndSaysWhatChanged() {
         ClusterTopology topology = Clusters.fresh(3, 1, 1);
         Plan plan = RebalancePlanner.plan(ClusterPicture.of(topology), RebalanceRequest.bySlots());
-        assertThat(PlanStaleness.of(plan, topology).differences()).isEmpty();
+        assertThat(PlanStaleness.of(plan, topology, any -> true).differences()).isEmpty();
 
         SlotMove first = plan.moves().get(0);
         ClusterTopology applied = Projection.after(topology, plan, plan.steps().subList(0, 1));
-        assertThat(PlanStaleness.of(plan, applied).isBlocking())
+        assertThat(PlanStaleness.of(plan, applied, any -> true).isBlocking())
                 .describedAs("what is done already does not hinder")
                 .isFalse();
-        assertThat(PlanStaleness.of(plan, applied).differences())
+        assertThat(PlanStaleness.of(plan, applied, any -> true).differences())
                 .extracting(difference -> difference.reason().text())
                 .containsExactly("slots have new owners since the plan was made");
 
@@ -127,7 +127,8 @@ class PlanFileTest {
             UndoPlanner.Undo undo = UndoPlanner.undo(plan, topology, steps);
             ClusterTopology there = Projection.after(topology, plan, steps);
             assertThat(Projection.after(there, undo.plan())).isEqualTo(topology);
-            assertThat(PlanStaleness.of(undo.plan(), there).differences()).isEmpty();
+            assertThat(PlanStaleness.of(undo.plan(), there, any -> true).differences())
+                    .isEmpty();
             assertThat(undo.irreversible()).isEmpty();
         });
     }
@@ -150,7 +151,7 @@ class PlanFileTest {
     }
 
     private static void assertBlocked(Plan plan, ClusterTopology now, String reason) {
-        PlanStaleness staleness = PlanStaleness.of(plan, now);
+        PlanStaleness staleness = PlanStaleness.of(plan, now, any -> true);
         assertThat(staleness.isBlocking()).isTrue();
         assertThat(staleness.differences())
                 .anyMatch(difference ->

@@ -410,7 +410,7 @@ public final class VirtualLab implements Deployment, Lab {
             started.complete(added);
         } else {
             watch.ask();
-            simulation.after(2 * VirtualWatch.POLL_DURATION_MICROS, () -> completeWhenListed(added, started));
+            simulation.after(2 * SimulationClock.POLL_DURATION_MICROS, () -> completeWhenListed(added, started));
         }
     }
 }

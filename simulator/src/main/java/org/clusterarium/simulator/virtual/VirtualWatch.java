@@ -32,6 +32,7 @@ import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.model.watch.KeyFollower;
+import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 import org.clusterarium.simulator.engine.SimulationObserver;
@@ -40,9 +41,6 @@ import org.clusterarium.simulator.workload.Disturbances;
 
 /** Polls the nodes of a simulated run, as the observer of a real lab does, and appends snapshots and events to a timeline. */
 final class VirtualWatch {
-    /** Microseconds from a poll to its snapshot. All replies have arrived by then: the network takes less than a millisecond. */
-    static final long POLL_DURATION_MICROS = 20_000;
-
     private static final long POLL_EVERY = 200_000;
     /** Larger labs are polled less often: a poll would cost as much as simulating the time between two polls. */
     private static final int MANY_NODES = 40;
@@ -100,7 +98,7 @@ final class VirtualWatch {
 
     /** Delay before a new lab is shown. Large labs are shown after the first poll, because simulating a second of them is slow. */
     long readyMicros() {
-        return simulation.nodes().size() > MANY_NODES ? POLL_DURATION_MICROS : POLL_MANY_EVERY;
+        return simulation.nodes().size() > MANY_NODES ? SimulationClock.POLL_DURATION_MICROS : POLL_MANY_EVERY;
     }
 
     /** The newest snapshot. */
@@ -136,7 +134,7 @@ final class VirtualWatch {
                 ask(node.address());
             }
         }
-        simulation.after(POLL_DURATION_MICROS, this::publish);
+        simulation.after(SimulationClock.POLL_DURATION_MICROS, this::publish);
     }
 
     private void ask(NodeAddress address) {

@@ -84,6 +84,7 @@ public final class ChaosView extends VBox {
                 viewModel.hosts().subscribe(value -> showHosts()),
                 viewModel.obstacle().subscribe(value -> showHosts()),
                 viewModel.displaced().subscribe(value -> showHosts()),
+                viewModel.weather().subscribe(value -> showHosts()),
                 viewModel.weather().subscribe(weather::show));
     }
 

@@ -3,6 +3,8 @@ package org.clusterarium.views.chaos;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import javafx.scene.control.MenuItem;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -32,8 +34,7 @@ public final class FaultItems {
         for (HostControl host : HostControl.of(moment.snapshot().get(), HostControl.faults(moment))) {
             if (host.name().equals(name) && host.state() != ProcessState.UNKNOWN) {
                 items.add(item(host.power()));
-                items.add(item(
-                        messages.get(host.isCutOff() ? "host.connect" : "host.cutOff", name), host.networkToggle()));
+                items.add(item(networkText(host), host.networkToggle()));
                 host.otherFaults().stream()
                         .filter(lab::isPossible)
                         .map(this::item)
@@ -77,5 +78,12 @@ public final class FaultItems {
         item.setDisable(lab.obstacle().isPresent());
         item.setOnAction(event -> lab.inject(fault));
         return item;
+    }
+
+    /** A partition has two sides, so a second host joins the one that is cut off. */
+    private String networkText(HostControl host) {
+        Set<String> cutOff = new TreeSet<>(HostControl.faults(moment).cutOff());
+        String key = host.isCutOff() ? "host.connect" : cutOff.isEmpty() ? "host.cutOff" : "host.joinCutOff";
+        return messages.get(key, host.name(), String.join(", ", cutOff));
     }
 }

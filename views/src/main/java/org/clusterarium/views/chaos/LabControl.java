@@ -7,6 +7,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.text.Failures;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.model.watch.SimulationClock;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /** The views' access to the lab: checks whether faults are possible, injects them, and reports the ones that failed. */
@@ -74,9 +75,22 @@ public final class LabControl {
             placement.cancel();
         }
         lab.ifPresent(port -> port.inject(fault).whenComplete((done, failure) -> {
-            if (failure != null) {
+            if (failure == null) {
+                windowThread.execute(this::showEffect);
+            } else {
                 windowThread.execute(() -> onFailure.accept(fault, Failures.message(failure)));
             }
         }));
+    }
+
+    /** Lets a paused simulation run until its next snapshot. The picture would otherwise show a killed host as up. */
+    private void showEffect() {
+        moment.deployment()
+                .get()
+                .ifPresent(shown -> moment.advance(clock -> {
+                    if (clock.speed() == 0) {
+                        clock.runTo(shown.nowMicros() + SimulationClock.POLL_DURATION_MICROS);
+                    }
+                }));
     }
 }

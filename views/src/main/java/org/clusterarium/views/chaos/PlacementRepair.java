@@ -3,9 +3,11 @@ package org.clusterarium.views.chaos;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Completeness;
 import org.clusterarium.model.check.StatusLight;
@@ -13,11 +15,16 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.MaintenancePlanner;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.SplitBrain;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /** The last part of a lab's repair: when all nodes are back, those that began as masters become masters again. Belongs to the window's thread. */
@@ -26,6 +33,7 @@ final class PlacementRepair {
     private final Executor windowThread;
     private final Consumer<Throwable> onFailure;
     private Subscription waiting = Subscription.EMPTY;
+    private boolean hasDemoted;
 
     /** @param onFailure called on the window's thread if the failovers could not begin */
     PlacementRepair(MomentViewModel moment, Executor windowThread, Consumer<Throwable> onFailure) {
@@ -49,6 +57,7 @@ final class PlacementRepair {
     /** Waits for the nodes of the lab that is shown, until another deployment is shown. */
     void begin() {
         cancel();
+        hasDemoted = false;
         waiting = Subscription.combine(
                 moment.deployment().subscribe((before, after) -> cancel()),
                 moment.snapshot().subscribe((before, now) -> failBackIfSettled(now)));
@@ -61,28 +70,47 @@ final class PlacementRepair {
 
     private void failBackIfSettled(DeploymentSnapshot now) {
         Operations operations = moment.operations().orElse(null);
-        if (operations == null || !moment.live().get() || !isSettled(now)) {
+        if (operations == null
+                || !moment.live().get()
+                || operations
+                        .current()
+                        .filter(last -> last.state().isUnderWay())
+                        .isPresent()) {
             return;
         }
+        Optional<TraceEvent.Promoted> split = moment.timeline().flatMap(past -> SplitBrain.unwatched(now, past));
+        if (split.isPresent() && !hasDemoted) {
+            // without a cluster or Sentinels, nothing else tells the old master that it was replaced
+            hasDemoted = true;
+            start(
+                    operations,
+                    picture -> ReplicatePlanner.plan(
+                            picture,
+                            split.get().formerMaster(),
+                            Optional.of(split.get().node())));
+        }
         List<NodeId> successors = displaced(now);
-        boolean isBusy =
-                operations.current().filter(last -> last.state().isUnderWay()).isPresent();
-        if (isBusy || !successors.stream().allMatch(successor -> sentinelsWouldPromote(now, successor))) {
+        if (split.isPresent()
+                || !isSettled(now)
+                || !successors.stream().allMatch(successor -> sentinelsWouldPromote(now, successor))) {
             return;
         }
         cancel();
         if (!successors.isEmpty()) {
-            operations
-                    .inspection()
-                    .survey(Set.of())
-                    .thenCompose(seen -> operations.start(
-                            MaintenancePlanner.failBack(seen.picture(), successors), OperationPace.FULL))
-                    .whenComplete((begun, failure) -> {
-                        if (failure != null) {
-                            windowThread.execute(() -> onFailure.accept(failure));
-                        }
-                    });
+            start(operations, picture -> MaintenancePlanner.failBack(picture, successors));
         }
+    }
+
+    private void start(Operations operations, Function<ClusterPicture, Plan> planner) {
+        operations
+                .inspection()
+                .survey(Set.of())
+                .thenCompose(seen -> operations.start(planner.apply(seen.picture()), OperationPace.FULL))
+                .whenComplete((begun, failure) -> {
+                    if (failure != null) {
+                        windowThread.execute(() -> onFailure.accept(failure));
+                    }
+                });
     }
 
     private static boolean isSettled(DeploymentSnapshot now) {

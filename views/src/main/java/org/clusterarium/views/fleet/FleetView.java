@@ -80,7 +80,7 @@ public final class FleetView extends VBox {
     private final FleetTable table;
     private final FleetIncidents incidents;
     private final ToggleButton toIncidents = new ToggleButton();
-    private final Button lab;
+
     private final Subscription updates;
 
     public FleetView(FleetViewModel viewModel, Navigation navigation, Locale language) {
@@ -108,7 +108,8 @@ public final class FleetView extends VBox {
                 words.text("notifications"),
                 new FontIcon("mdi2b-bell-outline"),
                 navigation::chooseNotifications);
-        lab = Parts.button("fleet-lab", words.text("lab"), new FontIcon("mdi2f-flask-outline"), navigation::startLab);
+        Button lab =
+                Parts.button("fleet-lab", words.text("lab"), new FontIcon("mdi2f-flask-outline"), navigation::startLab);
         HBox head = new HBox(sign, sentences, groups, toIncidents, notify, lab, connect);
         head.getStyleClass().add("answer");
         // show only the icons in a narrow window or with large text, to leave room for the headline
@@ -169,8 +170,6 @@ public final class FleetView extends VBox {
                 names.contains(viewModel.group().get()) ? viewModel.group().get() : "";
         groups.setValue(group);
         Parts.show(groups, names.size() > 1);
-        // offer a lab while no deployment is watched, because this page then replaces the start page
-        Parts.show(lab, all.stream().noneMatch(FleetRow::isWatched));
         List<FleetRow> chosen = all.stream()
                 .filter(row -> group.isEmpty() || row.group().equals(group))
                 .toList();

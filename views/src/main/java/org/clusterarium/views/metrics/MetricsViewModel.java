@@ -96,7 +96,7 @@ public final class MetricsViewModel {
                 .toList();
     }
 
-    /** Every full second of the window for every type seen in it: a second without a message is a zero, not a gap. */
+    /** Every full second of the window for every type seen in it: a second without a message is a zero, unless no poll was near it. */
     private static Map<BusMessageType, List<Point>> messages(Timeline timeline, long from, long to) {
         long firstSecond = Math.max(from, timeline.startMicros()) / SECOND_MICROS + 1;
         long endSecond = to / SECOND_MICROS;
@@ -109,7 +109,11 @@ public final class MetricsViewModel {
         for (long second = firstSecond; second < endSecond; second++) {
             long micros = second * SECOND_MICROS;
             TrafficCount count = bySecond.get(micros);
-            answer.forEach((type, points) -> points.add(new Point(micros, count == null ? 0 : count.of(type))));
+            if (count != null
+                    || !timeline.snapshots(micros - SECOND_MICROS / 2, micros + 3 * SECOND_MICROS / 2)
+                            .isEmpty()) {
+                answer.forEach((type, points) -> points.add(new Point(micros, count == null ? 0 : count.of(type))));
+            }
         }
         return answer;
     }

@@ -2,6 +2,8 @@ package org.clusterarium.views.operation;
 
 import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Plan;
@@ -25,11 +27,18 @@ import org.clusterarium.model.topology.SlotSet;
 public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview, PlanStaleness staleness) {
     static StagedPlan of(Plan plan, ClusterPicture picture, MoveRates rates) {
         return new StagedPlan(
-                plan, picture, PlanPreview.of(plan, picture, rates), PlanStaleness.of(plan, picture.topology()));
+                plan,
+                picture,
+                PlanPreview.of(plan, picture, rates),
+                PlanStaleness.of(plan, picture.topology(), picture.facts()::containsKey));
     }
 
-    StagedPlan seenWith(ClusterTopology now) {
-        return new StagedPlan(plan, picture, preview, PlanStaleness.of(plan, now));
+    StagedPlan seenWith(DeploymentSnapshot snapshot) {
+        // compare with each node's view of itself, as the planner does: other nodes may still name the old owner of a
+        // slot
+        ClusterTopology now = PlanStaleness.withoutSilentStrangers(
+                plan, ClusterObservation.mergedTopology(snapshot), snapshot::answers);
+        return new StagedPlan(plan, picture, preview, PlanStaleness.of(plan, now, snapshot::answers));
     }
 
     /** Returns a copy whose preview includes the scanned contents of the slots that move. */

@@ -29,7 +29,6 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
-import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.Risk;
@@ -70,7 +69,7 @@ public final class StagedPlanViewModel {
     private boolean isSurveyOutdated;
     private final ReadOnlyBooleanWrapper scanningKeys = new ReadOnlyBooleanWrapper();
     private final SurveyTracker keyScanTracker;
-    private ClusterTopology comparedTopology = ClusterTopology.EMPTY;
+    private DeploymentSnapshot compared = DeploymentSnapshot.EMPTY;
     private final LatestRequest surveyRequest;
     private final SurveyTracker surveyTracker;
 
@@ -382,7 +381,7 @@ public final class StagedPlanViewModel {
     }
 
     private void show(Optional<StagedPlan> plan) {
-        comparedTopology = ClusterTopology.EMPTY;
+        compared = DeploymentSnapshot.EMPTY;
         staged.set(plan);
         updateStaleness(moment.snapshot().get());
         scanKeys();
@@ -451,25 +450,22 @@ public final class StagedPlanViewModel {
         ClusterTopology now = snapshot.topology();
         boolean needsCheck =
                 staged.get().isPresent() && moment.live().get() && !now.nodes().isEmpty();
-        if (needsCheck && !isSame(now, comparedTopology)) {
-            comparedTopology = now;
-            // Compare with each node's view of itself, as the planner does.
-            // Other nodes may still name the old owner of a slot.
-            ClusterTopology merged = ClusterObservation.mergedTopology(snapshot);
-            staged.get()
-                    .map(plan ->
-                            plan.seenWith(PlanStaleness.withoutSilentStrangers(plan.plan(), merged, snapshot::answers)))
-                    .ifPresent(plan -> staged.set(Optional.of(plan)));
+        if (needsCheck && !isSame(snapshot, compared)) {
+            compared = snapshot;
+            staged.set(staged.get().map(plan -> plan.seenWith(snapshot)));
         }
     }
 
     /** Whether nothing differs that could matter to a plan; links and times differ in every snapshot. */
-    private static boolean isSame(ClusterTopology one, ClusterTopology other) {
+    private static boolean isSame(DeploymentSnapshot now, DeploymentSnapshot before) {
+        ClusterTopology one = now.topology();
+        ClusterTopology other = before.topology();
         boolean same = one.nodes().size() == other.nodes().size();
         for (int i = 0; same && i < one.nodes().size(); i++) {
             ClusterNode a = one.nodes().get(i);
             ClusterNode b = other.nodes().get(i);
             same = a.id().equals(b.id())
+                    && now.answers(a.id()) == before.answers(a.id())
                     && a.flags().equals(b.flags())
                     && a.masterId().equals(b.masterId())
                     && a.configEpoch() == b.configEpoch()

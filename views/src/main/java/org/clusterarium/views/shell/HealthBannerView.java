@@ -21,6 +21,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.Judgement.Area;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.health.HealthVerdict;
+import org.clusterarium.model.health.PastOutages;
 import org.clusterarium.views.chaos.MomentView;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
@@ -137,12 +138,12 @@ final class HealthBannerView extends HBox {
         });
     }
 
-    /** Whether the outage is only that reachable masters refuse commands. The sentence about the nodes would then claim that all slots are served. */
+    /** Whether the outage is only that reachable masters refuse commands or hide keys. The sentence about the nodes would then claim that all slots are served. */
     private static boolean isRefusing(HealthVerdict verdict) {
         return verdict.health().state() == HealthState.OUTAGE
                 && verdict.health().findings().stream()
                         .filter(finding -> finding.state() == HealthState.OUTAGE)
-                        .allMatch(finding -> finding.area() == Area.SERVICE);
+                        .allMatch(finding -> finding.area() == Area.SERVICE || PastOutages.needsSurvey(finding));
     }
 
     /** Fits the sentence into its line: first with a smaller font, then on two lines of the same total height. */

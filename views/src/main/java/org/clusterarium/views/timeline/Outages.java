@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
@@ -24,11 +25,20 @@ final class Outages {
         long end = phases.getLast().toMicros();
         List<Phase> all = phases;
         for (Kind kind : List.of(Kind.SPLIT, Kind.UNSERVED, Kind.REFUSED)) {
-            for (Phase outage : find(kind, steps, end)) {
+            for (Phase outage : kind == Kind.SPLIT ? splitBrains(steps, end) : find(kind, steps, end)) {
                 all = cover(all, outage, (phase, micros) -> hides(kind, phase.kind(), micros));
             }
         }
         return all;
+    }
+
+    /** Two split brains can overlap, and each ends by a step of its own masters. */
+    private static List<Phase> splitBrains(List<StoryStep> steps, long endMicros) {
+        return IntStream.range(0, steps.size())
+                .filter(i -> begins(Kind.SPLIT, steps.get(i)))
+                .mapToObj(i -> find(Kind.SPLIT, steps.subList(i, steps.size()), endMicros)
+                        .getFirst())
+                .toList();
     }
 
     private static List<Phase> find(Kind kind, List<StoryStep> steps, long endMicros) {

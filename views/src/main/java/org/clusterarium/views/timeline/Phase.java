@@ -101,7 +101,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
     /** The phases of a timeline up to a moment: the time before its latest incident, then the phases of that incident. Never empty. */
     public static List<Phase> of(Timeline timeline, long endMicros) {
         long begin = Math.min(timeline.startMicros(), endMicros);
-        Optional<FailoverStory> story = FailoverStory.latest(timeline, endMicros);
+        Optional<FailoverStory> story = FailoverStory.ofLatestOutage(timeline, endMicros);
         DeploymentSnapshot last = timeline.snapshotAt(endMicros);
         List<ProbeReport.Interruption> interruptions = last.probe().interruptions();
         if (story.isEmpty()) {

@@ -160,7 +160,10 @@ public final class TopologyViewModel {
                 moment.live().get() ? planned.get() : Optional.empty(),
                 byHost.get(),
                 heat.get(),
-                reduceMotion.get());
+                // these modes stop at a promotion, which would freeze the ribbon at the dead master
+                reduceMotion.get()
+                        || moment.explains()
+                        || moment.live().get() && !moment.playing().get());
         CachedScene last = cachedScene;
         if (last == null || !last.focus().equals(focus) || !last.viewport().equals(viewport) || isOutdated(last)) {
             Moment now = gather();

@@ -75,10 +75,10 @@ public record WizardSubject(
         return nodes(node -> node.isMaster() && node.usable());
     }
 
-    /** The Sentinels that a wizard can stop, sorted by name. Only a lab has such Sentinels, and they must answer. */
+    /** The Sentinels that a wizard can stop, sorted by name. Only a lab has such Sentinels. */
     public List<NodeOption> labSentinels() {
         return picture().watching().reports().all().stream()
-                .filter(sentinel -> lab.isPresent() && sentinel.answers())
+                .filter(sentinel -> lab.isPresent())
                 .map(sentinel -> new NodeOption(
                         sentinel.key(),
                         nameOf(sentinel.key()),

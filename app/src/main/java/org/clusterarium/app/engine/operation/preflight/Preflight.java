@@ -35,8 +35,7 @@ public final class Preflight {
 
     /** @throws IllegalStateException with the reasons and the remedy if the plan must not run now */
     public static void require(Plan plan, List<NodeView> views) {
-        ClusterTopology now = MergedView.of(views);
-        requireFresh(plan, now);
+        requireFresh(plan, views);
         requireMembers(plan, views);
         requireLivingMasters(plan, views);
         boolean repairs = plan.kind() == PlanKind.FIX || plan.kind() == PlanKind.UNDO;
@@ -90,8 +89,8 @@ public final class Preflight {
         return context;
     }
 
-    private static void requireFresh(Plan plan, ClusterTopology now) {
-        PlanStaleness staleness = PlanStaleness.of(plan, now);
+    private static void requireFresh(Plan plan, List<NodeView> views) {
+        PlanStaleness staleness = PlanStaleness.of(plan, MergedView.of(views), answering(views)::contains);
         if (staleness.isBlocking()) {
             throw new RefusedException(
                     PlanObstacle.FITS_NO_MORE,

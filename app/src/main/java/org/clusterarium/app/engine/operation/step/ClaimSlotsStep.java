@@ -2,10 +2,14 @@ package org.clusterarium.app.engine.operation.step;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
@@ -46,6 +50,23 @@ final class ClaimSlotsStep extends SlotTableStep {
             commands.add(change("ADDSLOTS", missing));
         }
         return commands;
+    }
+
+    /** A resumed repair can be hours old. An owner that is back by then would delete its keys when it hears of the claim. */
+    @Override
+    void requireHarmless(StepIo io, ClusterTopology view) {
+        List<NodeAddress> owners = view.owners().stream()
+                .filter(owner -> !owner.id().equals(node())
+                        && owner.linkConnected()
+                        && !owner.slots().and(slots()).isEmpty())
+                .map(ClusterNode::address)
+                .toList();
+        for (NodeView own : io.views(owners)) {
+            if (!own.topology().slotsOf(own.observer()).and(slots()).isEmpty()
+                    && !own.observer().equals(node())) {
+                throw new RefusedException(PlanObstacle.LOST_NODE_ANSWERS, own.observer());
+            }
+        }
     }
 
     /** Claims the slots, bumps the epoch so that other nodes accept the claim, then claims again: gossip may have overridden it before the bump. */

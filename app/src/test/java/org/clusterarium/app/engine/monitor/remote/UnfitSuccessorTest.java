@@ -19,6 +19,7 @@ import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
@@ -41,6 +42,7 @@ import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
+import org.clusterarium.views.timeline.Phase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -343,6 +345,43 @@ class UnfitSuccessorTest {
             source.send("CLUSTER", "SETSLOT", slot, "STABLE");
 
             Await.until("the key on the successor is found", () -> has(fleet, SlotFinding.StrayKeys.class));
+            assertThat(Phase.of(session.timeline(), session.nowMicros())
+                            .getLast()
+                            .kind())
+                    .isNotEqualTo(Phase.Kind.UNSERVED);
+        }
+    }
+
+    @Test
+    void keysThatHaveLeftAReplacedSourceAreAnOutageAlsoInRetrospect() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 3);
+                RemoteSession session = open(cluster.server(1), journals)) {
+            RedisProcess target = cluster.server(0);
+            RedisProcess source = cluster.server(2);
+            String slot = Integer.toString(HashSlot.of("foo".getBytes(StandardCharsets.UTF_8)));
+            source.send("SET", "foo", "value");
+            target.send("CLUSTER", "SETSLOT", slot, "IMPORTING", source.ask("CLUSTER", "MYID"));
+            source.send("CLUSTER", "SETSLOT", slot, "MIGRATING", target.ask("CLUSTER", "MYID"));
+            source.send(
+                    "MIGRATE",
+                    target.address().host(),
+                    Integer.toString(target.address().port()),
+                    "foo",
+                    "0",
+                    "5000");
+            assertThat(findings(session)).noneMatch(SlotFinding.KeysStranded.class::isInstance);
+
+            cluster.send(5, "CLUSTER", "FAILOVER");
+
+            Await.until(
+                    "the key is missed",
+                    () -> findings(session).stream().anyMatch(SlotFinding.KeysStranded.class::isInstance));
+            HealthJudge judge = new HealthJudge();
+            WatchedOutagesTest.survey(session, judge);
+            DeploymentSnapshot then = session.latest();
+            judge.diagnose(then, session, true, Map.of());
+            assertThat(judge.diagnose(then, session, false, Map.of()).findings())
+                    .anyMatch(SlotFinding.KeysStranded.class::isInstance);
         }
     }
 

@@ -1,0 +1,142 @@
+package org.clusterarium.app.engine.monitor.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.StoryKind;
+import org.clusterarium.model.trace.StoryStep;
+import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.views.timeline.Phase;
+import org.junit.jupiter.api.Test;
+
+/** A second fault or a repair comes while the first fault still has its effects. */
+class SeveralFaultsTest {
+    private static final long SECOND = 1_000_000;
+    private static final LabOptions CLUSTER = new LabOptions(3, 3, 1, 7000, 2_000);
+
+    private VirtualLab lab;
+
+    private void start(LabOptions options, long seed) {
+        lab = VirtualLab.form(
+                new VirtualLab.Options("test", Scenario.of(options, seed).withWrites(50)));
+        lab.runFor(5 * SECOND);
+    }
+
+    /** Injects a fault, and runs on for some seconds. Returns the time of the fault. */
+    private long inject(Fault fault, int seconds) {
+        long micros = lab.nowMicros();
+        lab.inject(fault);
+        lab.runFor(seconds * SECOND);
+        return micros;
+    }
+
+    private List<StoryStep> storySince(long micros) {
+        return FailoverStory.whole(lab.timeline(), lab.nowMicros()).orElseThrow().steps().stream()
+                .filter(step -> step.timeMicros() >= micros)
+                .toList();
+    }
+
+    private List<Phase> phases() {
+        return Phase.of(lab.timeline(), lab.nowMicros());
+    }
+
+    @Test
+    void aRepairBringsNoNewFailureAndTheClusterIsOkOnlyWhenItServes() {
+        start(CLUSTER, 505);
+        inject(new Fault.PauseHost("host01"), 8);
+        inject(new Fault.KillHost("host02"), 8);
+        inject(new Fault.KillHost("host03"), 8);
+
+        List<StoryStep> story = storySince(inject(new Fault.HealAll(), 20));
+
+        assertThat(story)
+                .extracting(StoryStep::kind)
+                .doesNotContain(StoryKind.FAIL_AGREED, StoryKind.NO_MAJORITY)
+                .contains(StoryKind.CLUSTER_UP);
+        assertThat(story)
+                .filteredOn(step -> step.kind() == StoryKind.CLUSTER_UP)
+                .allMatch(step -> lab.timeline()
+                        .snapshotAt(step.timeMicros() + SECOND / 2)
+                        .health()
+                        .coveredSlots()
+                        .equals(SlotSet.ALL));
+    }
+
+    @Test
+    void anOutageKeepsItsStartWhenAnotherHostDies() {
+        start(CLUSTER, 505);
+        inject(new Fault.PauseHost("host01"), 8);
+        long outage = inject(new Fault.KillHost("host02"), 25);
+        inject(new Fault.KillHost("host03"), 5);
+
+        assertThat(phases().getFirst().toMicros()).isEqualTo(outage);
+    }
+
+    @Test
+    void aSecondSplitBrainOutlastsTheEndOfTheFirst() {
+        start(LabOptions.SENTINELS, 391);
+        inject(new Fault.Partition(List.of("host01")), 15);
+        NodeId second = lab.latest().topology().nodes().stream()
+                .filter(ClusterNode::isReplica)
+                .findFirst()
+                .orElseThrow()
+                .id();
+        String itsHost = lab.nodes().stream()
+                .filter(node -> node.id().equals(second))
+                .findFirst()
+                .orElseThrow()
+                .host()
+                .name();
+        inject(new Fault.Partition(List.of("host01", itsHost)), 40);
+
+        assertThat(lab.latest().topology().masters()).hasSize(2);
+        assertThat(phases().getLast().kind()).isEqualTo(Phase.Kind.SPLIT);
+    }
+
+    @Test
+    void notAllAreBackWhileAHostOfAnEarlierStoryIsOff() {
+        start(new LabOptions(5, 5, 1, 7000, 2_000), 1);
+        inject(new Fault.KillHost("host01"), 10);
+        inject(new Fault.KillHost("host03"), 10);
+        inject(new Fault.BootHost("host03"), 10);
+        assertThat(phases()).extracting(Phase::kind).doesNotContain(Phase.Kind.BACK);
+
+        inject(new Fault.BootHost("host01"), 10);
+        assertThat(phases().getLast().kind()).isEqualTo(Phase.Kind.BACK);
+    }
+
+    @Test
+    void anOldMasterThatReturnsWhileItsSuccessorIsDeadHasNotBeenPromoted() {
+        start(LabOptions.SENTINELS, 4576);
+        NodeId first = lab.latest().topology().masters().getFirst().id();
+        inject(new Fault.KillHost("host01"), 25);
+        NodeId successor = lab.latest().topology().masters().stream()
+                .map(ClusterNode::id)
+                .filter(lab.latest()::answers)
+                .findFirst()
+                .orElseThrow();
+        String itsHost = lab.nodes().stream()
+                .filter(node -> node.id().equals(successor))
+                .findFirst()
+                .orElseThrow()
+                .host()
+                .name();
+        inject(new Fault.KillHost(itsHost), 8);
+
+        List<StoryStep> story = storySince(inject(new Fault.BootHost("host01"), 30));
+
+        assertThat(story)
+                .filteredOn(step -> step.kind() == StoryKind.PROMOTED)
+                .isNotEmpty()
+                .noneMatch(step -> step.actor().equals(Optional.of(first)));
+        assertThat(story).extracting(StoryStep::kind).doesNotContain(StoryKind.PROMOTED_EMPTY);
+    }
+}
