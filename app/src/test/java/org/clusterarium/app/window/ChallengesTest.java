@@ -51,7 +51,7 @@ class ChallengesTest {
                     "kill-every-master",
                     "kill host01\nuntil promoted\nkill host02\nuntil promoted\nkill host03",
                     "kill host01\nuntil promoted\nkill host02\nkill host03",
-                    "1 of 3 masters is alive."));
+                    "1 of 3 masters is left to vote."));
 
     private static List<String> judge(String id, String moves, Class<? extends Verdict> expected) {
         Lesson lesson = LessonCatalog.lesson(id, Locale.ENGLISH);

@@ -33,6 +33,8 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.trace.LastingFaults;
@@ -293,8 +295,24 @@ public final class HealthRules {
         Set<String> hosts = LastingFaults.at(timeline, now.timeMicros()).cutOff();
         if (!hosts.isEmpty()) {
             findings.removeIf(finding -> isFailureOfAnsweringNode(finding, now));
+            findings.replaceAll(finding ->
+                    finding instanceof SentinelFinding.MasterDown down ? acrossCut(down, hosts, now) : finding);
             findings.addFirst(new MembershipFinding.NetworkCut(String.join(", ", new TreeSet<>(hosts))));
         }
+    }
+
+    /** Withdraws the promise of a failover if the Sentinels on neither side of a cut can carry it out. */
+    private static Finding acrossCut(SentinelFinding.MasterDown down, Set<String> cutOff, DeploymentSnapshot now) {
+        Predicate<NodeAddress> isCutOff = address ->
+                now.hostAt(address).filter(host -> cutOff.contains(host.name())).isPresent();
+        List<FailoverOutlook.Obstacle> sides = Stream.of(isCutOff, isCutOff.negate())
+                .map(otherSide -> FailoverOutlook.of(now.sentinels().after(otherSide), down.master())
+                        .hindrance())
+                .toList();
+        return down.hindrance() != FailoverOutlook.Obstacle.NONE || sides.contains(FailoverOutlook.Obstacle.NONE)
+                ? down
+                : new SentinelFinding.MasterDown(
+                        down.master(), down.server(), sides.getFirst(), down.successors(), down.downAfterMillis());
     }
 
     private static boolean isFailureOfAnsweringNode(Finding finding, DeploymentSnapshot now) {

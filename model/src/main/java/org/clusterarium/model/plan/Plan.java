@@ -188,8 +188,20 @@ public record Plan(
      * A node that a plan knows: its identity, and where and on which host it was when the plan was made. Steps name nodes by id alone.
      *
      * @param host the node's failure domain
+     * @param standing how the plan's survey found it; empty unless the plan counts on that, see {@link Premises}
      */
-    public record PlannedNode(NodeId id, NodeAddress address, String host) {}
+    public record PlannedNode(NodeId id, NodeAddress address, String host, Optional<Standing> standing) {
+        public PlannedNode(NodeId id, NodeAddress address, String host) {
+            this(id, address, host, Optional.empty());
+        }
+    }
+
+    /** How a survey has found a node. */
+    public enum Standing {
+        SILENT,
+        MASTER,
+        REPLICA
+    }
 
     /** The servers that join by this plan. Empty unless it adds a node. */
     public List<PlannedNode> newcomers() {
@@ -239,9 +251,13 @@ public record Plan(
                     kind,
                     DeploymentIdentity.of(picture.topology()),
                     picture.topology().has(Capability.BUS));
+            boolean hasPremises = Premises.matter(kind, picture);
             for (ClusterNode node : picture.topology().nodes()) {
                 if (node.isMember()) {
-                    builder.nodes.add(new PlannedNode(node.id(), node.address(), picture.hostOf(node)));
+                    Optional<Standing> standing = Optional.of(
+                                    Premises.standing(node, picture.facts().containsKey(node.id())))
+                            .filter(any -> hasPremises);
+                    builder.nodes.add(new PlannedNode(node.id(), node.address(), picture.hostOf(node), standing));
                 }
             }
             return builder;

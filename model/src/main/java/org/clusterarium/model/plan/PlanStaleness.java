@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -40,13 +42,12 @@ public record PlanStaleness(List<Difference> differences) {
         if (plan.kind() != PlanKind.CREATE) {
             compare(plan, now, differences);
         }
+        Stream.of(Premises.violations(plan, now, answers), Premises.slotsOpenedSince(plan, now, answers))
+                .flatMap(List::stream)
+                .forEach(reason -> differences.add(new Difference(true, reason)));
         ClusterTopology projected = now;
         for (PlanStep step : plan.steps()) {
             step.rule().violation(projected).ifPresent(reason -> differences.add(new Difference(true, reason)));
-            if (plan.kind() == PlanKind.FIX) {
-                ReturnedNodes.violation(step, plan, projected, answers)
-                        .ifPresent(reason -> differences.add(new Difference(true, reason)));
-            }
             projected = Projection.after(projected, plan, List.of(step));
         }
         return new PlanStaleness(differences.stream().distinct().toList());
@@ -95,5 +96,24 @@ public record PlanStaleness(List<Difference> differences) {
                         .filter(node -> answers.test(node.id())
                                 || plan.madeFor().nodes().contains(node.id()))
                         .toList());
+    }
+
+    /**
+     * Returns a copy that also blocks a plan with premises if one of its servers has restarted.
+     *
+     * @param then the survey of the plan
+     */
+    public PlanStaleness withRestarts(Plan plan, ClusterPicture then, DeploymentSnapshot now) {
+        Stream<Difference> restarts = plan.nodes().stream()
+                .filter(node -> node.standing().isPresent() && now.answers(node.id()))
+                .flatMap(node -> Stream.ofNullable(now.nodes().get(node.id())))
+                .filter(status -> !status.runId().isEmpty()
+                        && then.factsOf(status.id())
+                                .info()
+                                .filter(info ->
+                                        !info.runId().isEmpty() && !info.runId().equals(status.runId()))
+                                .isPresent())
+                .map(status -> difference(true, PlanObstacle.RESTARTED_SINCE, status.id()));
+        return new PlanStaleness(Stream.concat(differences.stream(), restarts).toList());
     }
 }

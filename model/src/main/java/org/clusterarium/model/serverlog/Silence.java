@@ -45,7 +45,8 @@ record Silence(long micros, NodeId node, boolean isOver) {
                 RemarkKind.TOLD,
                 RemarkKind.CLEARED,
                 RemarkKind.VOTED,
-                RemarkKind.ASKED);
+                RemarkKind.ASKED,
+                RemarkKind.FOLLOWS);
 
         private final Directory directory;
         private final Map<NodeId, NodeId> masterByReplica = new HashMap<>();
@@ -63,8 +64,8 @@ record Silence(long micros, NodeId node, boolean isOver) {
             for (Statement statement : statements) {
                 Remark remark = statement.remark();
                 if (SIGNS_OF_LIFE.contains(remark.kind())) {
-                    // a link also ends when a replica changes its master
-                    linkLostMicros.remove(statement.by());
+                    // a server that only hung logs no start, and a link also ends when a replica changes its master
+                    markUp(statement);
                 }
                 switch (remark.kind()) {
                     case CONNECTS ->

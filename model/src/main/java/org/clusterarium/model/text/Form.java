@@ -134,7 +134,7 @@ abstract class Form {
         }
     }
 
-    /** Encodes an Optional: 0, or 1 and the value. */
+    /** Encodes an Optional: 0, or 1 and the value. It can be missing at the end of a line, so that a record can grow and older files stay readable. */
     private static final class OptionalForm extends Form {
         private final Form form;
 
@@ -164,7 +164,7 @@ abstract class Form {
 
         @Override
         Object read(LineReader in) {
-            return in.flag() ? Optional.of(form.read(in)) : Optional.empty();
+            return in.hasWord() && in.flag() ? Optional.of(form.read(in)) : Optional.empty();
         }
 
         @Override

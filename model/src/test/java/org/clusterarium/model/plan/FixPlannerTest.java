@@ -12,6 +12,8 @@ import java.util.SplittableRandom;
 import org.clusterarium.model.Seeds;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
+import org.clusterarium.model.check.MergedView;
+import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixPlan;
@@ -49,6 +51,9 @@ class FixPlannerTest {
             Set<String> before = cluster.allKeys();
 
             FixPlan fix = fix(cluster);
+            assertThat(PlanStaleness.of(fix.plan(), MergedView.of(cluster.views()), any -> true)
+                            .differences())
+                    .noneMatch(difference -> difference.reason().what() == PlanObstacle.OPENED_SINCE);
             fix.plan().steps().forEach(cluster::apply);
 
             assertThat(fix.left()).isEmpty();
@@ -139,6 +144,25 @@ class FixPlannerTest {
             taken = step instanceof PlanStep.ClaimSlots claim ? taken.plus(claim.slots()) : taken;
         }
         assertThat(taken).isEqualTo(SLOTS1);
+    }
+
+    @Test
+    void aPlanThatGivesUpSlotsIsStaleOnceTheirOwnerAnswersAlthoughItIsStillFlagged() {
+        ClusterTopology bare = Clusters.failed(Clusters.fresh(3, 0, 0), id(1));
+        List<NodeId> others = List.of(id(0), id(2));
+        ClusterObservation surveyed = new ClusterObservation(
+                others.stream().map(node -> new NodeView(node, bare)).toList(),
+                Map.of(),
+                Map.of(id(0), ServerState.UNKNOWN, id(2), ServerState.UNKNOWN),
+                Map.of(),
+                Map.of());
+        Plan plan = FixPlanner.plan(new FixRequest(surveyed, SlotHoldings.NONE, Set.of(FixOption.GIVE_UP_SLOTS)))
+                .plan();
+
+        assertThat(PlanStaleness.of(plan, bare, node -> !node.equals(id(1))).differences())
+                .isEmpty();
+        assertThat(PlanStaleness.of(plan, bare, any -> true).differences())
+                .containsExactly(new PlanStaleness.Difference(true, Reason.of(PlanObstacle.LOST_NODE_ANSWERS, id(1))));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -92,6 +93,21 @@ class LogReadingTest {
             // only its own log tells that the killed master has returned as a replica
             assertThat(last.masters()).filteredOn(ClusterNode::linkConnected).hasSameSizeAs(whole.masters());
         }
+    }
+
+    @Test
+    void aServerThatHasOnlyHungAnswersAgainWithItsNextLine() {
+        Recording hung = LogReading.read(
+                        "logs",
+                        RealLogs.of(
+                                "redis-8.0",
+                                ZoneOffset.UTC,
+                                (file, line) ->
+                                        line.contains("Ready to accept") || line.contains("is starting") ? "" : line))
+                .recording();
+
+        assertThat(hung.events()).anyMatch(event -> event instanceof TraceEvent.Answering lost && !lost.answers());
+        assertThat(hung.snapshots().getLast().nodes().values()).allMatch(NodeStatus::reachable);
     }
 
     @Test

@@ -88,7 +88,8 @@ public final class LabControl {
         moment.deployment()
                 .get()
                 .ifPresent(shown -> moment.advance(clock -> {
-                    if (clock.speed() == 0) {
+                    // the mode that explains steps would take a running clock for the end of the pause
+                    if (clock.speed() == 0 && !moment.explains()) {
                         clock.runTo(shown.nowMicros() + SimulationClock.POLL_DURATION_MICROS);
                     }
                 }));

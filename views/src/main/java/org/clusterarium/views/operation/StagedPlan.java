@@ -38,7 +38,11 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
         // slot
         ClusterTopology now = PlanStaleness.withoutSilentStrangers(
                 plan, ClusterObservation.mergedTopology(snapshot), snapshot::answers);
-        return new StagedPlan(plan, picture, preview, PlanStaleness.of(plan, now, snapshot::answers));
+        return new StagedPlan(
+                plan,
+                picture,
+                preview,
+                PlanStaleness.of(plan, now, snapshot::answers).withRestarts(plan, picture, snapshot));
     }
 
     /** Returns a copy whose preview includes the scanned contents of the slots that move. */

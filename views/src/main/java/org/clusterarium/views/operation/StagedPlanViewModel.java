@@ -465,12 +465,19 @@ public final class StagedPlanViewModel {
             ClusterNode a = one.nodes().get(i);
             ClusterNode b = other.nodes().get(i);
             same = a.id().equals(b.id())
-                    && now.answers(a.id()) == before.answers(a.id())
+                    && process(now, a.id()).equals(process(before, a.id()))
                     && a.flags().equals(b.flags())
                     && a.masterId().equals(b.masterId())
                     && a.configEpoch() == b.configEpoch()
                     && a.slots().equals(b.slots());
         }
         return same;
+    }
+
+    /** The run ID of a node; empty if it does not answer. */
+    private static Optional<String> process(DeploymentSnapshot snapshot, NodeId node) {
+        return Optional.ofNullable(snapshot.nodes().get(node))
+                .filter(NodeStatus::reachable)
+                .map(NodeStatus::runId);
     }
 }

@@ -179,7 +179,10 @@ final class StagedView extends VBox {
         }
         if (!plan.staleness().differences().isEmpty()) {
             pills.add(new Pill(words.get("staged.stale"), plan.staleness().isBlocking() ? Tone.DANGER : Tone.WARN));
-            pills.add(context.button("staged.again", "mdi2r-refresh", model.staged()::resurvey));
+            // only a draft can be planned again; for other plans a survey only renews the preview
+            if (plan.draft().isPresent() || !plan.staleness().isBlocking()) {
+                pills.add(context.button("staged.again", "mdi2r-refresh", model.staged()::resurvey));
+            }
         }
         if (isSurveying) {
             pills.add(new Pill(words.get("staged.lookingAgain"), Tone.INFO));

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeId;
@@ -25,6 +26,7 @@ final class SentinelActors {
     private final RecentEvents events;
     private final SceneWords words;
     private final Map<NodeId, FailoverRole> failoverRoles = new HashMap<>();
+    private final Map<NodeId, Long> roleMicros = new HashMap<>();
     private final Map<NodeId, Vote> votes = new HashMap<>();
 
     private enum FailoverRole {
@@ -61,6 +63,9 @@ final class SentinelActors {
     }
 
     private void read(TraceEvent.SentinelPublished sentinelEvent) {
+        if (Set.of("+try-failover", "+elected-leader").contains(sentinelEvent.event())) {
+            roleMicros.put(sentinelEvent.sentinel(), sentinelEvent.timeMicros());
+        }
         switch (sentinelEvent.event()) {
             case "+try-failover" -> failoverRoles.put(sentinelEvent.sentinel(), FailoverRole.CANDIDATE);
             case "+elected-leader" -> failoverRoles.put(sentinelEvent.sentinel(), FailoverRole.LEADER);
@@ -79,7 +84,11 @@ final class SentinelActors {
     }
 
     private Actor actor(SentinelReport sentinel) {
-        FailoverRole failoverRole = sentinel.answers()
+        // a Sentinel that restarts during its failover publishes no end of it
+        boolean hasGivenUp = failingOver(sentinel).isEmpty()
+                && sentinel.asOfMicros() - roleMicros.getOrDefault(sentinel.key(), sentinel.asOfMicros())
+                        > VOTED_MICROS;
+        FailoverRole failoverRole = sentinel.answers() && !hasGivenUp
                 ? failoverRoles.getOrDefault(sentinel.key(), reportedRole(sentinel))
                 : FailoverRole.NONE;
         Phrase role = switch (failoverRole) {

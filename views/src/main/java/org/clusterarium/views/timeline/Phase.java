@@ -114,6 +114,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         long start = story.get().startMicros();
         List<StoryStep> steps = withoutReplicaFailures(story.get().steps(), timeline).stream()
                 .filter(step -> !isUnknownToSentinels(step, last))
+                .filter(step -> !isOvertakenByElection(step, story.get()))
                 .filter(step -> !isSdownOfEarlierLoss(step, timeline.snapshotAt(start - 1)))
                 .toList();
         // if the first step was left out, a replica had failed before the master did
@@ -235,6 +236,15 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                         .filter(former ->
                                 !now.answers(former.id()) && now.sentinels().stillSendClientsTo(former.address()))
                         .isPresent();
+    }
+
+    /** Whether one Sentinel lacks a majority, while another one is elected at once. A new Sentinel does not count those that died before it came. */
+    private static boolean isOvertakenByElection(StoryStep step, FailoverStory story) {
+        return step.kind() == StoryKind.TOO_FEW_SENTINELS
+                && story.steps().stream()
+                        .filter(other -> Math.abs(other.timeMicros() - step.timeMicros()) <= FIRST_POLLS_MICROS)
+                        .flatMap(other -> other.news().stream())
+                        .anyMatch(news -> news.event().equals("+elected-leader"));
     }
 
     /** Whether a lab knows that a master is off, which the other nodes may not have noticed yet. */

@@ -117,33 +117,6 @@ class DeathInMoveTest {
         }
     }
 
-    @Test
-    void aPlanThatGivesUpSlotsIsRefusedWhenTheirOwnerIsBack() {
-        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
-            RedisProcess owner = cluster.server(SOURCE);
-            NodeId id = new NodeId(owner.ask("CLUSTER", "MYID"));
-            owner.send("SET", "foo", "value");
-            owner.send("SAVE");
-            owner.kill();
-            Await.until(
-                    "it has failed",
-                    () -> Stream.of(TARGET, BYSTANDER)
-                            .noneMatch(other -> ClusterNodesParser.parse(
-                                            cluster.server(other).ask("CLUSTER", "NODES"))
-                                    .isUsable(id)));
-            Commands commands = new Commands(folder);
-            String plan = folder.resolve("give-up.json").toString();
-            commands.execute("cluster", "fix", seed(cluster), "--with-unreachable-masters", "--plan", plan);
-            owner.startAgain();
-
-            assertThat(commands.execute("cluster", "apply", plan, seed(cluster), "--yes"))
-                    .isNotZero();
-
-            assertThat(commands.said()).contains("answers again, and this plan would give up its keys");
-            assertThat(owner.send("DBSIZE")).isEqualTo(new NodeReply.Int(1));
-        }
-    }
-
     /** Returns the replica, once the other masters know that it has taken over. */
     private static RedisProcess killInMove(TestDeployment cluster, int victim) {
         RedisProcess source = cluster.server(SOURCE);

@@ -94,7 +94,7 @@ class BrowserPageTest {
         double whole = BrowserPage.moment();
         watch(1, 1);
         press("power-host02");
-        assertThat(watch(1, 1)).contains("1 of 3 masters is alive. 2 masters must agree");
+        assertThat(watch(1, 1)).contains("1 of 3 masters is left to vote. 2 masters must agree");
 
         BrowserPage.seek(whole);
         press("link-host03");

@@ -102,6 +102,11 @@ record LabGuide(
         for (PlanStep step : plan.steps()) {
             if (step instanceof PlanStep.Shutdown shutdown) {
                 plan.node(shutdown.node()).ifPresent(node -> lab.removeNode(node.address()));
+            } else if (step instanceof PlanStep.Forget forget) {
+                // the plan cannot shut down a node that is off
+                lab.nodes().stream()
+                        .filter(node -> node.id().equals(forget.node()) && node.state() != ProcessState.RUNNING)
+                        .forEach(node -> lab.removeNode(node.address()));
             }
         }
     }

@@ -3,9 +3,13 @@ package org.clusterarium.app.engine.monitor.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.FailoverStory;
@@ -99,6 +103,25 @@ class SeveralFaultsTest {
 
         assertThat(lab.latest().topology().masters()).hasSize(2);
         assertThat(phases().getLast().kind()).isEqualTo(Phase.Kind.SPLIT);
+    }
+
+    @Test
+    void sentinelsThatACutSeparatesPromiseNoFailover() {
+        start(LabOptions.SENTINELS, 1);
+        inject(new Fault.KillHost("host01"), 1);
+        assertThat(hindrances()).containsExactly(FailoverOutlook.Obstacle.NONE);
+
+        inject(new Fault.Partition(List.of("host03")), 1);
+
+        assertThat(hindrances()).containsExactly(FailoverOutlook.Obstacle.NO_QUORUM);
+    }
+
+    private List<FailoverOutlook.Obstacle> hindrances() {
+        return new HealthJudge()
+                .diagnose(lab.latest(), lab, true, Map.of()).findings().stream()
+                        .filter(SentinelFinding.MasterDown.class::isInstance)
+                        .map(down -> ((SentinelFinding.MasterDown) down).hindrance())
+                        .toList();
     }
 
     @Test

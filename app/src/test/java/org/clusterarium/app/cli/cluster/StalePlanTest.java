@@ -1,0 +1,82 @@
+package org.clusterarium.app.cli.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.clusterarium.app.support.Commands;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.parse.ClusterNodesParser;
+import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.RedisProcess;
+import org.clusterarium.testservers.TestDeployment;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A plan was saved during a failure, and the servers have changed before it is applied. */
+@Tag("slow")
+class StalePlanTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aDeadReplicaThatIsBackIsNotForgotten() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1)) {
+            RedisProcess replica = cluster.server(3);
+            NodeId id = killAndAwaitFailure(cluster, 3);
+            String seed = cluster.server(1).address().hostAndPort();
+            String plan = save("cluster", "del-node", seed, id.value());
+            replica.startAgain();
+
+            assertRefused(plan, seed, "answers again, but this plan was made while it was down");
+            assertThat(cluster.server(1).ask("CLUSTER", "NODES")).contains(id.value());
+        }
+    }
+
+    @Test
+    void slotsAreNotGivenUpWhenTheirOwnerIsBack() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
+            RedisProcess owner = cluster.server(2);
+            owner.send("SET", "foo", "value");
+            owner.send("SAVE");
+            killAndAwaitFailure(cluster, 2);
+            String seed = cluster.server(1).address().hostAndPort();
+            String plan = save("cluster", "fix", seed, "--with-unreachable-masters");
+            owner.startAgain();
+
+            assertRefused(plan, seed, "answers again, but this plan was made while it was down");
+            assertThat(owner.send("DBSIZE")).isEqualTo(new NodeReply.Int(1));
+        }
+    }
+
+    private static NodeId killAndAwaitFailure(TestDeployment cluster, int victim) {
+        NodeId id = new NodeId(cluster.server(victim).ask("CLUSTER", "MYID"));
+        cluster.server(victim).kill();
+        Await.until(
+                "it has failed",
+                () -> cluster.servers().stream()
+                        .filter(server -> server != cluster.server(victim))
+                        .allMatch(server -> ClusterNodesParser.parse(server.ask("CLUSTER", "NODES"))
+                                .node(id)
+                                .orElseThrow()
+                                .has(NodeFlag.FAIL)));
+        return id;
+    }
+
+    private String save(String... command) {
+        String plan = folder.resolve("saved.clusterarium-plan").toString();
+        new Commands(folder)
+                .execute(Stream.concat(Stream.of(command), Stream.of("--dry-run", "--plan", plan))
+                        .toArray(String[]::new));
+        return plan;
+    }
+
+    private void assertRefused(String plan, String seed, String reason) {
+        Commands commands = new Commands(folder);
+        assertThat(commands.execute("cluster", "apply", plan, seed, "--yes")).isNotZero();
+        assertThat(commands.said()).contains(reason);
+    }
+}
