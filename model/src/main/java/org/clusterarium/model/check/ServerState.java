@@ -274,7 +274,12 @@ public record ServerState(
 
     /** Whether this replica has reported no keys, no link and no writes of a master. One that has never synced reports the offset 0 or 1. */
     public boolean hasNoData() {
-        return hasKeyCount() && keys() == 0 && replicationOffset() <= 1 && !masterLinkUp();
+        return isEmpty() && replicationOffset() <= 1 && !masterLinkUp();
+    }
+
+    /** Whether the server has reported that it has no keys. */
+    public boolean isEmpty() {
+        return hasKeyCount() && keys() == 0;
     }
 
     /** A server that hides INFO or still loads its data also shows no keys. */

@@ -50,7 +50,7 @@ public final class Monitor {
     private long riskPauseMicros = TROUBLE_PAUSE_MICROS;
     private boolean hasSeenServers;
 
-    /** Whether slots were open during an outage, and no survey has counted the keys since they were closed. */
+    /** Whether slots were open during an outage or stray keys were known, and no survey has counted all keys since. */
     private boolean hadBrokenMove;
 
     /** @param analysis runs the task that plans the repairs of a survey, which takes a while for hundreds of nodes */
@@ -118,7 +118,12 @@ public final class Monitor {
 
     /** Such a move often leaves stray keys, which only a count shows. */
     private boolean hasBrokenMoveEnded(DeploymentSnapshot now) {
-        return hadBrokenMove && !hasOpenSlots(now);
+        return hadBrokenMove && isCountable(now);
+    }
+
+    /** Whether a count would find all stray keys. It skips open slots, and misses a master that is being replaced. */
+    private static boolean isCountable(DeploymentSnapshot now) {
+        return !hasOpenSlots(now) && now.topology().owners().stream().allMatch(owner -> now.answers(owner.id()));
     }
 
     private static boolean hasOpenSlots(DeploymentSnapshot now) {
@@ -152,10 +157,11 @@ public final class Monitor {
         hasSeenServers |= isAnswering(then);
         try {
             judge.acceptSurvey(then, ended.join());
+            hadBrokenMove |= !strayKeys.isEmpty();
             strayKeys = ended.join().strayKeys().stream()
                     .filter(SlotFinding.StrayKeys.class::isInstance)
                     .toList();
-            hadBrokenMove &= !ended.join().hasCountedKeys() || hasOpenSlots(then);
+            hadBrokenMove &= !ended.join().hasCountedKeys() || !isCountable(then);
         } catch (CompletionException | CancellationException failed) {
             failure = Optional.of(Reason.of(failed));
         }

@@ -370,6 +370,7 @@ public enum PlanObstacle {
                     + ", or the master is newer than it can read"),
     NO_TAKEOVER("replica {0} does not take over: {1}"),
     OTHER_NAME("master {0} lists its replica {1} as {2}, but it is not there. Set replica-announce-ip on the replica"),
+    MASTER_IS_EMPTY("{0} has no keys, so {1} would delete all its {2}. Let {0} follow {1} instead, or empty {1} first"),
     LOST_NODE_ANSWERS("{0} answers again, but this plan was made while it was down"),
     ROLE_CHANGED("{0} has changed its role since the plan was made"),
     RESTARTED_SINCE("{0} has restarted since the plan was made, and may have other data now"),

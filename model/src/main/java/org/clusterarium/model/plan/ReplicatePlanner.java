@@ -16,7 +16,7 @@ public final class ReplicatePlanner {
 
     /**
      * @param master empty for the master that needs a replica most
-     * @throws RefusedException if the node owns slots or keys, follows this master already, or the master is not a reachable master
+     * @throws RefusedException if the node owns slots or keys, would lose all its keys to an empty master, follows this master already, or the master is not a reachable master
      */
     public static Plan plan(ClusterPicture picture, NodeId node, Optional<NodeId> master) {
         ClusterNode replica = picture.member(node);
@@ -40,6 +40,13 @@ public final class ReplicatePlanner {
         }
         if (replica.masterId().equals(Optional.of(followed))) {
             throw new RefusedException(PlanObstacle.FOLLOWS_ALREADY, followed);
+        }
+        long keys = picture.factsOf(node).keys();
+        if (!hasSlots
+                && replica.isMaster()
+                && keys > 0
+                && picture.factsOf(followed).isEmpty()) {
+            throw new RefusedException(PlanObstacle.MASTER_IS_EMPTY, followed, node, keys);
         }
         picture.requireReachableMaster(replica.address(), followed);
         return PlanBuilder.of(PlanKind.REPLICATE, picture)

@@ -183,10 +183,10 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record ServerForgotten(String server, String master) implements Risk {}
 
-    /** The node has keys of its own, which are dropped when it syncs with its new master. */
+    /** The node has keys of its own, which are replaced by those of its new master when it syncs. */
     @WireName("KeysDropped")
     @Rated(Level.HIGH)
-    record KeysDropped(NodeId node, NodeId master, long keys) implements Risk {}
+    record KeysDropped(NodeId node, NodeId master, long keys, long mastersKeys) implements Risk {}
 
     /**
      * The master refuses every write, because too few replicas are left for its {@code min-replicas-to-write}.

@@ -289,7 +289,11 @@ final class RiskAssessor {
                 && keys > 0
                 && plan.kind() == PlanKind.REPLICATE
                 && !picture.topology().has(Capability.SLOTS)) {
-            risks.add(new Risk.KeysDropped(replicate.node(), replicate.master(), keys));
+            risks.add(new Risk.KeysDropped(
+                    replicate.node(),
+                    replicate.master(),
+                    keys,
+                    picture.factsOf(replicate.master()).keys()));
         }
     }
 

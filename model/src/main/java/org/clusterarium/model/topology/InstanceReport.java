@@ -46,7 +46,7 @@ public record InstanceReport(
     }
 
     /** Whether a ping has waited for its reply for much longer than a working server needs. */
-    boolean isOverdue() {
+    public boolean isOverdue() {
         return pendingMillis > OVERDUE_MILLIS;
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.clusterarium.model.plan.Clusters.id;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -116,7 +117,13 @@ class OutsideClusterTest {
         ClusterPicture picture = picture(split);
         Plan plan = ReplicatePlanner.plan(picture, MASTER, Optional.empty());
         assertThat(plan.steps()).first().isEqualTo(new PlanStep.Replicate(MASTER, id(1)));
-        assertThat(risks(picture, plan)).first().isEqualTo(new Risk.KeysDropped(MASTER, id(1), 100));
+        assertThat(risks(picture, plan)).first().isEqualTo(new Risk.KeysDropped(MASTER, id(1), 100, 100));
+        Map<NodeId, ServerState> facts = new HashMap<>(picture.facts());
+        facts.put(id(1), picture.factsOf(id(1)).withoutKeys(id(1)));
+        ClusterPicture emptied = new ClusterPicture(split, picture.hosts(), facts, picture.figures());
+        assertThatExceptionOfType(RefusedException.class)
+                .isThrownBy(() -> ReplicatePlanner.plan(emptied, MASTER, Optional.of(id(1))))
+                .withMessageContaining("has no keys");
         assertThatExceptionOfType(RefusedException.class)
                 .as("its replica would be left alone")
                 .isThrownBy(() -> ReplicatePlanner.plan(picture, id(1), Optional.of(MASTER)));

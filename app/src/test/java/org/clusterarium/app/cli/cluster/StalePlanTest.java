@@ -12,6 +12,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,24 @@ class StalePlanTest {
 
             assertRefused(plan, seed, "answers again, but this plan was made while it was down");
             assertThat(owner.send("DBSIZE")).isEqualTo(new NodeReply.Int(1));
+        }
+    }
+
+    @Test
+    void aSentinelIsNotResetWhileItHasNotNoticedTheDeathOfItsMaster() {
+        try (TestDeployment servers =
+                TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1)) {
+            RedisProcess sentinel = servers.sentinels().getFirst();
+            sentinel.send(
+                    "SENTINEL", "SET", TestDeployment.MASTER_NAME, "down-after-milliseconds", "4000", "quorum", "2");
+            String seed = sentinel.address().hostAndPort();
+            String plan = save("sentinel", "reset", seed);
+            servers.server(0).kill();
+
+            assertRefused(plan, seed, "is down or failing over");
+            assertThat(sentinel.send("SENTINEL", "REPLICAS", TestDeployment.MASTER_NAME)
+                            .items())
+                    .hasSize(1);
         }
     }
 

@@ -90,7 +90,11 @@ class DroppedStepsTest {
             List.of(0, 1, 2, REPLICA).forEach(node -> on.send(node, "CLUSTER DELSLOTS 0"));
             return new PlanStep.AddSlots(on.id(0), SLOT);
         }),
-        CLAIM_SLOTS(PlanStep.ClaimSlots.class, "CLUSTER ADDSLOTS", on -> new PlanStep.ClaimSlots(on.id(1), SLOT)),
+        CLAIM_SLOTS(PlanStep.ClaimSlots.class, "CLUSTER ADDSLOTS", on -> {
+            // a claim is refused while the owner claims the slot too
+            on.send(0, "CLUSTER DELSLOTS 0");
+            return new PlanStep.ClaimSlots(on.id(1), SLOT);
+        }),
         YIELD_SLOTS(
                 PlanStep.YieldSlots.class, "CLUSTER DELSLOTS", on -> new PlanStep.YieldSlots(on.id(0), on.id(1), SLOT)),
         CLOSE_SLOTS(PlanStep.CloseSlots.class, "CLUSTER SETSLOT", on -> {

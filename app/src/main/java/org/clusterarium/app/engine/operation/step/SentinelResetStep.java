@@ -24,6 +24,12 @@ record SentinelResetStep(SentinelStep.Reset step) implements Step {
     public void run(StepIo io) {
         Deadline deadline = io.deadline(TIMEOUT);
         MasterReport master = report(io);
+        // a dead master counts as up until down-after-milliseconds have passed, and could not name its replicas again
+        while (master.instance().state() == DownState.UP
+                && (!master.instance().isUsable() || master.instance().isOverdue())) {
+            deadline.retry(Reason.of(PlanObstacle.NO_RESET_NOW, step.name()));
+            master = report(io);
+        }
         if (master.instance().state() != DownState.UP || !master.failoverState().isEmpty()) {
             throw new RefusedException(PlanObstacle.NO_RESET_NOW, step.name());
         }
