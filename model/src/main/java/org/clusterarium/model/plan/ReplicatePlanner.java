@@ -16,7 +16,8 @@ public final class ReplicatePlanner {
 
     /**
      * @param master empty for the master that needs a replica most
-     * @throws RefusedException if the node owns slots or keys, would lose all its keys to an empty master, follows this master already, or the master is not a reachable master
+     * @throws RefusedException if the node owns slots or keys, or follows this master already. Also if the master is not a reachable master, or if it is empty
+     *     and would replace the keys of another master
      */
     public static Plan plan(ClusterPicture picture, NodeId node, Optional<NodeId> master) {
         ClusterNode replica = picture.member(node);
