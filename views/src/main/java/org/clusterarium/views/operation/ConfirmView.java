@@ -3,6 +3,7 @@ package org.clusterarium.views.operation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -12,9 +13,11 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.PlanWords;
 
 /** The confirmation dialog before a risky operation; it names the plan and the deployment. Esc cancels it. */
 public final class ConfirmView extends StackPane {
@@ -69,8 +72,10 @@ public final class ConfirmView extends StackPane {
             if (wanted.production()) {
                 why.add(reason(texts.get("confirm.production", wanted.deployment())));
             }
-            if (wanted.dangerous()) {
-                why.add(reason(texts.get("confirm.dangerous")));
+            if (!wanted.dangers().isEmpty()) {
+                String first = new PlanWords(texts.locale(), names(wanted.plan()))
+                        .risk(wanted.dangers().getFirst());
+                why.add(reason(texts.get("confirm.dangerous", wanted.dangers().size(), first)));
             }
             reasons.getChildren().setAll(why);
             question.setText(texts.get("confirm.question", wanted.deployment()));
@@ -83,9 +88,7 @@ public final class ConfirmView extends StackPane {
 
     private void describe(Confirmation wanted) {
         Plan plan = wanted.plan();
-        OperationWords words = new OperationWords(
-                texts,
-                id -> plan.node(id).map(node -> node.address().hostAndPort()).orElseGet(id::shortForm));
+        OperationWords words = new OperationWords(texts, names(plan));
         title.setText(texts.get("confirm.title." + wanted.verb(), words.kind(plan), wanted.deployment()));
         // name the steps only for Apply: for an unfinished operation they do not tell what remains to do
         Parts.showText(
@@ -98,9 +101,11 @@ public final class ConfirmView extends StackPane {
                         : "");
     }
 
+    private static Function<NodeId, String> names(Plan plan) {
+        return id -> plan.node(id).map(node -> node.address().hostAndPort()).orElseGet(id::shortForm);
+    }
+
     private static Label reason(String text) {
-        Label label = Parts.label(text, "operation-dialog-reason");
-        label.setWrapText(true);
-        return label;
+        return Parts.paragraph(text, "operation-dialog-reason");
     }
 }

@@ -1,13 +1,15 @@
 package org.clusterarium.views.operation;
 
+import java.util.List;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.preview.Risk;
 
 /**
  * A confirmation that is required before a plan runs.
  *
  * @param deployment the name of what would be changed
  * @param production whether the deployment is labelled PROD
- * @param dangerous whether the plan has a risk of the highest level
+ * @param dangers the risks of the highest level
  * @param needsName whether the user must type the name of the deployment
  * @param action what is done once the user has agreed
  */
@@ -16,7 +18,7 @@ public record Confirmation(
         Plan plan,
         String deployment,
         boolean production,
-        boolean dangerous,
+        List<Risk> dangers,
         boolean needsName,
         Runnable action) {
 

@@ -1,6 +1,7 @@
 package org.clusterarium.views.operation;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -17,6 +18,7 @@ import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.preview.Harm;
+import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -156,7 +158,7 @@ public final class OperationsViewModel {
         }
         StagedPlan plan = staged.staged().get().orElseThrow();
         moment.resumeSimulation();
-        runAfterConfirmation(Verb.APPLY, plan.plan(), plan.isDangerous(), this::begin);
+        runAfterConfirmation(Verb.APPLY, plan.plan(), plan.dangers(), this::begin);
     }
 
     /** Resumes an unfinished operation of an earlier session. */
@@ -165,7 +167,7 @@ public final class OperationsViewModel {
             runAfterConfirmation(
                     Verb.RESUME,
                     operation.state().operation().plan(),
-                    false,
+                    List.of(),
                     () -> unfinished.resume(operation, pace.get()));
         }
     }
@@ -176,12 +178,13 @@ public final class OperationsViewModel {
             runAfterConfirmation(
                     Verb.ROLL_BACK,
                     operation.state().operation().plan(),
-                    false,
+                    List.of(),
                     () -> unfinished.rollBack(operation, pace.get()));
         }
     }
 
-    private void runAfterConfirmation(Verb verb, Plan plan, boolean dangerous, Runnable action) {
+    private void runAfterConfirmation(Verb verb, Plan plan, List<Risk> dangers, Runnable action) {
+        boolean dangerous = !dangers.isEmpty();
         Deployment deployment = moment.deployment().get().orElseThrow();
         boolean production = moment.isProduction();
         if (production || dangerous) {
@@ -191,7 +194,7 @@ public final class OperationsViewModel {
             boolean needsName = dangerous || (!isUndo && deployment.nowMicros() >= nameValidUntilMicros);
             typedName.set("");
             confirmation.set(Optional.of(
-                    new Confirmation(verb, plan, deployment.name(), production, dangerous, needsName, action)));
+                    new Confirmation(verb, plan, deployment.name(), production, dangers, needsName, action)));
         } else {
             action.run();
         }

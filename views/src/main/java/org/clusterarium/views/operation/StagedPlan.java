@@ -72,9 +72,11 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
         return millis > 0 ? preview.time().atLeast(millis) : preview.time();
     }
 
-    /** Whether data can be lost, or it is likely to fail. */
-    public boolean isDangerous() {
-        return risks(Risk.Level.HIGH) > 0;
+    /** The risks by which data can be lost, or the plan is likely to fail. */
+    List<Risk> dangers() {
+        return preview.risks().stream()
+                .filter(risk -> risk.level() == Risk.Level.HIGH)
+                .toList();
     }
 
     /** What the user must accept before the plan can be applied. */

@@ -147,7 +147,7 @@ class OperationsViewModelTest {
 
         operations.apply();
 
-        assertThat(operations.confirmation().get().orElseThrow().dangerous()).isTrue();
+        assertThat(operations.confirmation().get().orElseThrow().dangers()).isNotEmpty();
         assertThat(port.started()).isEmpty();
     }
 

@@ -202,6 +202,31 @@ class OperationOnLabTest {
         }
     }
 
+    @Test
+    void aNodeThatIsRemovedWhileItIsOffLeavesTheLab() {
+        VirtualLab.Options six = new VirtualLab.Options("test", new LabOptions(3, 3, 1, 7_000, 1_000), 12);
+        try (SimulatedSession session = SimulatedSession.start(six, OperationOnLabTest::work)) {
+            VirtualLab lab = done(session.lab());
+            Operations operations = lab.operations().orElseThrow();
+            NodeId replica = lab.latest().topology().nodes().stream()
+                    .filter(ClusterNode::isReplica)
+                    .findFirst()
+                    .orElseThrow()
+                    .id();
+            done(lab.inject(new Fault.KillNode(replica)));
+            Await.until("it has failed", () -> !picture(operations).topology().isUsable(replica));
+
+            run(
+                    operations,
+                    RemoveNodePlanner.plan(
+                            picture(operations), new RemoveNodeRequest(replica, Measure.SLOTS, false, true)));
+
+            Await.until(
+                    "the lab has ended it",
+                    () -> lab.nodes().stream().noneMatch(node -> node.id().equals(replica)));
+        }
+    }
+
     /** The others have not noticed yet that it is dead when its data are asked for. */
     @Test
     void aBackupGoesOnWithTheSuccessorOfAMaster(@TempDir Path saved) {
