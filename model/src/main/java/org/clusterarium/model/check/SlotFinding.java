@@ -146,9 +146,9 @@ public sealed interface SlotFinding extends Finding {
     record MigrationTargetLost(NodeId source, NodeId target, SlotSet slots) implements SlotFinding {}
 
     /**
-     * A master holds keys of slots that it imports from a node which no longer owns them. The new owner sends no client there.
+     * A master holds keys of a move that a failover has broken off. The owner of their slots sends no client there.
      *
-     * @param owner the master that has replaced the source of the move
+     * @param owner of the slots, or of the first of them
      */
     @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.FIX)
     @WireName("KeysStranded")

@@ -15,6 +15,7 @@ import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.SharedSurveys;
 
@@ -53,6 +54,9 @@ public final class Monitor {
     /** Whether slots were open during an outage or stray keys were known, and no survey has counted all keys since. */
     private boolean hadBrokenMove;
 
+    /** The slots that were open during an outage, until an operation or a count without stray keys settles them. */
+    private SlotSet brokenSlots = SlotSet.EMPTY;
+
     /** @param analysis runs the task that plans the repairs of a survey, which takes a while for hundreds of nodes */
     public Monitor(Deployment deployment, Consumer<Runnable> analysis) {
         this.deployment = deployment;
@@ -85,6 +89,7 @@ public final class Monitor {
     /** Forgets the latest survey, because an operation begins or ends. The next one is due at once. */
     public void forgetSurvey() {
         judge.forgetSurvey();
+        brokenSlots = SlotSet.EMPTY;
         failure = Optional.empty();
     }
 
@@ -99,7 +104,12 @@ public final class Monitor {
      */
     public boolean pulse(long elapsedMicros, DeploymentSnapshot now, HealthState state, boolean isAttended) {
         sinceSurveyMicros += elapsedMicros;
-        hadBrokenMove |= state == HealthState.OUTAGE && hasOpenSlots(now);
+        if (state == HealthState.OUTAGE && hasOpenSlots(now)) {
+            hadBrokenMove = true;
+            brokenSlots = now.topology().nodes().stream()
+                    .map(ClusterNode::markedSlots)
+                    .reduce(brokenSlots, SlotSet::plus);
+        }
         if (takeResult()) {
             return true;
         }
@@ -156,12 +166,13 @@ public final class Monitor {
         DeploymentSnapshot then = followedRun.orElseThrow().startSnapshot();
         hasSeenServers |= isAnswering(then);
         try {
-            judge.acceptSurvey(then, ended.join());
+            judge.acceptSurvey(then, ended.join().afterBrokenMove(brokenSlots));
             hadBrokenMove |= !strayKeys.isEmpty();
             strayKeys = ended.join().strayKeys().stream()
                     .filter(SlotFinding.StrayKeys.class::isInstance)
                     .toList();
             hadBrokenMove &= !ended.join().hasCountedKeys() || !isCountable(then);
+            brokenSlots = hadBrokenMove || !strayKeys.isEmpty() ? brokenSlots : SlotSet.EMPTY;
         } catch (CompletionException | CancellationException failed) {
             failure = Optional.of(Reason.of(failed));
         }
@@ -198,7 +209,8 @@ public final class Monitor {
                 !strayKeys.isEmpty()
                         ? CALM_PAUSE_MICROS
                         : isAttended ? Math.min(MAX_ATTENDED_PAUSE_MICROS, riskPauseMicros) : riskPauseMicros;
-            case OUTAGE, UNKNOWN, MAINTENANCE -> TROUBLE_PAUSE_MICROS;
+            case OUTAGE -> strayKeys.isEmpty() ? TROUBLE_PAUSE_MICROS : MAX_ATTENDED_PAUSE_MICROS;
+            case UNKNOWN, MAINTENANCE -> TROUBLE_PAUSE_MICROS;
         };
     }
 

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.plan.ClusterSurvey;
@@ -14,6 +15,7 @@ import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * A survey of a deployment, with the stray keys and the repair plan derived from it. Computing one takes a while for hundreds of nodes.
@@ -41,6 +43,24 @@ public record SurveyResult(
                                 strays.stream())
                         .toList(),
                 Optional.of(new Repair(FixPlanner.plan(request), survey)));
+    }
+
+    /** Returns a copy in which stray keys of these slots count as stranded. Their move broke off, and no repair has decided about them since. */
+    SurveyResult afterBrokenMove(SlotSet slots) {
+        ClusterTopology topology = survey.picture().topology();
+        List<Finding> findings = strayKeys.stream()
+                .map(finding -> finding instanceof SlotFinding.StrayKeys stray
+                                && stray.slots().minus(slots).isEmpty()
+                        ? topology.owners().stream()
+                                .filter(owner ->
+                                        !owner.slots().and(stray.slots()).isEmpty())
+                                .findFirst()
+                                .<Finding>map(owner -> new SlotFinding.KeysStranded(
+                                        stray.node(), owner.id(), stray.slots(), stray.keys()))
+                                .orElse(finding)
+                        : finding)
+                .toList();
+        return new SurveyResult(survey, hasCountedKeys, findings, repair);
     }
 
     /** Takes a survey only for a verdict, and plans no repair. */

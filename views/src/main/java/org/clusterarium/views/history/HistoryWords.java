@@ -197,7 +197,15 @@ public final class HistoryWords {
                     incidents.lengthOf(incident, incident.longerSilenceMicros().getAsLong()),
                     end);
         } else if (refused.isPresent() && incident.outages().size() > 1) {
-            end = text("incident.several", incident.outages().size(), duration(refused.getAsLong()), end);
+            boolean endsWithOutage = incident.isResolved()
+                    && incident.endMicros().orElseThrow()
+                                    - incident.servedAgainMicros().orElse(0)
+                            < Period.MINUTE;
+            end = text(
+                    "incident.several",
+                    incident.outages().size(),
+                    duration(refused.getAsLong()),
+                    endsWithOutage ? end : text("incident.risk", end));
         } else if (refused.isPresent()) {
             boolean isOutageWholeIncident = incident.isResolved()
                     && incident.endMicros().orElseThrow() - incident.startMicros()

@@ -2,6 +2,7 @@ package org.clusterarium.views.operation;
 
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.topology.ClusterNode;
@@ -147,7 +148,10 @@ public final class DragViewModel {
         if (master.filter(ClusterNode::isMaster).isEmpty()) {
             return Optional.of(Refusal.NOT_A_MASTER);
         }
-        if (master.filter(ClusterNode::isUsable).isEmpty()) {
+        // the other nodes flag a dead master only after the node timeout
+        boolean isSilent =
+                Stream.ofNullable(moment.snapshot().get().nodes().get(target)).anyMatch(status -> !status.reachable());
+        if (isSilent || master.filter(ClusterNode::isUsable).isEmpty()) {
             return Optional.of(Refusal.NOT_REACHABLE);
         }
         return switch (dragged) {

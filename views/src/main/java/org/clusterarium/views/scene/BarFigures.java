@@ -44,8 +44,8 @@ final class BarFigures {
         this.words = words;
     }
 
-    List<Figure> draw(
-            Collection<Actor> actors, Map<NodeId, Refusal> refusals, DeploymentSnapshot snapshot, Focus focus) {
+    List<Figure> draw(Collection<Actor> actors, Map<NodeId, Refusal> refusals, Moment moment, Focus focus) {
+        DeploymentSnapshot snapshot = moment.snapshot();
         RivalOwners rivals = RivalOwners.of(snapshot);
         SlotSet disputed = rivals.writtenTwice(snapshot);
         SlotSet unowned = SlotSet.ALL;
@@ -62,12 +62,13 @@ final class BarFigures {
                         own,
                         words.phrase(
                                 Token.TEXT, actor.role().isTrouble() ? "bar.noMaster" : "bar.silent", actor.name()));
-            } else if (refusal != null) {
+            } else if (refusal != null && refusal != Refusal.MISDIRECTS) {
                 refusing.put(own, words.phrase(Token.TEXT, refusal.key()));
             } else {
                 shown(own).forEach(range -> served(range, actor));
             }
         }
+        refusing.putIfAbsent(Refusal.slotsWithUnreadableKeys(moment), words.phrase(Token.TEXT, "bar.unreadable"));
         refusing.put(unowned, words.phrase(Token.TEXT, "bar.noMaster"));
         refusing.put(disputed, words.phrase(Token.TEXT, "bar.split"));
         refusing.forEach((slots, reason) -> shown(slots).forEach(range -> refused(range, reason)));

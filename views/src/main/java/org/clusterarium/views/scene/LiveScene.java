@@ -76,8 +76,7 @@ public final class LiveScene {
         figures.addAll(hosts.figures());
         bar.ifPresent(shown -> {
             drawRibbons(new Ribbons(shown, layout), focus);
-            figures.addAll(
-                    new BarFigures(shown, words).draw(actors.values(), servers.refusals(), moment.snapshot(), focus));
+            figures.addAll(new BarFigures(shown, words).draw(actors.values(), servers.refusals(), moment, focus));
         });
         figures.addAll(new LinkFigures(moment, events, actors, layout, routes).draw(focus));
         layout.spots()

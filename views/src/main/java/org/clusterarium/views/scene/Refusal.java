@@ -10,6 +10,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 
 /** Why a master that runs refuses writes, reads, or all commands. The text of each is {@code refusal.<name>}. */
 enum Refusal {
@@ -45,6 +46,17 @@ enum Refusal {
                     .forEach(master -> all.putIfAbsent(master.id(), UNEXPLAINED));
         }
         return all;
+    }
+
+    /** The slots of broken moves, in which clients do not find some keys. The other slots of their masters are served. */
+    static SlotSet slotsWithUnreadableKeys(Moment moment) {
+        return moment.findings().stream()
+                .map(finding -> switch (finding) {
+                    case SlotFinding.MigrationTargetLost it -> it.slots();
+                    case SlotFinding.KeysStranded it -> it.slots();
+                    default -> SlotSet.EMPTY;
+                })
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
     private static boolean refusesClient(ClusterNode master, DeploymentSnapshot snapshot) {

@@ -16,6 +16,7 @@ import java.util.Set;
 import org.assertj.core.data.Offset;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -65,6 +66,22 @@ class LiveSceneTest {
                     .isCloseTo(
                             scene.layout().spot(ribbon.master()).orElseThrow().x(), Offset.offset(0.01));
         });
+    }
+
+    @Test
+    void aBrokenMoveHatchesOnlyItsOwnSlots() {
+        SlotSet slot = SlotSet.ofSlots(List.of(100));
+        picture.setChecks(
+                () -> List.of(new SlotFinding.MigrationTargetLost(HOST01_6381, HOST02_6381, slot)),
+                OptionalLong::empty);
+
+        LiveScene scene = at(KILL - 1);
+
+        assertThat(scene.figures())
+                .filteredOn(Hatch.class::isInstance)
+                .singleElement()
+                .satisfies(hatch -> assertThat(((Hatch) hatch).box().width()).isLessThan(20));
+        assertThat(Scenes.texts(scene)).contains("0–5460");
     }
 
     @Test

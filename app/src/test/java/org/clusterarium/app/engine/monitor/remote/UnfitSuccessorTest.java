@@ -344,7 +344,7 @@ class UnfitSuccessorTest {
 
             source.send("CLUSTER", "SETSLOT", slot, "STABLE");
 
-            Await.until("the key on the successor is found", () -> has(fleet, SlotFinding.StrayKeys.class));
+            Await.until("the key on the successor is found", () -> has(fleet, SlotFinding.KeysStranded.class));
             assertThat(Phase.of(session.timeline(), session.nowMicros())
                             .getLast()
                             .kind())
