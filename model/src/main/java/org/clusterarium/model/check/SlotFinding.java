@@ -150,7 +150,7 @@ public sealed interface SlotFinding extends Finding {
      *
      * @param owner of the slots, or of the first of them
      */
-    @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.FIX)
+    @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.DECIDE)
     @WireName("KeysStranded")
     record KeysStranded(NodeId node, NodeId owner, SlotSet slots, long keys) implements SlotFinding {}
 }

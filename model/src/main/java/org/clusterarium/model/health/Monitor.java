@@ -12,6 +12,9 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.RemoteConnection;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -50,11 +53,12 @@ public final class Monitor {
     private long sinceSurveyMicros;
     private long riskPauseMicros = TROUBLE_PAUSE_MICROS;
     private boolean hasSeenServers;
+    private boolean isMovingKeys;
 
     /** Whether slots were open during an outage or stray keys were known, and no survey has counted all keys since. */
     private boolean hadBrokenMove;
 
-    /** The slots that were open during an outage, until an operation or a count without stray keys settles them. */
+    /** The slots that were open during an outage, until a move of keys or a count without stray keys settles them. */
     private SlotSet brokenSlots = SlotSet.EMPTY;
 
     /** @param analysis runs the task that plans the repairs of a survey, which takes a while for hundreds of nodes */
@@ -86,10 +90,21 @@ public final class Monitor {
         return hasSeenServers;
     }
 
-    /** Forgets the latest survey, because an operation begins or ends. The next one is due at once. */
-    public void forgetSurvey() {
+    /**
+     * Forgets the latest survey, because an operation begins or ends. The next one is due at once.
+     *
+     * @param begun empty at the end of an operation
+     */
+    public void forgetSurvey(Optional<OperationState> begun) {
         judge.forgetSurvey();
-        brokenSlots = SlotSet.EMPTY;
+        // a survey that is under way may have seen a slot that was open only for a moment
+        pending = Optional.empty();
+        followedRun = shared.latest();
+        // such an operation has decided about the keys of broken moves, and opens slots itself
+        brokenSlots = isMovingKeys ? SlotSet.EMPTY : brokenSlots;
+        isMovingKeys = begun.stream()
+                .flatMap(state -> state.operation().plan().steps().stream())
+                .anyMatch(step -> step instanceof PlanStep.MoveKeys || step instanceof PlanStep.MoveSlots);
         failure = Optional.empty();
     }
 
@@ -171,7 +186,10 @@ public final class Monitor {
             strayKeys = ended.join().strayKeys().stream()
                     .filter(SlotFinding.StrayKeys.class::isInstance)
                     .toList();
-            hadBrokenMove &= !ended.join().hasCountedKeys() || !isCountable(then);
+            boolean hasSkippedSlots = !SlotHoldings.slotsInQuestion(
+                            ended.join().survey().observation().views())
+                    .isEmpty();
+            hadBrokenMove &= !ended.join().hasCountedKeys() || !isCountable(then) || hasSkippedSlots;
             brokenSlots = hadBrokenMove || !strayKeys.isEmpty() ? brokenSlots : SlotSet.EMPTY;
         } catch (CompletionException | CancellationException failed) {
             failure = Optional.of(Reason.of(failed));

@@ -30,8 +30,12 @@ public record PlanDraft(Map<NodeId, SlotSet> slots, Map<NodeId, NodeId> masters)
         masters = Collections.unmodifiableMap(new TreeMap<>(masters));
     }
 
-    /** The changes behind a plan; empty if it does more than moving slots and letting nodes follow others. */
+    /** The changes behind a plan; empty for a repair, and if it does more than moving slots and letting nodes follow others. */
     public static Optional<PlanDraft> of(Plan plan) {
+        if (plan.kind() == PlanKind.FIX) {
+            // its moves finish open slots, which a draft refuses to plan
+            return Optional.empty();
+        }
         PlanDraft draft = EMPTY;
         for (PlanStep step : plan.steps()) {
             if (step instanceof PlanStep.MoveSlots moved) {

@@ -99,11 +99,11 @@ public record PlanStaleness(List<Difference> differences) {
     }
 
     /**
-     * Returns a copy that also blocks a plan with premises if one of its servers has restarted.
+     * Returns a copy that also blocks by what polls show: a restart during a plan with premises, or a silent end of a move.
      *
      * @param then the survey of the plan
      */
-    public PlanStaleness withRestarts(Plan plan, ClusterPicture then, DeploymentSnapshot now) {
+    public PlanStaleness withPolls(Plan plan, ClusterPicture then, DeploymentSnapshot now) {
         Stream<Difference> restarts = plan.nodes().stream()
                 .filter(node -> node.standing().isPresent() && now.answers(node.id()))
                 .flatMap(node -> Stream.ofNullable(now.nodes().get(node.id())))
@@ -114,6 +114,13 @@ public record PlanStaleness(List<Difference> differences) {
                                         !info.runId().isEmpty() && !info.runId().equals(status.runId()))
                                 .isPresent())
                 .map(status -> difference(true, PlanObstacle.RESTARTED_SINCE, status.id()));
-        return new PlanStaleness(Stream.concat(differences.stream(), restarts).toList());
+        Stream<Difference> silent = plan.moves().stream()
+                .flatMap(move -> Stream.of(move.source(), move.target()))
+                .filter(node -> now.nodes().containsKey(node) && !now.answers(node))
+                .map(node -> difference(true, PlanObstacle.UNREACHABLE, node));
+        return new PlanStaleness(Stream.of(differences.stream(), restarts, silent)
+                .flatMap(some -> some)
+                .distinct()
+                .toList());
     }
 }

@@ -14,6 +14,8 @@ import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationProgress;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.MaintenancePlanner;
@@ -70,12 +72,7 @@ final class PlacementRepair {
 
     private void failBackIfSettled(DeploymentSnapshot now) {
         Operations operations = moment.operations().orElse(null);
-        if (operations == null
-                || !moment.live().get()
-                || operations
-                        .current()
-                        .filter(last -> last.state().isUnderWay())
-                        .isPresent()) {
+        if (operations == null || !moment.live().get() || isBusy(operations)) {
             return;
         }
         Optional<TraceEvent.Promoted> split = moment.timeline().flatMap(past -> SplitBrain.unwatched(now, past));
@@ -99,6 +96,15 @@ final class PlacementRepair {
         if (!successors.isEmpty()) {
             start(operations, picture -> MaintenancePlanner.failBack(picture, successors));
         }
+    }
+
+    /** A new plan would replace one that has failed, before the user can try it again or roll it back. */
+    private static boolean isBusy(Operations operations) {
+        return operations
+                .current()
+                .map(OperationProgress::state)
+                .filter(last -> last.isUnderWay() || last.phase() == OperationPhase.FAILED)
+                .isPresent();
     }
 
     private void start(Operations operations, Function<ClusterPicture, Plan> planner) {

@@ -120,7 +120,11 @@ public final class ReportView extends VBox {
         shown = report;
         next.setText(WrappedAddresses.unbroken(report.next()));
         Parts.show(nextLine, !report.next().isEmpty());
-        replay.setVisible(!report.story().isEmpty());
+        // a timeline keeps events for longer than the snapshots that a replay needs
+        replay.setVisible(!report.story().isEmpty()
+                && moment.timeline()
+                        .filter(past -> past.startMicros() > report.startMicros())
+                        .isEmpty());
         replay.setText(messages.get(report.hasFailover() ? "story.replay" : "story.replay.fault"));
         Parts.show(none, report.story().isEmpty());
         pseudoClassStateChanged(

@@ -160,7 +160,7 @@ public final class HealthViewModel {
         if (isOperating != operation.get().isPresent()) {
             isOperating = !isOperating;
             judgedSnapshot = Optional.empty();
-            monitor.ifPresent(Monitor::forgetSurvey);
+            monitor.ifPresent(known -> known.forgetSurvey(operation.get()));
         }
         if (!isChecking && isJudgementDue(now)) {
             judge(now);

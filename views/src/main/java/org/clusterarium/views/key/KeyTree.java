@@ -38,6 +38,7 @@ final class KeyTree extends TreeTableView<KeyRow> {
     /** Up to this many keys fit on the page, so all prefixes are expanded. */
     private static final int MAX_UNFOLDED_KEYS = 12;
 
+    private static final PseudoClass FLAT = PseudoClass.getPseudoClass("flat");
     private static final Comparator<KeyRow> BY_SIZE = Comparator.comparingLong(KeyRow::bytes);
 
     private final KeyWords words;
@@ -121,6 +122,8 @@ final class KeyTree extends TreeTableView<KeyRow> {
         Optional<String> before = chosen().map(KeyRow::name);
         List<KeyRow> rows = KeyRow.tree(keys);
         allBytes = rows.stream().mapToLong(KeyRow::bytes).sum();
+        pseudoClassStateChanged(
+                FLAT, rows.stream().allMatch(row -> row.children().isEmpty()));
         isRenewing = true;
         getSelectionModel().clearSelection();
         getRoot().getChildren().setAll(items(rows, keys.size() <= MAX_UNFOLDED_KEYS));

@@ -42,7 +42,7 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
                 plan,
                 picture,
                 preview,
-                PlanStaleness.of(plan, now, snapshot::answers).withRestarts(plan, picture, snapshot));
+                PlanStaleness.of(plan, now, snapshot::answers).withPolls(plan, picture, snapshot));
     }
 
     /** Returns a copy whose preview includes the scanned contents of the slots that move. */

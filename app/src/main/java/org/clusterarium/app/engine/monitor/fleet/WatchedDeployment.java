@@ -95,7 +95,7 @@ final class WatchedDeployment {
         if (isOperating != underWay.isPresent()) {
             isOperating = underWay.isPresent();
             tracker.setOperating(isOperating);
-            monitor.forgetSurvey();
+            monitor.forgetSurvey(underWay);
             hasChanged = true;
         }
         HealthState state = status.map(DeploymentStatus::state).orElse(HealthState.HEALTHY);
