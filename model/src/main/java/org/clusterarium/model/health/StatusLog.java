@@ -9,8 +9,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.incident.Incident;
@@ -60,6 +62,11 @@ public final class StatusLog {
     private long earliestMicros = Long.MIN_VALUE;
     /** When the servers were last seen without a master. Incidents do not count that as refused writes. */
     private long noMasterMicros = Long.MIN_VALUE / 2;
+
+    /** When a broken move was last seen to hide keys, and when that outage began. */
+    private long brokenMoveSeenMicros = Long.MIN_VALUE / 2;
+
+    private long brokenMoveSinceMicros;
 
     private List<Incident> recorded = List.of();
 
@@ -139,8 +146,23 @@ public final class StatusLog {
                     .forEach(end -> sinceMicros = Math.min(stateChangeMicros, end));
         }
 
+        sinceMicros = sinceBrokenMove(verdict.health().findings(), now.timeMicros());
         return new DeploymentStatus(
                 name, verdict, sinceMicros, mayBeOlder, now, figures, day.slices(), incidents, recorded, parts);
+    }
+
+    /** Dates stranded keys back to the outage of their move. When a failover clears its marks, only the next count of keys shows that the outage goes on. */
+    private long sinceBrokenMove(List<Finding> findings, long nowMicros) {
+        if (findings.stream()
+                .noneMatch(finding -> finding instanceof SlotFinding.MigrationTargetLost
+                        || finding instanceof SlotFinding.KeysStranded)) {
+            return sinceMicros;
+        }
+        boolean goesOn = nowMicros - brokenMoveSeenMicros <= MAX_VERDICT_DELAY_MICROS
+                && findings.stream().anyMatch(SlotFinding.KeysStranded.class::isInstance);
+        brokenMoveSeenMicros = nowMicros;
+        brokenMoveSinceMicros = goesOn ? Math.min(brokenMoveSinceMicros, sinceMicros) : sinceMicros;
+        return brokenMoveSinceMicros;
     }
 
     /** When the masters fell silent that clients still need. A master that hangs beside stopped replicas is proven lost only seconds later. */

@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.Sample;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -18,6 +20,7 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 
 class StatusLogTest {
@@ -156,6 +159,33 @@ class StatusLogTest {
                     .mayBeOlder();
         }
         return mayBeOlder;
+    }
+
+    @Test
+    void strandedKeysContinueTheOutageOfTheirMove() {
+        SlotSet slot = SlotSet.ofSlots(List.of(7));
+        since(1, HealthState.HEALTHY);
+        sinceWith(5, new SlotFinding.MigrationTargetLost(Sample.M1, Sample.M2, slot));
+        since(7, HealthState.AT_RISK);
+
+        assertThat(sinceWith(9, new SlotFinding.KeysStranded(Sample.R2, Sample.R1, slot, 4)))
+                .isEqualTo(5);
+    }
+
+    private long sinceWith(int second, Finding outage) {
+        HealthVerdict verdict = new HealthVerdict(
+                new Health(HealthState.OUTAGE, List.of(outage), List.of()),
+                AlarmSuppression.NONE,
+                false,
+                OptionalLong.empty());
+        return log.note(
+                                "shop",
+                                Sample.snapshot(second * SECOND, Sample.healthy()),
+                                Optional.empty(),
+                                verdict,
+                                List.of())
+                        .sinceMicros()
+                / SECOND;
     }
 
     @Test

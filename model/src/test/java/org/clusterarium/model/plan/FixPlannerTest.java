@@ -166,6 +166,15 @@ class FixPlannerTest {
     }
 
     @Test
+    void aRepairThatOnlyFinishesMovesIsNoDraft() {
+        SlotTables cluster = healthy();
+        cluster.migrate(id(0), 5, id(1));
+        cluster.importing(id(1), 5, id(0));
+
+        assertThat(PlanDraft.of(fix(cluster).plan())).isEmpty();
+    }
+
+    @Test
     void ghostsAreForgottenByTheNodesThatKnowThemAndUnknownNodesAreIntroduced() {
         ClusterTopology healthy = Clusters.fresh(3, 0, 1);
         List<ClusterNode> haunted = new ArrayList<>(healthy.nodes());
