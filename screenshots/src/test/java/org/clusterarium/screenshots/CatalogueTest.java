@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,12 +88,18 @@ class CatalogueTest {
         return strangers;
     }
 
+    /** Never enters the output of a build, in which other modules create and delete files meanwhile. */
     private static List<Path> documents(Path root) throws IOException {
-        try (Stream<Path> files = Files.walk(root)) {
-            return files.filter(file -> file.toString().endsWith(".md"))
-                    .filter(file -> !file.toString().replace('\\', '/').contains("/target/"))
-                    .sorted()
-                    .toList();
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> entries = Files.list(root)) {
+            for (Path entry : entries.sorted().toList()) {
+                if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && !entry.endsWith("target")) {
+                    found.addAll(documents(entry));
+                } else if (entry.toString().endsWith(".md")) {
+                    found.add(entry);
+                }
+            }
         }
+        return found;
     }
 }
