@@ -100,7 +100,7 @@ public final class Monitor {
         // a survey that is under way may have seen a slot that was open only for a moment
         pending = Optional.empty();
         followedRun = shared.latest();
-        // such an operation has decided about the keys of broken moves, and opens slots itself
+        // an operation that has moved keys has decided about those of broken moves, and has opened slots itself
         brokenSlots = isMovingKeys ? SlotSet.EMPTY : brokenSlots;
         isMovingKeys = begun.stream()
                 .flatMap(state -> state.operation().plan().steps().stream())
@@ -182,19 +182,26 @@ public final class Monitor {
         hasSeenServers |= isAnswering(then);
         try {
             judge.acceptSurvey(then, ended.join().afterBrokenMove(brokenSlots));
-            hadBrokenMove |= !strayKeys.isEmpty();
-            strayKeys = ended.join().strayKeys().stream()
-                    .filter(SlotFinding.StrayKeys.class::isInstance)
-                    .toList();
-            boolean hasSkippedSlots = !SlotHoldings.slotsInQuestion(
-                            ended.join().survey().observation().views())
-                    .isEmpty();
-            hadBrokenMove &= !ended.join().hasCountedKeys() || !isCountable(then) || hasSkippedSlots;
-            brokenSlots = hadBrokenMove || !strayKeys.isEmpty() ? brokenSlots : SlotSet.EMPTY;
+            noteStrayKeys(ended.join(), then);
         } catch (CompletionException | CancellationException failed) {
             failure = Optional.of(Reason.of(failed));
         }
         return true;
+    }
+
+    /** Keeps the stray keys of a survey, and whether the next survey must count again. */
+    private void noteStrayKeys(SurveyResult result, DeploymentSnapshot then) {
+        boolean hasCountedAll = result.hasCountedKeys()
+                && isCountable(then)
+                && SlotHoldings.slotsInQuestion(result.survey().observation().views())
+                        .isEmpty();
+        hadBrokenMove = (hadBrokenMove || !strayKeys.isEmpty()) && !hasCountedAll;
+        strayKeys = result.strayKeys().stream()
+                .filter(SlotFinding.StrayKeys.class::isInstance)
+                .toList();
+        if (!hadBrokenMove && strayKeys.isEmpty()) {
+            brokenSlots = SlotSet.EMPTY;
+        }
     }
 
     private boolean isDue(DeploymentSnapshot now, HealthState state, boolean isAttended) {

@@ -47,20 +47,22 @@ public record SurveyResult(
 
     /** Returns a copy in which stray keys of these slots count as stranded. Their move broke off, and no repair has decided about them since. */
     SurveyResult afterBrokenMove(SlotSet slots) {
-        ClusterTopology topology = survey.picture().topology();
         List<Finding> findings = strayKeys.stream()
                 .map(finding -> finding instanceof SlotFinding.StrayKeys stray
                                 && stray.slots().minus(slots).isEmpty()
-                        ? topology.owners().stream()
-                                .filter(owner ->
-                                        !owner.slots().and(stray.slots()).isEmpty())
-                                .findFirst()
-                                .<Finding>map(owner -> new SlotFinding.KeysStranded(
-                                        stray.node(), owner.id(), stray.slots(), stray.keys()))
-                                .orElse(finding)
+                        ? asStranded(stray)
                         : finding)
                 .toList();
         return new SurveyResult(survey, hasCountedKeys, findings, repair);
+    }
+
+    private Finding asStranded(SlotFinding.StrayKeys stray) {
+        return survey.picture().topology().owners().stream()
+                .filter(owner -> !owner.slots().and(stray.slots()).isEmpty())
+                .findFirst()
+                .<Finding>map(
+                        owner -> new SlotFinding.KeysStranded(stray.node(), owner.id(), stray.slots(), stray.keys()))
+                .orElse(stray);
     }
 
     /** Takes a survey only for a verdict, and plans no repair. */

@@ -5,7 +5,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.Plan.Standing;
@@ -42,8 +41,12 @@ final class Premises {
 
     /** Why the premises of a plan no longer hold; empty if they do. A further silent node does not count, because the steps that need it fail by themselves. */
     static List<Reason> violations(Plan plan, ClusterTopology now, Predicate<NodeId> answers) {
+        if (!KINDS.contains(plan.kind())) {
+            // an undo keeps the nodes of the plan that it takes back
+            return List.of();
+        }
         List<Reason> reasons = new ArrayList<>();
-        for (PlannedNode planned : KINDS.contains(plan.kind()) ? plan.nodes() : List.<PlannedNode>of()) {
+        for (PlannedNode planned : plan.nodes()) {
             Standing found = now.node(planned.id())
                     .map(node -> standing(node, answers.test(node.id())))
                     .orElse(Standing.SILENT);
@@ -57,12 +60,13 @@ final class Premises {
 
     /** Why a repair no longer closes its slots on all masters: one has opened them since. Empty for other plans. */
     static List<Reason> slotsOpenedSince(Plan plan, ClusterTopology now, Predicate<NodeId> answers) {
+        if (plan.kind() != PlanKind.FIX) {
+            return List.of();
+        }
         SlotSet repaired = plan.steps().stream()
                 .map(step -> step instanceof PlanStep.CloseSlots close ? close.slots() : SlotSet.EMPTY)
                 .reduce(plan.movedSlots(), SlotSet::plus);
-        return Stream.of(plan)
-                .filter(any -> plan.kind() == PlanKind.FIX)
-                .flatMap(repair -> Projection.after(now, repair).masters().stream())
+        return Projection.after(now, plan).masters().stream()
                 .filter(master -> answers.test(master.id())
                         && !master.markedSlots().and(repaired).isEmpty())
                 .map(master -> Reason.of(

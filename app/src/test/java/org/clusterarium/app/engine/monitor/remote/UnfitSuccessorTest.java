@@ -52,6 +52,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Replicas that take over without the keys or the rights of their master. */
 @Tag("slow")
 class UnfitSuccessorTest {
+    private static final String SLOT_OF_FOO = Integer.toString(HashSlot.of("foo".getBytes(StandardCharsets.UTF_8)));
     private static final int KEYS = 50;
 
     @TempDir
@@ -324,17 +325,7 @@ class UnfitSuccessorTest {
                 FleetWatch fleet = new FleetWatch(name -> AlarmSuppression.NONE)) {
             RedisProcess target = cluster.server(0);
             RedisProcess source = cluster.server(2);
-            String slot = Integer.toString(HashSlot.of("foo".getBytes(StandardCharsets.UTF_8)));
-            source.send("SET", "foo", "value");
-            target.send("CLUSTER", "SETSLOT", slot, "IMPORTING", source.ask("CLUSTER", "MYID"));
-            source.send("CLUSTER", "SETSLOT", slot, "MIGRATING", target.ask("CLUSTER", "MYID"));
-            source.send(
-                    "MIGRATE",
-                    target.address().host(),
-                    Integer.toString(target.address().port()),
-                    "foo",
-                    "0",
-                    "5000");
+            moveOneKey(source, target);
             Await.until(
                     "the replica has the key",
                     () -> cluster.server(3).send("DBSIZE").equals(new NodeReply.Int(1)));
@@ -342,7 +333,7 @@ class UnfitSuccessorTest {
             target.kill();
             Await.until("the outage is found", () -> has(fleet, SlotFinding.MigrationTargetLost.class));
 
-            source.send("CLUSTER", "SETSLOT", slot, "STABLE");
+            source.send("CLUSTER", "SETSLOT", SLOT_OF_FOO, "STABLE");
 
             Await.until("the key on the successor is found", () -> has(fleet, SlotFinding.KeysStranded.class));
             assertThat(Phase.of(session.timeline(), session.nowMicros())
@@ -358,17 +349,7 @@ class UnfitSuccessorTest {
                 RemoteSession session = open(cluster.server(1), journals)) {
             RedisProcess target = cluster.server(0);
             RedisProcess source = cluster.server(2);
-            String slot = Integer.toString(HashSlot.of("foo".getBytes(StandardCharsets.UTF_8)));
-            source.send("SET", "foo", "value");
-            target.send("CLUSTER", "SETSLOT", slot, "IMPORTING", source.ask("CLUSTER", "MYID"));
-            source.send("CLUSTER", "SETSLOT", slot, "MIGRATING", target.ask("CLUSTER", "MYID"));
-            source.send(
-                    "MIGRATE",
-                    target.address().host(),
-                    Integer.toString(target.address().port()),
-                    "foo",
-                    "0",
-                    "5000");
+            moveOneKey(source, target);
             assertThat(findings(session)).noneMatch(SlotFinding.KeysStranded.class::isInstance);
 
             cluster.send(5, "CLUSTER", "FAILOVER");
@@ -383,6 +364,15 @@ class UnfitSuccessorTest {
             assertThat(judge.diagnose(then, session, false, Map.of()).findings())
                     .anyMatch(SlotFinding.KeysStranded.class::isInstance);
         }
+    }
+
+    /** Moves the key {@code foo}, and leaves its slot open. */
+    private static void moveOneKey(RedisProcess source, RedisProcess target) {
+        source.send("SET", "foo", "value");
+        target.send("CLUSTER", "SETSLOT", SLOT_OF_FOO, "IMPORTING", source.ask("CLUSTER", "MYID"));
+        source.send("CLUSTER", "SETSLOT", SLOT_OF_FOO, "MIGRATING", target.ask("CLUSTER", "MYID"));
+        String port = Integer.toString(target.address().port());
+        source.send("MIGRATE", target.address().host(), port, "foo", "0", "5000");
     }
 
     private static boolean has(FleetWatch fleet, Class<? extends Finding> kind) {
