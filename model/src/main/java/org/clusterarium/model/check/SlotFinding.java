@@ -153,4 +153,9 @@ public sealed interface SlotFinding extends Finding {
     @Judgement(area = Area.SLOTS, state = HealthState.OUTAGE, remedy = Remedy.DECIDE)
     @WireName("KeysStranded")
     record KeysStranded(NodeId node, NodeId owner, SlotSet slots, long keys) implements SlotFinding {}
+
+    /** Slots were open during an outage that seems to be over. Their keys have not been counted since, so some may be {@linkplain KeysStranded stranded}. */
+    @Judgement(area = Area.SLOTS, state = HealthState.UNKNOWN, remedy = Remedy.WAIT)
+    @WireName("KeysUnchecked")
+    record KeysUnchecked(SlotSet slots) implements SlotFinding {}
 }

@@ -52,6 +52,17 @@ public final class HealthJudge {
     /** For each server, the latest survey that has read its settings. */
     private final Map<NodeId, SurveyResult> lastRead = new HashMap<>();
 
+    private final BrokenMoves brokenMoves;
+
+    /** Creates a judge for which no {@link Monitor} surveys the servers. */
+    public HealthJudge() {
+        this(new BrokenMoves());
+    }
+
+    HealthJudge(BrokenMoves brokenMoves) {
+        this.brokenMoves = brokenMoves;
+    }
+
     /** Takes a survey of the servers into account. */
     public void acceptSurvey(DeploymentSnapshot then, SurveyResult found) {
         Optional<ClusterObservation> earlier = latest().map(SurveyResult::survey)
@@ -184,6 +195,7 @@ public final class HealthJudge {
     private void rememberOrRecall(List<Finding> findings, long micros, boolean isPresent) {
         if (isPresent) {
             outages.note(micros, findings);
+            brokenMoves.doubt(findings).ifPresent(findings::addFirst);
         } else {
             findings.addAll(outages.at(micros));
         }

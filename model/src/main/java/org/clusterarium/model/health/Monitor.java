@@ -8,17 +8,13 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
-import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.SharedSurveys;
 
@@ -42,24 +38,18 @@ public final class Monitor {
     private final Deployment deployment;
     private final SharedSurveys shared;
     private final Consumer<Runnable> analysis;
-    private final HealthJudge judge = new HealthJudge();
+    private final BrokenMoves brokenMoves = new BrokenMoves();
+    private final HealthJudge judge = new HealthJudge(brokenMoves);
 
     /** The last shared survey that this monitor has awaited or skipped. */
     private Optional<SharedSurveys.Run> followedRun;
 
     private Optional<CompletableFuture<SurveyResult>> pending = Optional.empty();
     private Optional<Reason> failure = Optional.empty();
-    private List<Finding> strayKeys = List.of();
+
     private long sinceSurveyMicros;
     private long riskPauseMicros = TROUBLE_PAUSE_MICROS;
     private boolean hasSeenServers;
-    private boolean isMovingKeys;
-
-    /** Whether slots were open during an outage or stray keys were known, and no survey has counted all keys since. */
-    private boolean hadBrokenMove;
-
-    /** The slots that were open during an outage, until a move of keys or a count without stray keys settles them. */
-    private SlotSet brokenSlots = SlotSet.EMPTY;
 
     /** @param analysis runs the task that plans the repairs of a survey, which takes a while for hundreds of nodes */
     public Monitor(Deployment deployment, Consumer<Runnable> analysis) {
@@ -100,11 +90,7 @@ public final class Monitor {
         // a survey that is under way may have seen a slot that was open only for a moment
         pending = Optional.empty();
         followedRun = shared.latest();
-        // an operation that has moved keys has decided about those of broken moves, and has opened slots itself
-        brokenSlots = isMovingKeys ? SlotSet.EMPTY : brokenSlots;
-        isMovingKeys = begun.stream()
-                .flatMap(state -> state.operation().plan().steps().stream())
-                .anyMatch(step -> step instanceof PlanStep.MoveKeys || step instanceof PlanStep.MoveSlots);
+        brokenMoves.noteOperation(begun);
         failure = Optional.empty();
     }
 
@@ -119,19 +105,18 @@ public final class Monitor {
      */
     public boolean pulse(long elapsedMicros, DeploymentSnapshot now, HealthState state, boolean isAttended) {
         sinceSurveyMicros += elapsedMicros;
-        if (state == HealthState.OUTAGE && hasOpenSlots(now)) {
-            hadBrokenMove = true;
-            brokenSlots = now.topology().nodes().stream()
-                    .map(ClusterNode::markedSlots)
-                    .reduce(brokenSlots, SlotSet::plus);
-        }
+        brokenMoves.note(now, state);
         if (takeResult()) {
             return true;
         }
-        if (pending.isEmpty() && shared.latest().isPresent() && !shared.latest().equals(followedRun)) {
+        if (brokenMoves.isSurveyUrgent()) {
+            start(now, brokenMoves.isCountDue(now));
+        } else if (pending.isEmpty()
+                && shared.latest().isPresent()
+                && !shared.latest().equals(followedRun)) {
             follow(shared.latest().orElseThrow());
         } else if (pending.isEmpty() && isDue(now, state, isAttended)) {
-            start(now, !strayKeys.isEmpty() || hasBrokenMoveEnded(now));
+            start(now, brokenMoves.isCountDue(now));
         }
         return takeResult();
     }
@@ -141,29 +126,17 @@ public final class Monitor {
         start(now, true);
     }
 
-    /** Such a move often leaves stray keys, which only a count shows. */
-    private boolean hasBrokenMoveEnded(DeploymentSnapshot now) {
-        return hadBrokenMove && isCountable(now);
-    }
-
-    /** Whether a count would find all stray keys. It skips open slots, and misses a master that is being replaced. */
-    private static boolean isCountable(DeploymentSnapshot now) {
-        return !hasOpenSlots(now) && now.topology().owners().stream().allMatch(owner -> now.answers(owner.id()));
-    }
-
-    private static boolean hasOpenSlots(DeploymentSnapshot now) {
-        return now.topology().nodes().stream()
-                .anyMatch(node -> now.answers(node.id()) && !node.openSlots().isEmpty());
-    }
-
     private void start(DeploymentSnapshot now, boolean countsKeys) {
-        deployment.inspection().ifPresent(servers -> follow(shared.start(servers, now, countsKeys)));
+        brokenMoves.noteOwnSurvey();
+        deployment
+                .inspection()
+                .ifPresentOrElse(servers -> follow(shared.start(servers, now, countsKeys)), brokenMoves::noteSurveyEnd);
     }
 
     private void follow(SharedSurveys.Run run) {
         boolean isUnchanged = judge.isUpToDate(run.startSnapshot());
         riskPauseMicros = isUnchanged ? Math.min(CALM_PAUSE_MICROS, 2 * riskPauseMicros) : TROUBLE_PAUSE_MICROS;
-        List<Finding> known = strayKeys;
+        List<Finding> known = brokenMoves.strayKeys();
         followedRun = Optional.of(run);
         pending = Optional.of(run.result()
                 .thenApplyAsync(survey -> SurveyResult.of(survey, run.countsKeys(), known), analysis::accept));
@@ -180,28 +153,13 @@ public final class Monitor {
         pending = Optional.empty();
         DeploymentSnapshot then = followedRun.orElseThrow().startSnapshot();
         hasSeenServers |= isAnswering(then);
+        brokenMoves.noteSurveyEnd();
         try {
-            judge.acceptSurvey(then, ended.join().afterBrokenMove(brokenSlots));
-            noteStrayKeys(ended.join(), then);
+            judge.acceptSurvey(then, brokenMoves.noteResult(ended.join(), then));
         } catch (CompletionException | CancellationException failed) {
             failure = Optional.of(Reason.of(failed));
         }
         return true;
-    }
-
-    /** Keeps the stray keys of a survey, and whether the next survey must count again. */
-    private void noteStrayKeys(SurveyResult result, DeploymentSnapshot then) {
-        boolean hasCountedAll = result.hasCountedKeys()
-                && isCountable(then)
-                && SlotHoldings.slotsInQuestion(result.survey().observation().views())
-                        .isEmpty();
-        hadBrokenMove = (hadBrokenMove || !strayKeys.isEmpty()) && !hasCountedAll;
-        strayKeys = result.strayKeys().stream()
-                .filter(SlotFinding.StrayKeys.class::isInstance)
-                .toList();
-        if (!hadBrokenMove && strayKeys.isEmpty()) {
-            brokenSlots = SlotSet.EMPTY;
-        }
     }
 
     private boolean isDue(DeploymentSnapshot now, HealthState state, boolean isAttended) {
@@ -227,14 +185,15 @@ public final class Monitor {
         } else if (isMigrating()) {
             return TROUBLE_PAUSE_MICROS;
         }
+        boolean hasStrayKeys = !brokenMoves.strayKeys().isEmpty();
         return switch (state) {
             case HEALTHY -> hasHiddenReplicas(now) ? MAX_ATTENDED_PAUSE_MICROS : CALM_PAUSE_MICROS;
             // survey rarely while stray keys are known, because each survey counts them again
             case AT_RISK ->
-                !strayKeys.isEmpty()
+                hasStrayKeys
                         ? CALM_PAUSE_MICROS
                         : isAttended ? Math.min(MAX_ATTENDED_PAUSE_MICROS, riskPauseMicros) : riskPauseMicros;
-            case OUTAGE -> strayKeys.isEmpty() ? TROUBLE_PAUSE_MICROS : MAX_ATTENDED_PAUSE_MICROS;
+            case OUTAGE -> hasStrayKeys ? MAX_ATTENDED_PAUSE_MICROS : TROUBLE_PAUSE_MICROS;
             case UNKNOWN, MAINTENANCE -> TROUBLE_PAUSE_MICROS;
         };
     }

@@ -320,6 +320,8 @@ final class FindingSymptoms {
                 .filter(finding -> finding.severity() != Finding.Severity.NOTE)
                 // this comes and goes with the replicas, but the Sentinels were missing all the time
                 .filter(finding -> !(finding instanceof ReplicationFinding.NoAutomaticFailover))
+                // the count follows every broken move, and only its result is news
+                .filter(finding -> !(finding instanceof SlotFinding.KeysUnchecked))
                 // KeyCounts reports the loss itself, and the finding must not prolong the incident
                 .filter(finding -> !(finding instanceof ReplicationFinding.MasterLostKeys))
                 .forEach(finding -> kinds.putIfAbsent(Kind.of(finding), finding));

@@ -38,6 +38,9 @@ public record Incident(
     /** A planned failover is over within this time, also on a busy machine. */
     static final long MAX_HANDOVER_MICROS = 10_000_000;
 
+    /** A finding can end this much later than the refusal that it describes. */
+    private static final long VERDICT_LAG_MICROS = 3_000_000;
+
     /** The findings through which a planned failover outside a cluster passes. */
     private static final Set<Class<?>> HANDOVER_FINDINGS = Set.of(
             ServiceFinding.NoMaster.class,
@@ -96,6 +99,16 @@ public record Incident(
     /** Whether writes are refused, or another outage such as a split brain has no known end. */
     public boolean hasOngoingOutage() {
         return isRefusing() || ongoingOutageFinding().isPresent();
+    }
+
+    /** Whether an outage that refuses no writes, such as a split brain, has outlasted all refusals. Their length is then not that of the outage. */
+    public boolean hasLongerOutage() {
+        long acceptedMicros =
+                outages().stream().mapToLong(Outage::untilMicros).max().orElse(Long.MAX_VALUE);
+        return facts.stream()
+                .anyMatch(fact -> fact instanceof IncidentFact.NewFinding found
+                        && isOutageFinding(fact)
+                        && found.untilMicros().orElse(Long.MAX_VALUE) - VERDICT_LAG_MICROS > acceptedMicros);
     }
 
     /** The first finding of an outage whose end was not seen. */

@@ -189,10 +189,12 @@ public record Plan(
      *
      * @param host the node's failure domain
      * @param standing how the plan's survey found it; empty unless the plan counts on that, see {@link Premises}
+     * @param runId the {@code run_id} of its process at that survey; empty if {@code standing} is, or if the node did not tell it
      */
-    public record PlannedNode(NodeId id, NodeAddress address, String host, Optional<Standing> standing) {
+    public record PlannedNode(
+            NodeId id, NodeAddress address, String host, Optional<Standing> standing, Optional<String> runId) {
         public PlannedNode(NodeId id, NodeAddress address, String host) {
-            this(id, address, host, Optional.empty());
+            this(id, address, host, Optional.empty(), Optional.empty());
         }
     }
 
@@ -254,10 +256,10 @@ public record Plan(
             boolean hasPremises = Premises.matter(kind, picture);
             for (ClusterNode node : picture.topology().nodes()) {
                 if (node.isMember()) {
-                    Optional<Standing> standing = Optional.of(
-                                    Premises.standing(node, picture.facts().containsKey(node.id())))
-                            .filter(any -> hasPremises);
-                    builder.nodes.add(new PlannedNode(node.id(), node.address(), picture.hostOf(node), standing));
+                    builder.nodes.add(
+                            hasPremises
+                                    ? Premises.node(node, picture)
+                                    : new PlannedNode(node.id(), node.address(), picture.hostOf(node)));
                 }
             }
             return builder;

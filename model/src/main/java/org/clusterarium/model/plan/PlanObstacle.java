@@ -375,6 +375,7 @@ public enum PlanObstacle {
     ROLE_CHANGED("{0} has changed its role since the plan was made"),
     RESTARTED_SINCE("{0} has restarted since the plan was made, and may have other data now"),
     OPENED_SINCE("{0} has opened slots since the plan was made: {1}"),
+    CLOSED_SINCE("{0} has closed slots since the plan was made, perhaps by order of another tool: {1}"),
     LIVES_AGAIN("master {0} answers again. Make a new plan, so that it can take part in the failover"),
     NOT_DETACHED("node {0} still follows its master: {1}"),
     NOT_PROMOTED("not all nodes that answer have seen the promotion of replica {0}"),

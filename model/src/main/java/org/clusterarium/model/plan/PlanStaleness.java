@@ -2,11 +2,13 @@ package org.clusterarium.model.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -99,26 +101,25 @@ public record PlanStaleness(List<Difference> differences) {
     }
 
     /**
-     * Returns a copy that also blocks by what polls show: a restart during a plan with premises, or a silent end of a move.
+     * Returns a copy that also blocks by what polls show: a restart during a plan with premises, a repair by another tool, or a silent end of a move.
      *
      * @param then the survey of the plan
      */
     public PlanStaleness withPolls(Plan plan, ClusterPicture then, DeploymentSnapshot now) {
-        Stream<Difference> restarts = plan.nodes().stream()
-                .filter(node -> node.standing().isPresent() && now.answers(node.id()))
-                .flatMap(node -> Stream.ofNullable(now.nodes().get(node.id())))
-                .filter(status -> !status.runId().isEmpty()
-                        && then.factsOf(status.id())
-                                .info()
-                                .filter(info ->
-                                        !info.runId().isEmpty() && !info.runId().equals(status.runId()))
-                                .isPresent())
-                .map(status -> difference(true, PlanObstacle.RESTARTED_SINCE, status.id()));
+        List<Reason> restarts = Premises.restarts(
+                plan,
+                node -> Optional.ofNullable(now.nodes().get(node.id()))
+                        .filter(NodeStatus::reachable)
+                        .map(NodeStatus::runId)
+                        .orElse(""));
+        Stream<Difference> changes = Stream.concat(
+                        restarts.stream(), Premises.slotsClosedSince(plan, then.topology(), now).stream())
+                .map(reason -> new Difference(true, reason));
         Stream<Difference> silent = plan.moves().stream()
                 .flatMap(move -> Stream.of(move.source(), move.target()))
                 .filter(node -> now.nodes().containsKey(node) && !now.answers(node))
                 .map(node -> difference(true, PlanObstacle.UNREACHABLE, node));
-        return new PlanStaleness(Stream.of(differences.stream(), restarts, silent)
+        return new PlanStaleness(Stream.of(differences.stream(), changes, silent)
                 .flatMap(some -> some)
                 .distinct()
                 .toList());

@@ -3,8 +3,13 @@ package org.clusterarium.model.plan;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.clusterarium.model.check.ClusterObservation;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.Plan.Standing;
@@ -18,7 +23,7 @@ import org.clusterarium.model.topology.SlotSet;
  * What a plan takes for granted if it was made during a failure: which nodes are silent, and which are masters. Such a plan drops the data of some node, or goes on
  * without its consent. It must not run once those facts have changed, although its steps would still succeed.
  */
-final class Premises {
+public final class Premises {
     private static final Set<PlanKind> KINDS =
             EnumSet.of(PlanKind.FIX, PlanKind.FAILOVER, PlanKind.REPLICATE, PlanKind.REMOVE_NODE);
 
@@ -35,7 +40,30 @@ final class Premises {
         return KINDS.contains(kind) && !picture.facts().isEmpty() && (hasSilentNode || hasRivals);
     }
 
-    static Standing standing(ClusterNode node, boolean answers) {
+    /** Describes a node with all that a plan takes for granted about it. */
+    static PlannedNode node(ClusterNode node, ClusterPicture picture) {
+        return new PlannedNode(
+                node.id(),
+                node.address(),
+                picture.hostOf(node),
+                Optional.of(standing(node, picture.facts().containsKey(node.id()))),
+                picture.factsOf(node.id()).info().map(NodeInfo::runId).filter(runId -> !runId.isEmpty()));
+    }
+
+    /**
+     * Names the nodes that have restarted since a plan with premises was made.
+     *
+     * @param runIds gives the {@code run_id} that a node has now; an empty text if that is unknown
+     */
+    public static List<Reason> restarts(Plan plan, Function<PlannedNode, String> runIds) {
+        return plan.nodes().stream()
+                .filter(node -> KINDS.contains(plan.kind()) && node.runId().isPresent())
+                .filter(node -> !List.of("", node.runId().orElseThrow()).contains(runIds.apply(node)))
+                .map(node -> Reason.of(PlanObstacle.RESTARTED_SINCE, node.id()))
+                .toList();
+    }
+
+    private static Standing standing(ClusterNode node, boolean answers) {
         return !answers ? Standing.SILENT : node.isMaster() ? Standing.MASTER : Standing.REPLICA;
     }
 
@@ -63,9 +91,7 @@ final class Premises {
         if (plan.kind() != PlanKind.FIX) {
             return List.of();
         }
-        SlotSet repaired = plan.steps().stream()
-                .map(step -> step instanceof PlanStep.CloseSlots close ? close.slots() : SlotSet.EMPTY)
-                .reduce(plan.movedSlots(), SlotSet::plus);
+        SlotSet repaired = repairedSlots(plan);
         return Projection.after(now, plan).masters().stream()
                 .filter(master -> answers.test(master.id())
                         && !master.markedSlots().and(repaired).isEmpty())
@@ -74,5 +100,29 @@ final class Premises {
                         master.id(),
                         master.markedSlots().and(repaired)))
                 .toList();
+    }
+
+    /**
+     * Why a repair is out of date: a master has closed slots that the repair found open. Empty for other plans.
+     *
+     * @param then the topology of the plan's survey
+     */
+    static List<Reason> slotsClosedSince(Plan plan, ClusterTopology then, DeploymentSnapshot now) {
+        SlotSet repaired = plan.kind() == PlanKind.FIX ? repairedSlots(plan) : SlotSet.EMPTY;
+        return ClusterObservation.mergedTopology(now).masters().stream()
+                .filter(master -> now.answers(master.id()))
+                .flatMap(master -> then
+                        .node(master.id())
+                        .map(before -> before.markedSlots().and(repaired).minus(master.markedSlots()))
+                        .filter(closed -> !closed.isEmpty())
+                        .map(closed -> Reason.of(PlanObstacle.CLOSED_SINCE, master.id(), closed))
+                        .stream())
+                .toList();
+    }
+
+    private static SlotSet repairedSlots(Plan plan) {
+        return plan.steps().stream()
+                .map(step -> step instanceof PlanStep.CloseSlots close ? close.slots() : SlotSet.EMPTY)
+                .reduce(plan.movedSlots(), SlotSet::plus);
     }
 }

@@ -28,7 +28,7 @@ class HealthTest {
             """,
             HealthState.UNKNOWN,
             """
-            FiguresHidden NotAsked
+            FiguresHidden KeysUnchecked NotAsked
             """,
             HealthState.AT_RISK,
             """

@@ -252,7 +252,7 @@ final class FleetWords {
     private String incident(Incident incident, FleetRow row) {
         OptionalLong refused = incident.refusalMicros();
         String start = time(incident.headlineMicros(), row.nowMicros());
-        if (refused.isPresent()) {
+        if (refused.isPresent() && !incident.hasLongerOutage()) {
             return start + texts.get("comma") + quantities.duration(refused.getAsLong() / MICROS_PER_MILLI);
         }
         return incident.endMicros().isEmpty() && row.state().equals(Optional.of(HealthState.OUTAGE))

@@ -205,7 +205,9 @@ public final class HistoryWords {
                     "incident.several",
                     incident.outages().size(),
                     duration(refused.getAsLong()),
-                    endsWithOutage ? end : text("incident.risk", end));
+                    endsWithOutage || incident.hasOngoingOutage() ? end : text("incident.risk", end));
+        } else if (refused.isPresent() && incident.hasLongerOutage()) {
+            end = text("incident.refused", incidents.lengthOf(incident, refused.getAsLong()), end);
         } else if (refused.isPresent()) {
             boolean isOutageWholeIncident = incident.isResolved()
                     && incident.endMicros().orElseThrow() - incident.startMicros()

@@ -86,6 +86,11 @@ public final class OperationStrip extends VBox {
         }
     }
 
+    /** Removes an operation that is over. */
+    public void dismissFinished() {
+        model.running().dismiss();
+    }
+
     /** Whether it shows a plan with its details, which needs the whole column. */
     public ReadOnlyBooleanProperty filling() {
         return filling.getReadOnlyProperty();

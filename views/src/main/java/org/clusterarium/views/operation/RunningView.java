@@ -110,7 +110,7 @@ final class RunningView extends VBox {
 
     private void arrange() {
         getChildren().setAll(StripContext.row(title, Parts.gap(), phase, context.fold(folded)));
-        if (!isBrief && folded.get() && (hasFailed() || hasKeysLeft())) {
+        if (!isBrief && folded.get() && hasFailed()) {
             getChildren().addAll(notes, StripContext.filler());
         } else if (!isBrief && !(folded.get() && hasEndedWell())) {
             getChildren().addAll(bar, figures, notes, folded.get() ? StripContext.filler() : scroll, pace);

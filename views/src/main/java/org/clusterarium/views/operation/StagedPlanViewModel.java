@@ -14,17 +14,14 @@ import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
-import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
-import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
-import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanDraft;
@@ -50,8 +47,8 @@ public final class StagedPlanViewModel {
     /** An older survey is repeated before planning, in microseconds. */
     static final long FRESH_MICROS = 60_000_000;
 
-    /** A survey stays valid while no node's key count differs from it by more than this share. */
-    private static final double TYPICAL_GROWTH = 0.1;
+    /** A user has read a refusal after this time, in microseconds. */
+    private static final long READ_MICROS = 10_000_000;
 
     private static final int MAX_UNDONE = 100;
 
@@ -70,6 +67,7 @@ public final class StagedPlanViewModel {
     private final ReadOnlyBooleanWrapper scanningKeys = new ReadOnlyBooleanWrapper();
     private final SurveyTracker keyScanTracker;
     private DeploymentSnapshot compared = DeploymentSnapshot.EMPTY;
+    private DeploymentSnapshot atProblem = DeploymentSnapshot.EMPTY;
     private final LatestRequest surveyRequest;
     private final SurveyTracker surveyTracker;
 
@@ -87,6 +85,10 @@ public final class StagedPlanViewModel {
         keyScanTracker = new SurveyTracker(windowThread);
         moment.deployment().subscribe((before, after) -> reset());
         moment.snapshot().subscribe(this::updateStaleness);
+        moment.snapshot().subscribe(this::dropOldRefusal);
+        problem.subscribe(any -> {
+            atProblem = moment.snapshot().get();
+        });
     }
 
     /** What is staged, empty while nothing is. */
@@ -425,24 +427,7 @@ public final class StagedPlanViewModel {
         boolean isYoung = deployment.isPresent() && deployment.get().nowMicros() - seen.timeMicros() < FRESH_MICROS;
         return isYoung
                 && !isSurveyOutdated
-                && !hasChanged(
-                        seen.picture().topology(),
-                        ClusterObservation.mergedTopology(moment.snapshot().get()))
-                && seen.picture().facts().entrySet().stream()
-                        .allMatch(node -> hasSimilarKeyCount(
-                                node.getKey(), node.getValue().keys()));
-    }
-
-    /** Whether a node's key count is still close enough to the surveyed one for the figures of a preview. */
-    private boolean hasSimilarKeyCount(NodeId node, long keysThen) {
-        NodeStatus now = moment.snapshot().get().nodes().get(node);
-        return now == null || !now.reachable() || Math.abs(now.keys() - keysThen) <= keysThen * TYPICAL_GROWTH;
-    }
-
-    private static boolean hasChanged(ClusterTopology then, ClusterTopology now) {
-        DeploymentIdentity before = DeploymentIdentity.of(then);
-        DeploymentIdentity after = DeploymentIdentity.of(now);
-        return !before.nodes().equals(after.nodes()) || before.slotMapHash() != after.slotMapHash();
+                && ClusterChanges.matches(seen.picture(), moment.snapshot().get());
     }
 
     /** Notices when the cluster is no longer the one that the plan was made for; the past does not count. */
@@ -450,34 +435,20 @@ public final class StagedPlanViewModel {
         ClusterTopology now = snapshot.topology();
         boolean needsCheck =
                 staged.get().isPresent() && moment.live().get() && !now.nodes().isEmpty();
-        if (needsCheck && !isSame(snapshot, compared)) {
+        if (needsCheck && !ClusterChanges.isSame(snapshot, compared)) {
             compared = snapshot;
             staged.set(staged.get().map(plan -> plan.seenWith(snapshot)));
         }
     }
 
-    /** Whether nothing differs that could matter to a plan; links and times differ in every snapshot. */
-    private static boolean isSame(DeploymentSnapshot now, DeploymentSnapshot before) {
-        ClusterTopology one = now.topology();
-        ClusterTopology other = before.topology();
-        boolean same = one.nodes().size() == other.nodes().size();
-        for (int i = 0; same && i < one.nodes().size(); i++) {
-            ClusterNode a = one.nodes().get(i);
-            ClusterNode b = other.nodes().get(i);
-            same = a.id().equals(b.id())
-                    && process(now, a.id()).equals(process(before, a.id()))
-                    && a.flags().equals(b.flags())
-                    && a.masterId().equals(b.masterId())
-                    && a.configEpoch() == b.configEpoch()
-                    && a.slots().equals(b.slots());
+    /** Drops the reason why a plan was impossible when the cluster has changed, because it may no longer be true. */
+    private void dropOldRefusal(DeploymentSnapshot now) {
+        if (problem.get()
+                        .filter(shown -> shown.kind() == StagingProblem.Kind.IMPOSSIBLE)
+                        .isPresent()
+                && now.timeMicros() - atProblem.timeMicros() >= READ_MICROS
+                && !ClusterChanges.isSame(now, atProblem)) {
+            dismissProblem();
         }
-        return same;
-    }
-
-    /** The run ID of a node; empty if it does not answer. */
-    private static Optional<String> process(DeploymentSnapshot snapshot, NodeId node) {
-        return Optional.ofNullable(snapshot.nodes().get(node))
-                .filter(NodeStatus::reachable)
-                .map(NodeStatus::runId);
     }
 }

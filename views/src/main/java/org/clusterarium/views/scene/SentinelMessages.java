@@ -14,6 +14,7 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.BusMessageType;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
@@ -39,6 +40,10 @@ public final class SentinelMessages {
     /** A Sentinel pings once a second, so an older answer is not that of the latest ping. */
     private static final long ANSWERED_MILLIS = 1_500;
 
+    /** A poll shows a promotion within this time after the Sentinel has seen it. */
+    private static final long POLL_LAG_MICROS = 2 * SECOND;
+
+    private final Timeline timeline;
     private final SentinelReports reports;
     private final long messageMicros;
     private final List<Particle> particles = new ArrayList<>();
@@ -50,14 +55,14 @@ public final class SentinelMessages {
     /** When the messages of {@link #currentKind} start to fly. It begins far in the past, so that the first message does not wait. */
     private long currentKindStartMicros = Long.MIN_VALUE / 2;
 
-    private SentinelMessages(SentinelReports reports, long messageMicros) {
-        this.reports = reports;
+    private SentinelMessages(Timeline timeline, long messageMicros) {
+        this.timeline = timeline;
+        this.reports = timeline.snapshotAt(messageMicros).sentinels();
         this.messageMicros = messageMicros;
     }
 
     private static SentinelMessages ofEvents(Timeline timeline, long nowMicros) {
-        SentinelMessages messages =
-                new SentinelMessages(timeline.snapshotAt(nowMicros).sentinels(), nowMicros);
+        SentinelMessages messages = new SentinelMessages(timeline, nowMicros);
         if (!messages.reports.isEmpty()) {
             for (TraceEvent event : timeline.events(nowMicros - LOOK_BACK_MICROS, nowMicros + 1)) {
                 if (event instanceof SentinelPublished sentinelEvent) {
@@ -122,45 +127,60 @@ public final class SentinelMessages {
 
     private void read(SentinelPublished sentinelEvent) {
         NodeId sender = sentinelEvent.sentinel();
+        long sentMicros = sentinelEvent.timeMicros();
         ParsedSentinelEvent news = ParsedSentinelEvent.of(sentinelEvent.event(), sentinelEvent.text());
         Optional<NodeId> subject = news.subject().map(AddressId::of);
         switch (sentinelEvent.event()) {
             case "+sdown" -> {
                 if (news.type().equals("master")) {
                     sdownSentinels.add(sender);
-                    others(sender).forEach(other -> send(sentinelEvent, MessageKind.IS_DOWN, sender, other, subject));
+                    others(sender).forEach(other -> send(sentMicros, MessageKind.IS_DOWN, sender, other, subject));
                 }
             }
             case "+odown" ->
                 others(sender)
                         .filter(sdownSentinels::contains)
-                        .forEach(other -> send(sentinelEvent, MessageKind.DOWN, other, sender, subject));
+                        .forEach(other -> send(sentMicros, MessageKind.DOWN, other, sender, subject));
             case "+try-failover" -> {
                 // show vote requests only after +sdown: a manual SENTINEL FAILOVER asks no other Sentinel
                 if (sdownSentinels.contains(sender)) {
-                    others(sender)
-                            .forEach(other -> send(sentinelEvent, MessageKind.AUTH_REQUEST, sender, other, subject));
+                    others(sender).forEach(other -> send(sentMicros, MessageKind.AUTH_REQUEST, sender, other, subject));
                 }
             }
             case "+vote-for-leader" ->
                 SentinelActors.Vote.of(sentinelEvent)
                         .receiver(reports)
                         .filter(candidate -> !candidate.equals(sender))
-                        .ifPresent(candidate -> send(sentinelEvent, MessageKind.AUTH_ACK, sender, candidate, subject));
+                        .ifPresent(candidate -> send(sentMicros, MessageKind.AUTH_ACK, sender, candidate, subject));
             case "+failover-state-send-slaveof-noone" ->
                 subject.ifPresent(replica -> {
                     promotedReplicaByLeader.put(sender, replica);
-                    send(sentinelEvent, MessageKind.PROMOTE, sender, replica, subject);
+                    send(sentMicros, MessageKind.PROMOTE, sender, replica, subject);
                 });
-            case "+slave-reconf-sent" ->
-                subject.filter(any -> promotedReplicaByLeader.containsKey(sender))
-                        .ifPresent(replica -> send(
-                                sentinelEvent,
-                                MessageKind.FOLLOW,
-                                sender,
-                                replica,
-                                Optional.ofNullable(promotedReplicaByLeader.get(sender))));
+            case "+slave-reconf-sent" -> subject.ifPresent(replica -> sendReplicaOf(sentinelEvent, replica));
             default -> {}
+        }
+    }
+
+    /** Holds the order to follow a new master back until a poll has shown its promotion. Events arrive earlier than polls. */
+    private void sendReplicaOf(SentinelPublished order, NodeId replica) {
+        NodeId promoted = promotedReplicaByLeader.get(order.sentinel());
+        if (promoted == null) {
+            return;
+        }
+        long latest = order.timeMicros() + POLL_LAG_MICROS;
+        long shown = Stream.concat(
+                        Stream.of(timeline.snapshotAt(order.timeMicros())),
+                        timeline.snapshots(order.timeMicros(), latest).stream())
+                .filter(poll -> poll.topology()
+                        .node(promoted)
+                        .filter(ClusterNode::isReplica)
+                        .isEmpty())
+                .mapToLong(poll -> Math.max(order.timeMicros(), poll.timeMicros()))
+                .findFirst()
+                .orElse(latest);
+        if (shown <= messageMicros) {
+            send(shown, MessageKind.FOLLOW, order.sentinel(), replica, Optional.of(promoted));
         }
     }
 
@@ -172,18 +192,15 @@ public final class SentinelMessages {
     }
 
     /** Schedules a message after those of the previous kind. A kind that was already shown does not delay the later kinds again. */
-    private void send(
-            SentinelPublished sentinelEvent, MessageKind kind, NodeId from, NodeId to, Optional<NodeId> about) {
+    private void send(long sentMicros, MessageKind kind, NodeId from, NodeId to, Optional<NodeId> about) {
         boolean startsNextKind =
-                kind.compareTo(currentKind) > 0 || sentinelEvent.timeMicros() >= currentKindStartMicros + FLIGHT_MICROS;
+                kind.compareTo(currentKind) > 0 || sentMicros >= currentKindStartMicros + FLIGHT_MICROS;
         if (startsNextKind) {
-            currentKindStartMicros = Math.max(sentinelEvent.timeMicros(), currentKindStartMicros + FLIGHT_MICROS);
+            currentKindStartMicros = Math.max(sentMicros, currentKindStartMicros + FLIGHT_MICROS);
             currentKind = kind;
         }
-        long start = kind == currentKind
-                ? Math.max(currentKindStartMicros, sentinelEvent.timeMicros())
-                : sentinelEvent.timeMicros();
-        flights.add(new SlowMotion.Flight(sentinelEvent.timeMicros(), start, start + FLIGHT_MICROS));
+        long start = kind == currentKind ? Math.max(currentKindStartMicros, sentMicros) : sentMicros;
+        flights.add(new SlowMotion.Flight(sentMicros, start, start + FLIGHT_MICROS));
         double progress = (messageMicros - start) / (double) FLIGHT_MICROS;
         if (progress >= 0 && progress < 1) {
             particles.add(new Particle(kind, from, to, start, progress, 0, true, about, Optional.empty()));

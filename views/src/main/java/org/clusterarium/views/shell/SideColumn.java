@@ -113,6 +113,10 @@ final class SideColumn extends VBox {
         return getHeight() < MIN_HEIGHT_FOR_BOTH * window.em();
     }
 
+    private boolean yieldsToStory() {
+        return isFailing && strip.finished().get() && (isCrowded() || crowdsFindings());
+    }
+
     private void foldSteps() {
         if (isCrowded()) {
             strip.folded().set(true);
@@ -144,9 +148,8 @@ final class SideColumn extends VBox {
     private void placeStrip(VBox holder, boolean stripFillsColumn) {
         Place tab = navigation.tab().get();
 
-        boolean yieldsToStory = isFailing && strip.finished().get() && (isCrowded() || crowdsFindings());
         boolean isNeeded = strip.needed().get()
-                && !yieldsToStory
+                && !yieldsToStory()
                 && (!strip.finished().get() || tab == Place.LIVE || tab == finishedOn);
         if (strip.getParent() instanceof VBox before && (before != holder || !isNeeded)) {
             before.getChildren().remove(strip);
@@ -160,6 +163,10 @@ final class SideColumn extends VBox {
 
     /** Tells the column that an outage has begun, or that the deployment is healthy again. */
     void setFailing(boolean failing) {
+        if (!failing && yieldsToStory()) {
+            // back after an outage, the card would read as news, and its undo would be out of date
+            strip.dismissFinished();
+        }
         isFailing = failing;
         arrange();
     }

@@ -55,6 +55,11 @@ final class JudgedOutage {
         }
     }
 
+    /** The outages that ended before a moment. */
+    List<Phase> before(long micros) {
+        return outages.stream().filter(outage -> outage.toMicros() <= micros).toList();
+    }
+
     void forget() {
         firstMicros = Long.MAX_VALUE;
         outages.clear();

@@ -36,6 +36,8 @@ final class PhaseBar {
     private final CanvasStack canvas = new CanvasStack(1);
     private List<Phase> phases = List.of(new Phase(Phase.Kind.CALM, 0, 0));
     private List<Phase> shown = phases;
+    private final EarlierOutages earlierOutages = new EarlierOutages();
+    private List<Phase> earlier = List.of();
     private PhaseScale scale = PhaseScale.of(phases, phase -> 1, 1);
     private Optional<Timeline> phasesTimeline = Optional.empty();
     private OptionalLong incidentStartMicros = OptionalLong.empty();
@@ -76,6 +78,7 @@ final class PhaseBar {
                 IntStream.range(0, shown.size()).mapToObj(this::label).toList();
         List<Object> next = List.of(
                 labels,
+                earlier,
                 scale.edges().stream().map(Math::round).toList(),
                 mark,
                 canvas.palette().revision().get());
@@ -101,6 +104,7 @@ final class PhaseBar {
             phasesTimeline.ifPresent(timeline -> {
                 List<Phase> told = Phase.of(timeline, end);
                 phases = viewModel.judgedOutage().overlay(told);
+                earlier = earlierOutages.within(phases.getFirst(), timeline, viewModel.judgedOutage());
                 // count from the same moment as the story, even if the bar leaves out its first steps
                 incidentStartMicros = told.size() > 1
                         ? OptionalLong.of(FailoverStory.wholeStartMicros(
@@ -131,7 +135,9 @@ final class PhaseBar {
     }
 
     private String name(Phase phase) {
-        return messages.get("phase." + phase.kind().name());
+        boolean hasFailures = phase.kind() == Phase.Kind.BEFORE && !earlier.isEmpty();
+        return messages.get(
+                hasFailures ? "phase.earlierFailures" : "phase." + phase.kind().name());
     }
 
     /** A phase's label. The bar is not to scale, so a finished phase also shows its duration if there is room. */
@@ -174,6 +180,12 @@ final class PhaseBar {
             graphics.fillRoundRect(x, top, Math.max(1, scale.width(i) - 2 * zoom), 11 * zoom, 5 * zoom, 5 * zoom);
             graphics.setFill(brush.palette().color(Token.MUTED));
             brush.text(graphics, labels.get(i), x, 8 * zoom, Lettering.BODY, TextAlignment.LEFT);
+        }
+        graphics.setFill(brush.palette().color(Token.DANGER));
+        for (Phase failure : earlier) {
+            double right = Math.min(scale.x(failure.toMicros()), scale.width(0) - 2 * zoom);
+            double left = Math.max(0, Math.min(scale.x(failure.fromMicros()), right - 3 * zoom));
+            graphics.fillRect(left, top, Math.max(3 * zoom, right - left), 11 * zoom);
         }
         graphics.setFill(brush.palette().color(Token.TEXT));
         graphics.fillRect(

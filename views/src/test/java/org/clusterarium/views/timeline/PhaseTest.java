@@ -403,4 +403,16 @@ class PhaseTest {
         assertThat(judged.overlay(List.of(new Phase(Phase.Kind.BEFORE, 0, 50_000_000))))
                 .contains(new Phase(Phase.Kind.OUTAGE, 10_000_000, 18_000_000));
     }
+
+    @Test
+    void theTimeBeforeAnIncidentKeepsTheFailuresThatItHad() {
+        JudgedOutage judged = new JudgedOutage();
+        judged.note(SampleDeployment.BOOT, HealthState.OUTAGE, () -> SampleDeployment.BOOT);
+        judged.note(SampleDeployment.BOOT + 1, HealthState.HEALTHY, () -> 0);
+        Phase before = new Phase(Kind.BEFORE, SampleDeployment.START, SampleDeployment.END);
+
+        assertThat(new EarlierOutages().within(before, failover, judged))
+                .extracting(Phase::fromMicros)
+                .contains(SampleDeployment.KILL, SampleDeployment.BOOT);
+    }
 }

@@ -34,6 +34,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.history.HistoryWords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -209,5 +210,18 @@ class FindingWordsTest {
         assertThat(new IncidentWords(Locale.ENGLISH, ZoneOffset.UTC)
                         .summary(new Incident(0, end, HealthState.OUTAGE, facts, Map.of())))
                 .contains("Clients could not write for 8.0 s.");
+    }
+
+    @Test
+    void anOutageIsNotCalledOverWhileKeysAreStranded() {
+        Finding stranded = new SlotFinding.KeysStranded(
+                SampleDeployment.HOST01_6381, SampleDeployment.HOST02_6381, SlotSet.ofSlots(List.of(7)), 4);
+        List<IncidentFact> facts = List.of(
+                new IncidentFact.WritesRefused(0, 5_461, OptionalLong.of(8_000_000)),
+                new IncidentFact.NewFinding(9_000_000, stranded, OptionalLong.empty()));
+
+        assertThat(new HistoryWords(Locale.ENGLISH, ZoneOffset.UTC)
+                        .title(new Incident(0, OptionalLong.empty(), HealthState.OUTAGE, facts, Map.of())))
+                .endsWith("writes stopped for 8.0 s · the whole incident: not over");
     }
 }

@@ -54,6 +54,20 @@ class StalePlanTest {
     }
 
     @Test
+    void slotsAreNotGivenUpAfterAnotherServerHasRestarted() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0)) {
+            killAndAwaitFailure(cluster, 2);
+            String seed = cluster.server(1).address().hostAndPort();
+            String plan = save("cluster", "fix", seed, "--with-unreachable-masters");
+
+            cluster.server(0).kill();
+            cluster.server(0).startAgain();
+
+            assertRefused(plan, seed, "has restarted since the plan was made");
+        }
+    }
+
+    @Test
     void aSentinelIsNotResetWhileItHasNotNoticedTheDeathOfItsMaster() {
         try (TestDeployment servers =
                 TestDeployment.replicated(TestServer.REDIS_7, 1).withSentinels(TestServer.REDIS_7, 1)) {

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
+import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.app.engine.operation.backup.TargetCluster;
 import org.clusterarium.app.engine.operation.step.StepContext;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
@@ -14,7 +15,10 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Membership;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.SlotCheck;
+import org.clusterarium.model.deployment.ClusterGateway;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.operation.Agreement;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -22,10 +26,13 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Premises;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 
@@ -52,6 +59,7 @@ public final class Preflight {
      */
     public static StepContext askServers(
             OperationContext servers, Plan plan, ClusterTopology now, RunnerOptions options) {
+        requireNoRestart(servers.gateway(), plan, now);
         if (!now.has(Capability.BUS)) {
             SentinelGuard.require(servers.gateway(), plan, now);
         }
@@ -87,6 +95,27 @@ public final class Preflight {
             MoveRisks.requireNoStall(context);
         }
         return context;
+    }
+
+    private static void requireNoRestart(ClusterGateway gateway, Plan plan, ClusterTopology now) {
+        List<Reason> restarts = Premises.restarts(
+                plan,
+                planned -> now.node(planned.id())
+                        .map(node -> runId(gateway, node.address()))
+                        .orElse(""));
+        if (!restarts.isEmpty()) {
+            throw new RefusedException(PlanObstacle.FITS_NO_MORE, restarts);
+        }
+    }
+
+    /** Returns an empty text if the node does not tell its run ID. */
+    private static String runId(ClusterGateway gateway, NodeAddress node) {
+        return ServerQuery.send(gateway, node, List.of(NodeCommand.of("INFO", "server")))
+                .thenApply(replies ->
+                        NodeInfo.parse(replies.getFirst().text().orElse("")).runId())
+                .exceptionally(silent -> "")
+                .toCompletableFuture()
+                .join();
     }
 
     private static void requireFresh(Plan plan, List<NodeView> views) {

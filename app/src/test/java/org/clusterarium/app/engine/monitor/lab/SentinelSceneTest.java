@@ -98,6 +98,11 @@ class SentinelSceneTest {
                 .map(Particle::kind)
                 .distinct()
                 .forEach(kind -> messages.merge(kind, 1, Integer::sum));
+        if (motion.messages().keySet().stream().anyMatch(message -> message.kind() == MessageKind.FOLLOW)) {
+            assertThat(moment.snapshot().get().topology().masters())
+                    .as("masters while REPLICAOF travels")
+                    .anyMatch(master -> moment.snapshot().get().answers(master.id()));
+        }
         motion.sprites().stream()
                 .flatMap(sprite -> sprite.figures().stream())
                 .forEach(figure -> fullestTimer =

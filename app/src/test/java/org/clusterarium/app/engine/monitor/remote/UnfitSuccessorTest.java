@@ -6,14 +6,17 @@ import static org.clusterarium.app.engine.monitor.remote.WatchedOutagesTest.open
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.fleet.FleetWatch;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.Situation;
@@ -25,9 +28,14 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.plan.ClusterPicture;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
+import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.preview.Risk;
@@ -335,7 +343,12 @@ class UnfitSuccessorTest {
 
             source.send("CLUSTER", "SETSLOT", SLOT_OF_FOO, "STABLE");
 
-            Await.until("the key on the successor is found", () -> has(fleet, SlotFinding.KeysStranded.class));
+            Set<HealthState> states = EnumSet.noneOf(HealthState.class);
+            Await.until("the key on the successor is found", () -> {
+                fleet.now().forEach(status -> states.add(status.state()));
+                return has(fleet, SlotFinding.KeysStranded.class);
+            });
+            assertThat(states).isSubsetOf(HealthState.OUTAGE, HealthState.UNKNOWN);
             assertThat(Phase.of(session.timeline(), session.nowMicros())
                             .getLast()
                             .kind())
@@ -363,6 +376,32 @@ class UnfitSuccessorTest {
             judge.diagnose(then, session, true, Map.of());
             assertThat(judge.diagnose(then, session, false, Map.of()).findings())
                     .anyMatch(SlotFinding.KeysStranded.class::isInstance);
+        }
+    }
+
+    @Test
+    void aRepairIsOutOfDateWhenAnotherToolHasFinishedTheMove() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
+                RemoteSession session = open(cluster.server(1), journals)) {
+            RedisProcess target = cluster.server(0);
+            moveOneKey(cluster.server(2), target);
+            ClusterSurvey survey = session.inspection()
+                    .orElseThrow()
+                    .survey(Set.of())
+                    .toCompletableFuture()
+                    .join();
+            Plan repair = FixPlanner.plan(new FixRequest(survey.observation(), survey.holdings(), Set.of()))
+                    .plan();
+            Supplier<PlanStaleness> staleness =
+                    () -> new PlanStaleness(List.of()).withPolls(repair, survey.picture(), session.latest());
+            Await.until("the polls show the open slot", () -> !staleness.get().isBlocking());
+
+            String owner = target.ask("CLUSTER", "MYID");
+            cluster.servers().forEach(server -> server.send("CLUSTER", "SETSLOT", SLOT_OF_FOO, "NODE", owner));
+
+            Await.until("the polls show its end", () -> staleness.get().isBlocking());
+            assertThat(staleness.get().differences())
+                    .allMatch(one -> one.reason().what() == PlanObstacle.CLOSED_SINCE);
         }
     }
 

@@ -1,0 +1,131 @@
+package org.clusterarium.model.health;
+
+import java.util.List;
+import java.util.Optional;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.SlotSet;
+
+/**
+ * Remembers the slots that were open during an outage. A failover can clear their marks and leave keys where no client reads them. Only a survey shows that, so the
+ * outage is not known to be over until one has ended. Not thread-safe.
+ */
+final class BrokenMoves {
+    /** The slots that were open during an outage, until a move of keys or a count without stray keys settles them. */
+    private SlotSet slots = SlotSet.EMPTY;
+
+    private List<Finding> strayKeys = List.of();
+
+    /** Whether a broken move or a repair may have left stray keys, or some were known, and no survey has counted all keys since. */
+    private boolean needsCount;
+
+    /** Whether no survey has begun and ended since the last outage with such slots. */
+    private boolean needsSurvey;
+
+    private boolean isInOutage;
+    private boolean isSurveyAfterOutage;
+    private boolean isMovingKeys;
+    private boolean mayLeaveStrayKeys;
+
+    /** Notes the verdict on the present. */
+    void note(DeploymentSnapshot now, HealthState state) {
+        isInOutage = state == HealthState.OUTAGE;
+        if (isInOutage && hasOpenSlots(now)) {
+            needsCount = true;
+            slots = now.topology().nodes().stream()
+                    .map(ClusterNode::markedSlots)
+                    .reduce(slots, SlotSet::plus);
+        }
+        needsSurvey |= isInOutage && !slots.isEmpty();
+        isSurveyAfterOutage &= !isInOutage;
+    }
+
+    /** @param begun empty at the end of an operation */
+    void noteOperation(Optional<OperationState> begun) {
+        // an operation that has moved keys has decided about those of broken moves, and has opened slots itself
+        if (isMovingKeys) {
+            settle();
+        }
+        needsCount |= mayLeaveStrayKeys;
+        mayLeaveStrayKeys = begun.filter(state -> state.operation().plan().mayLeaveStrayKeys())
+                .isPresent();
+        isMovingKeys = begun.stream()
+                .flatMap(state -> state.operation().plan().steps().stream())
+                .anyMatch(step -> step instanceof PlanStep.MoveKeys || step instanceof PlanStep.MoveSlots);
+        isSurveyAfterOutage = false;
+    }
+
+    /** Whether a survey must begin at once, because the outage seems to be over. */
+    boolean isSurveyUrgent() {
+        return needsSurvey && !isInOutage && !isSurveyAfterOutage && !isMovingKeys;
+    }
+
+    /** Whether the next survey must count the keys of all slots. */
+    boolean isCountDue(DeploymentSnapshot now) {
+        return !strayKeys.isEmpty() || needsCount && isCountable(now);
+    }
+
+    void noteOwnSurvey() {
+        isSurveyAfterOutage = !isInOutage;
+    }
+
+    /** Notes the end of a survey, also of one that has failed. */
+    void noteSurveyEnd() {
+        needsSurvey &= !isSurveyAfterOutage;
+    }
+
+    /**
+     * Notes the stray keys of a survey. Returns its result, in which those of broken moves count as stranded.
+     *
+     * @param then the snapshot at the start of the survey
+     */
+    SurveyResult noteResult(SurveyResult result, DeploymentSnapshot then) {
+        SurveyResult judged = result.afterBrokenMove(slots);
+        boolean hasCountedAll = result.hasCountedKeys()
+                && isCountable(then)
+                && SlotHoldings.slotsInQuestion(result.survey().observation().views())
+                        .isEmpty();
+        needsCount = (needsCount || !strayKeys.isEmpty()) && !hasCountedAll;
+        strayKeys = result.strayKeys().stream()
+                .filter(SlotFinding.StrayKeys.class::isInstance)
+                .toList();
+        if (!needsCount && strayKeys.isEmpty()) {
+            settle();
+        }
+        return judged;
+    }
+
+    /** The stray keys of the latest count. */
+    List<Finding> strayKeys() {
+        return strayKeys;
+    }
+
+    /** The finding that keeps the verdict unknown until the survey has ended; empty if these findings of the present are an outage anyway. */
+    Optional<Finding> doubt(List<Finding> findings) {
+        boolean isOutage = findings.stream().anyMatch(finding -> finding.state() == HealthState.OUTAGE);
+        return needsSurvey && !isOutage && !isMovingKeys
+                ? Optional.of(new SlotFinding.KeysUnchecked(slots))
+                : Optional.empty();
+    }
+
+    private void settle() {
+        slots = SlotSet.EMPTY;
+        needsSurvey = false;
+    }
+
+    /** Whether a count would find all stray keys. It skips open slots, and misses a master that is being replaced. */
+    private static boolean isCountable(DeploymentSnapshot now) {
+        return !hasOpenSlots(now) && now.topology().owners().stream().allMatch(owner -> now.answers(owner.id()));
+    }
+
+    private static boolean hasOpenSlots(DeploymentSnapshot now) {
+        return now.topology().nodes().stream()
+                .anyMatch(node -> now.answers(node.id()) && !node.openSlots().isEmpty());
+    }
+}
