@@ -33,6 +33,7 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -268,9 +269,21 @@ public final class HealthRules {
                         SlotHoles.confirmed(holes.slots(), views, polled.now(), polled.timeline()));
             // Set the length of the silence to 0. The survey is seconds old, and the display counts the time itself.
             case MembershipFinding.MasterSilent silent ->
-                new MembershipFinding.MasterSilent(silent.master(), silent.replicas(), 0, silent.withinSeconds());
+                mayElect(polled.now())
+                        ? new MembershipFinding.MasterSilent(
+                                silent.master(), silent.replicas(), 0, silent.withinSeconds())
+                        : new MembershipFinding.MasterSilent(silent.master(), List.of(), 0, 0);
             default -> finding;
         };
+    }
+
+    /** Whether most masters can vote. One that has stopped answering this program cannot, although its replicas notice a hang only later. */
+    private static boolean mayElect(DeploymentSnapshot now) {
+        return Voters.of(
+                        now.topology(),
+                        master -> Stream.ofNullable(now.nodes().get(master.id()))
+                                .noneMatch(status -> !status.reachable() && status.asOfMicros() > 0))
+                .hasMajority();
     }
 
     /** Whether a node was seen to come back a short while ago, and is in touch with the cluster. */

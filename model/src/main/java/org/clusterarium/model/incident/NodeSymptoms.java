@@ -360,9 +360,10 @@ final class NodeSymptoms {
         begin(Symptom.ofEvent(HealthState.OUTAGE, new IncidentFact.TookOver(changeMicros, replica, master)));
     }
 
-    /** Ends the outage of a master that was replaced, unless the whole cluster is still down. */
+    /** Ends the outage of a master that was replaced, unless the cluster is still down for its slots. */
     private void endRefusal(NodeId master, PollResult now, long changeMicros) {
-        Symptom.endWhere(unserved, node -> node.id().equals(master) && !now.isClusterDown(), changeMicros);
+        Symptom.endWhere(
+                unserved, node -> node.id().equals(master) && !now.isClusterDownFor(node.slots()), changeMicros);
     }
 
     private void updateRefusedWrites(PollResult now, long changeMicros) {
@@ -384,7 +385,7 @@ final class NodeSymptoms {
                 unserved,
                 master -> master.slots().isEmpty()
                         ? !nodes.containsKey(master.id()) || !now.isLost(nodes.get(master.id()))
-                        : now.serves(master.slots()) && !now.isClusterDown(),
+                        : now.serves(master.slots()) && !now.isClusterDownFor(master.slots()),
                 changeMicros);
         unlinked.removeIf(
                 id -> unserved.keySet().stream().noneMatch(master -> master.id().equals(id)));

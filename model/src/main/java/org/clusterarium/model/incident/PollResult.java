@@ -165,6 +165,11 @@ record PollResult(DeploymentSnapshot snapshot, long timeMicros) {
                 && !hasLinkedReplica(master.id());
     }
 
+    /** Whether the cluster is down for some of these slots. One node can be down alone, while the owner of the slots serves them. */
+    boolean isClusterDownFor(SlotSet slots) {
+        return isClusterDown() && !slots.minus(snapshot.health().coveredSlots()).isEmpty();
+    }
+
     boolean isClusterDown() {
         return topology().has(Capability.SLOTS) && !snapshot.health().ok();
     }

@@ -3,6 +3,7 @@ package org.clusterarium.model.topology;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToLongFunction;
 import org.clusterarium.model.topology.InstanceReport.DownState;
 
 /**
@@ -88,14 +89,20 @@ public enum ReplicaFitness {
         /** The last report does not explain the choice. The Sentinel knew more by then. */
         UNKNOWN;
 
-        /** Compares two replicas that are both fit. */
-        public static ReplicaComparison of(ReplicaReport chosen, ReplicaReport other) {
+        /**
+         * Compares two replicas that are both fit.
+         *
+         * @param offsets gives the replication offset of each. That in a Sentinel's report can be ten seconds old
+         */
+        public static ReplicaComparison of(
+                ReplicaReport chosen, ReplicaReport other, ToLongFunction<ReplicaReport> offsets) {
             if (other.priority() > chosen.priority()) {
                 return PRIORITY;
             }
-            if (other.priority() < chosen.priority() || other.offset() > chosen.offset()) {
+            long lead = offsets.applyAsLong(chosen) - offsets.applyAsLong(other);
+            if (other.priority() < chosen.priority() || lead < 0) {
                 return UNKNOWN;
-            } else if (other.offset() < chosen.offset()) {
+            } else if (lead > 0) {
                 return DATA;
             }
             return other.instance().id().compareTo(chosen.instance().id()) > 0 ? RUN_ID : UNKNOWN;

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeAddress;
@@ -135,7 +136,7 @@ final class SentinelStory {
      *
      * @param chosen empty if the Sentinel found no replica
      */
-    private static void addPassedOver(
+    private void addPassedOver(
             SentinelPublished sentinelEvent,
             MasterReport master,
             Optional<ReplicaReport> chosen,
@@ -146,8 +147,20 @@ final class SentinelStory {
                 steps.add(new StoryStepBuilder(StoryKind.NOT_CHOSEN, sentinelEvent)
                         .subject(AddressId.of(other.instance().address()))
                         .handicap(new StoryStep.RejectionReason(
-                                fitness, ReplicaComparison.of(chosen.orElse(other), other))));
+                                fitness,
+                                ReplicaComparison.of(
+                                        chosen.orElse(other), other, replica -> offset(replica, sentinelEvent)))));
             }
         }
+    }
+
+    /** The offset that a replica itself has told last, which is what the Sentinel compares. Without its answer, that in the Sentinel's report. */
+    private long offset(ReplicaReport replica, SentinelPublished choice) {
+        return Optional.ofNullable(timeline.snapshotAt(choice.timeMicros())
+                        .nodes()
+                        .get(AddressId.of(replica.instance().address())))
+                .filter(status -> status.reachable() && status.replicationOffset() > 0)
+                .map(NodeStatus::replicationOffset)
+                .orElse(replica.offset());
     }
 }

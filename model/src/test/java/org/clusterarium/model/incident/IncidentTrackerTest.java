@@ -153,6 +153,23 @@ class IncidentTrackerTest {
         assertThat(only().worst()).isEqualTo(HealthState.OUTAGE);
     }
 
+    @Test
+    void theSlotsOfAReplacedMasterAreServedWhileAnotherNodeStaysDown() {
+        poll(3);
+        dead = Set.of(M2);
+        long failed = poll(6);
+        flag(M2);
+        isClusterOk = false;
+        poll(1);
+        topology = Sample.failedOver();
+        long promoted = poll(38);
+        isClusterOk = true;
+        poll(10);
+
+        assertThat(only().facts()).contains(new IncidentFact.WritesRefused(failed, 5_462, OptionalLong.of(promoted)));
+        assertThat(only().refusalMicros()).hasValue(45 * SECOND);
+    }
+
     @ParameterizedTest
     @CsvSource({"0, true", "12, true", "990, false"})
     void aMasterThatRestartsWithoutItsKeysIsReported(long keysAfterwards, boolean isLoss) {

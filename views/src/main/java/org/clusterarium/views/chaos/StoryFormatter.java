@@ -106,7 +106,7 @@ public final class StoryFormatter {
             sentences.add(new StorySentence(
                     first.sinceMicros(),
                     quantities.seconds(first.sinceMicros()),
-                    text,
+                    group.size() == 1 ? withLastAnswer(text, first, snapshots) : text,
                     mood(first),
                     first.kind(),
                     reasons.of(first)));
@@ -326,5 +326,19 @@ public final class StoryFormatter {
                     SYNCHRONISED_FULLY,
                     SYNCHRONISED_PARTIALLY -> Mood.NEUTRAL;
         };
+    }
+
+    /** Tells how much older the failure of a real server can be. Its story counts from the first question without an answer. */
+    private String withLastAnswer(String text, StoryStep step, LongFunction<DeploymentSnapshot> snapshots) {
+        if (step.kind() != StoryKind.SILENT || step.sinceMicros() != 0) {
+            return text;
+        }
+        return step.subject()
+                .map(snapshots.apply(step.timeMicros() - 1).nodes()::get)
+                .filter(status -> status.reachable() && !status.runId().isEmpty())
+                .map(status -> step.timeMicros() - status.asOfMicros())
+                .filter(gap -> gap >= ONE_SENTENCE_MICROS)
+                .map(gap -> messages.get("step.silent.last", text, quantities.roughSeconds(gap)))
+                .orElse(text);
     }
 }

@@ -42,6 +42,9 @@ public final class DoctorView extends VBox {
 
     private Optional<DoctorReport> shown = Optional.empty();
 
+    /** Whether new cards wait for the end of a click. A button that is replaced while it is pressed would lose the click. */
+    private boolean isHeldBack;
+
     public DoctorView(DoctorViewModel viewModel, SelectionViewModel selection, Messages texts) {
         this.viewModel = viewModel;
         this.texts = texts;
@@ -75,6 +78,9 @@ public final class DoctorView extends VBox {
     /** Called once per frame while the page is shown. */
     public void pulse() {
         viewModel.pulse();
+        if (isHeldBack && !content.isPressed()) {
+            show(viewModel.state().get());
+        }
     }
 
     /** Starts an examination unless one is running. The button is not disabled meanwhile, because it would lose the focus. */
@@ -98,10 +104,13 @@ public final class DoctorView extends VBox {
         boolean nothing = state.report().isEmpty()
                 && !state.isExamining()
                 && state.failure().isEmpty();
+        isHeldBack = content.isPressed();
         if (nothing) {
             content.getChildren().setAll(Parts.paragraph(texts.get("empty")));
             shown = Optional.empty();
-        } else if (!state.report().map(DoctorView::withoutTitle).equals(shown) && !isUserTypingRiskReason()) {
+        } else if (!state.report().map(DoctorView::withoutTitle).equals(shown)
+                && !isHeldBack
+                && !isUserTypingRiskReason()) {
             shown = state.report().map(DoctorView::withoutTitle);
             content.getChildren().setAll(state.report().map(this::parts).orElse(List.of()));
         }

@@ -204,7 +204,7 @@ public final class HistoryWords {
             end = text(
                     "incident.several",
                     incident.outages().size(),
-                    duration(refused.getAsLong()),
+                    incidents.lengthOf(incident, refused.getAsLong()),
                     endsWithOutage || incident.hasOngoingOutage() ? end : text("incident.risk", end));
         } else if (refused.isPresent() && incident.hasLongerOutage()) {
             end = text("incident.refused", incidents.lengthOf(incident, refused.getAsLong()), end);

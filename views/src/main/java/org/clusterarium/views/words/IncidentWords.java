@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.incident.Incident;
@@ -23,6 +24,9 @@ import org.clusterarium.model.topology.NodeId;
 
 /** The report of an incident in one language. Servers are named by their addresses, because they may be gone when it is read. */
 public final class IncidentWords {
+    /** A cluster is down for at most this long between the FAIL of a master and the takeover. */
+    private static final long ELECTION_MICROS = 5_000_000;
+
     private static final long MICROS_PER_MILLI = 1_000;
     private static final long EXACT_MICROS = 3_000_000;
     /** A story says how long ago an older change was, so that it does not read as the cause. */
@@ -88,7 +92,7 @@ public final class IncidentWords {
                 .filter(fact -> fact instanceof IncidentFact.OwnChange
                         ? change.equals(Optional.of(fact))
                         : fact.timeMicros() >= from)
-                // skip "cluster down" if refused writes are reported, because those last longer
+                // refused writes come first, and only a long "cluster down" follows them
                 .filter(fact -> !(refusals > 0 && fact instanceof IncidentFact.ClusterDown))
                 .limit(sentences
                         + change.stream().count()
@@ -101,6 +105,7 @@ public final class IncidentWords {
         Stream<IncidentFact> always = incident.facts().stream()
                 .filter(fact -> fact instanceof IncidentFact.KeysLost
                         || fact instanceof IncidentFact.NoAnswer
+                        || isLongClusterDown(fact, incident)
                         || hindersFailover(fact, incident) && from < incident.headlineMicros()
                         || incident.ongoingOutageFinding()
                                 .filter(any -> refusals == 0)
@@ -109,7 +114,7 @@ public final class IncidentWords {
                 incident.facts().stream().filter(incident::isHangOrSplitBrain).limit(MAX_LISTED);
         Stream<IncidentFact> takeover = incident.facts().stream()
                 .filter(fact -> fact instanceof IncidentFact.TookOver && fact.timeMicros() >= from)
-                .limit(1);
+                .limit(Math.clamp(refusals, 1, MAX_LISTED));
         Stream<IncidentFact> rest = Stream.of(takeover, always, further)
                 .flatMap(Function.identity())
                 .distinct()
@@ -118,6 +123,18 @@ public final class IncidentWords {
                         Stream.concat(first.stream(), rest).map(fact -> sentence(incident, fact)),
                         outages(incident).stream())
                 .collect(Collectors.joining(texts.get("between")));
+    }
+
+    /** Whether the cluster was down for longer than in an ordinary failover, or is still down although the failed masters were replaced. */
+    private static boolean isLongClusterDown(IncidentFact fact, Incident incident) {
+        if (!(fact instanceof IncidentFact.ClusterDown down)) {
+            return false;
+        }
+        return down.untilMicros().isPresent()
+                ? down.untilMicros().getAsLong() - down.timeMicros() > ELECTION_MICROS
+                : incident.facts().stream()
+                        .noneMatch(other -> other instanceof IncidentFact.WritesRefused refused
+                                && refused.untilMicros().isEmpty());
     }
 
     /** A refusal from the start of a finding that it continues, as when Sentinels replace a paused master. Its own length would read as the whole. */
@@ -159,7 +176,14 @@ public final class IncidentWords {
     }
 
     private String length(Incident incident, long startMicros, long micros) {
-        return incident.endsGapAt(startMicros) ? texts.get("atLeast", duration(micros)) : duration(micros);
+        // most servers do not report CLIENT PAUSE, and a probe finds it seconds late
+        boolean beginsWithPause = incident.facts().stream()
+                .anyMatch(fact -> fact.timeMicros() == startMicros
+                        && fact instanceof IncidentFact.NewFinding found
+                        && found.finding() instanceof ServiceFinding.ClientsPaused);
+        return beginsWithPause || incident.endsGapAt(startMicros)
+                ? texts.get("atLeast", duration(micros))
+                : duration(micros);
     }
 
     /** Whether a fact tells that Sentinels were missing when the outage began. That can be why it lasted so long. */

@@ -63,9 +63,11 @@ public final class LogIncidentWords {
         List<String> paragraphs = new ArrayList<>();
         for (LogIncident.Outcome outcome : incident.outcomes()) {
             List<String> sentences = new ArrayList<>();
+            boolean hasNewCause = !mentioned.containsAll(outcome.causes());
             for (Claim cause : outcome.causes()) {
                 boolean isFirstMention = mentioned.add(cause);
-                if (isFirstMention || !clusterCauses.contains(cause)) {
+                // repeat the most direct cause before a new one, which would otherwise read as the only one
+                if (isFirstMention || !clusterCauses.contains(cause) || hasNewCause && sentences.isEmpty()) {
                     sentences.add(sentences.isEmpty() ? messages.get("cause", of(cause)) : of(cause));
                 }
             }

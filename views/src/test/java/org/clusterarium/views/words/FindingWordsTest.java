@@ -24,6 +24,8 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.incident.Incident;
 import org.clusterarium.model.incident.IncidentFact;
+import org.clusterarium.model.serverlog.Claim;
+import org.clusterarium.model.serverlog.LogIncident;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
 import org.clusterarium.model.text.WireNames;
@@ -209,7 +211,7 @@ class FindingWordsTest {
 
         assertThat(new IncidentWords(Locale.ENGLISH, ZoneOffset.UTC)
                         .summary(new Incident(0, end, HealthState.OUTAGE, facts, Map.of())))
-                .contains("Clients could not write for 8.0 s.");
+                .contains("Clients could not write for at least 8.0 s.");
     }
 
     @Test
@@ -223,5 +225,38 @@ class FindingWordsTest {
         assertThat(new HistoryWords(Locale.ENGLISH, ZoneOffset.UTC)
                         .title(new Incident(0, OptionalLong.empty(), HealthState.OUTAGE, facts, Map.of())))
                 .endsWith("writes stopped for 8.0 s · the whole incident: not over");
+    }
+
+    @Test
+    void theOutageOfAClusterIsNotBlamedOnItsSecondCause() {
+        Claim master = new Claim(Claim.Kind.KILLED, "master:1", "", 0);
+        Claim replica = new Claim(Claim.Kind.KILLED, "replica:2", "", 0);
+        LogIncident incident = new LogIncident(
+                0,
+                List.of(
+                        new LogIncident.Outcome(
+                                new Claim(Claim.Kind.EMPTY_MASTER, "master:1", "", 0), 0, List.of(master), List.of()),
+                        new LogIncident.Outcome(
+                                new Claim(Claim.Kind.CLUSTER_WAS_DOWN, "other:3", "", 5_000_000),
+                                0,
+                                List.of(master, replica),
+                                List.of())),
+                List.of());
+
+        assertThat(new LogIncidentWords(Locale.ENGLISH).details(incident, ZoneOffset.UTC))
+                .singleElement()
+                .asString()
+                .containsSubsequence("Cause: The process of master:1", "replica:2");
+    }
+
+    @Test
+    void aSummaryTellsOfNodesThatStayedDownAfterTheTakeover() {
+        List<IncidentFact> facts = List.of(
+                new IncidentFact.WritesRefused(0, 5_461, OptionalLong.of(7_000_000)),
+                new IncidentFact.ClusterDown(6_000_000, OptionalLong.of(45_000_000)));
+
+        assertThat(new IncidentWords(Locale.ENGLISH, ZoneOffset.UTC)
+                        .summary(new Incident(0, OptionalLong.of(45_000_000), HealthState.OUTAGE, facts, Map.of())))
+                .contains("5,461 slots refused writes for 7.0 s", "CLUSTERDOWN for 39 s");
     }
 }

@@ -114,7 +114,7 @@ public abstract class IncidentCommand extends BaseCommand {
                     + end;
         } else if (incident.refusalMicros().isPresent()) {
             end = (incident.outages().size() > 1
-                            ? "writes refused " + incident.outages().size() + " times, at most for "
+                            ? "writes refused " + incident.outages().size() + " times, the longest for "
                             : "writes refused for ")
                     + words.lengthOf(incident, incident.refusalMicros().getAsLong()) + "; the whole incident: " + end;
         } else if (incident.hadUnseenOutage()) {

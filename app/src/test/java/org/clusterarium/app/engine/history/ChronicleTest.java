@@ -294,7 +294,7 @@ class ChronicleTest {
                 new IncidentFact.ClusterDown(START + 5_000_000, OptionalLong.of(START + 20_000_000)),
                 new IncidentFact.WritesRefused(START + 27_000_000, 0, OptionalLong.of(START + 33_000_000)));
 
-        assertThat(words.title(incident)).endsWith("writes stopped 2 times, at most for 22 s · over after 33 s");
+        assertThat(words.title(incident)).endsWith("writes stopped 2 times, the longest for 22 s · over after 33 s");
     }
 
     private Chronicle read() throws IOException {
