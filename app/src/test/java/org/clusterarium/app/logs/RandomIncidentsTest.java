@@ -8,8 +8,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -49,6 +51,9 @@ class RandomIncidentsTest {
     private final List<String> falsehoods = new ArrayList<>();
     private final List<String> missed = new ArrayList<>();
 
+    /** The ports of the present incident whose whole log says that the cluster was down. On a busy machine, that also happens without a deed. */
+    private final Set<Integer> loggedDown = new HashSet<>();
+
     @Test
     void noStatementIsFalseAndNineOfTenCausesAreRight(@TempDir Path temporary) throws Exception {
         Path root = Path.of(System.getProperty("incidents.folder", temporary.toString()));
@@ -85,6 +90,12 @@ class RandomIncidentsTest {
         for (Deeds.Deed server : deeds.all()) {
             logs.put(server.port() + ".log", Files.readAllLines(folder.resolve(server.port() + ".log")));
         }
+        loggedDown.clear();
+        deeds.all().stream()
+                .map(Deeds.Deed::port)
+                .filter(port -> Objects.requireNonNull(logs.get(port + ".log")).stream()
+                        .anyMatch(line -> line.endsWith("Cluster state changed: fail")))
+                .forEach(loggedDown::add);
         String name = "incident " + folder.getFileName();
         for (int i = 0; i < SELECTIONS; i++) {
             Map<String, List<String>> some = new TreeMap<>(logs);
@@ -151,7 +162,7 @@ class RandomIncidentsTest {
                                         || deeds.portOf(claim.server()) == deed.port()));
     }
 
-    private static boolean isTrue(Claim claim, Deeds deeds) {
+    private boolean isTrue(Claim claim, Deeds deeds) {
         int port = deeds.portOf(claim.server().split(", ", 2)[0]);
         boolean isAnyAway = deeds.all().stream().anyMatch(deed -> List.of(AWAY).contains(deed.kind()));
         boolean isBack = deeds.has(port, AWAY) && deeds.has(port, Deeds.Kind.CAME_BACK);
@@ -178,11 +189,13 @@ class RandomIncidentsTest {
             case VANISHED -> deeds.has(port, Deeds.Kind.KILLED, Deeds.Kind.CRASHED, Deeds.Kind.PAUSED);
             case HUNG, HUNG_OR_CUT_OFF, TILT, SENTINEL_IDLE -> deeds.has(port, Deeds.Kind.PAUSED);
             case CANNOT_WRITE, DISK_FULL -> deeds.has(port, Deeds.Kind.DISK_FILLED);
-            case NO_MAJORITY, MINORITY_OR_SLOT -> hasMajorityDied;
+            case NO_MAJORITY -> hasMajorityDied;
+            case MINORITY_OR_SLOT -> hasMajorityDied || !isAnyAway && loggedDown.contains(port);
+            case CLUSTER_WAS_DOWN -> loggedDown.contains(port);
             case DOWN_FOR, WRITES_STOPPED -> isAwayFor(claim.number(), port, deeds);
             case WRITES_STOPPED_AT_MOST -> isServedWithin(claim.number(), port, deeds);
             // these repeat what the server itself has logged
-            case CLUSTER_STAYS_DOWN, CLUSTER_WAS_DOWN, NO_QUORUM, TOO_OLD, VOTE_DENIED -> port != 0 && isAnyAway;
+            case CLUSTER_STAYS_DOWN, NO_QUORUM, TOO_OLD, VOTE_DENIED -> port != 0 && isAnyAway;
             case ELECTION_SEEN, NO_TAKEOVER, NO_LEADER, NO_GOOD_REPLICA, TOO_FEW_VOTES -> port != 0;
             default -> false;
         };

@@ -25,8 +25,8 @@ final class RealNetwork implements AutoCloseable {
     static final int BEHIND = 100;
 
     private static final long POLL_NANOS = 5_000_000;
-    /** The client writes every 25 ms. */
-    private static final int BATCHES_IN_A_DELAY = 3;
+    /** The client writes every 25 ms. On a busy machine, it has not read the replies to its last batches when the host dies. */
+    private static final int BATCHES_TO_HOLD = 12;
 
     private final Set<String> hosts;
     private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
@@ -60,7 +60,7 @@ final class RealNetwork implements AutoCloseable {
     void awaitWritesUnderWay(String host) {
         if (delayNanos > 0) {
             held = host;
-            Await.until("writes are on their way", () -> heldWrites.get() >= BATCHES_IN_A_DELAY);
+            Await.until("writes are on their way", () -> heldWrites.get() >= BATCHES_TO_HOLD);
         }
     }
 

@@ -12,7 +12,7 @@ import org.clusterarium.model.incident.Incident;
  * The latest status of one monitored deployment.
  *
  * @param sinceMicros when it entered this state, as far as observed; by the deployment's clock
- * @param mayBeOlder whether the state was there when watching began, so that its true start is unknown
+ * @param mayBeOlder whether its true start is unknown, because it was there when watching began or only a probe has found it
  * @param snapshot the snapshot that was judged
  * @param day the last 24 hours
  * @param incidents recent incidents seen by this program, the oldest first

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
@@ -125,6 +126,7 @@ public final class StatusLog {
             enter(next, now.timeMicros());
             // polls see at once that a server has stopped
             mayBeOlder = lastKnown.isEmpty()
+                    || isFoundLate(verdict.health())
                     || next == HealthState.OUTAGE
                             && now.timeMicros() - firstMicros <= FIRST_CHECKS_MICROS
                             && answeredNodes.stream().allMatch(now::answers);
@@ -149,6 +151,14 @@ public final class StatusLog {
         sinceMicros = sinceBrokenMove(verdict.health().findings(), now.timeMicros());
         return new DeploymentStatus(
                 name, verdict, sinceMicros, mayBeOlder, now, figures, day.slices(), incidents, recorded, parts);
+    }
+
+    /** Whether all outages are of kinds that most servers do not report, so that a probe finds them some seconds after their start. */
+    private static boolean isFoundLate(Health health) {
+        List<Finding> outages = health.findings().stream()
+                .filter(finding -> finding.state() == HealthState.OUTAGE)
+                .toList();
+        return !outages.isEmpty() && outages.stream().allMatch(Incident::isFoundLate);
     }
 
     /** Dates stranded keys back to the outage of their move. When a failover clears its marks, only the next count of keys shows that the outage goes on. */

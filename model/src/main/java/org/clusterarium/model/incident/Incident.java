@@ -188,6 +188,14 @@ public record Incident(
                         .max();
     }
 
+    /** Whether most servers do not report this outage. A probe finds it some seconds after its start, so it was longer than measured. */
+    public static boolean isFoundLate(Finding finding) {
+        return finding instanceof ServiceFinding.ClientsPaused
+                || finding instanceof ServiceFinding.AclRefusesWrites
+                || finding instanceof ServiceFinding.AclRefusesReads
+                || finding instanceof ServiceFinding.WritesDenied;
+    }
+
     static boolean isOutageFinding(IncidentFact fact) {
         return fact instanceof IncidentFact.NewFinding found && found.finding().state() == HealthState.OUTAGE;
     }

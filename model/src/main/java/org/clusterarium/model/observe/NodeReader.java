@@ -78,6 +78,10 @@ public final class NodeReader {
     public CompletionStage<Optional<NodeObservation>> read(NodeAddress address, Optional<NodeObservation> before) {
         // pipelined, so that a hanging server costs only one timeout
         return gateway.sendAll(address, QUESTIONS)
+                // a single reading needs no extra query: its survey reads the settings anyway
+                .thenCompose(replies -> before.isEmpty()
+                        ? CompletableFuture.completedFuture(replies)
+                        : wanted.refresh(replies.get(2), address).thenApply(any -> replies))
                 .thenCompose(replies -> observation(address, replies.get(0), replies.get(1), replies.get(2), before))
                 .thenApply(found -> {
                     found.ifPresent(observation -> gateway.reportView(
@@ -94,7 +98,8 @@ public final class NodeReader {
      */
     public CompletionStage<Optional<NodeObservation>> readFigures(NodeAddress address, NodeObservation before) {
         return gateway.send(address, FIGURES)
-                .thenCompose(reply -> figures(address, reply, before))
+                .thenCompose(
+                        reply -> wanted.refresh(reply, address).thenCompose(any -> figures(address, reply, before)))
                 .exceptionally(failure -> reportFailure(address, failure));
     }
 
@@ -141,7 +146,7 @@ public final class NodeReader {
         if (unreachable || hasUnusableInfo) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        // the extra query's reply is used in the next poll, so skip it in the first
+
         InfoReply figures = before.isEmpty() ? InfoReply.of(info) : wanted.addTo(InfoReply.of(info), address);
         if (nodes instanceof NodeReply.Text text) {
             ClusterTopology view = lines.parse(text.utf8());

@@ -100,6 +100,7 @@ public final class SnapshotAssembler {
         byId.forEach((id, observation) -> observation
                 .self()
                 .ifPresent(self -> nodes.merge(id, self, (believed, own) -> believed.withOpenSlots(own.openSlots()))));
+        recent.forEach(observation -> observation.self().ifPresent(self -> takeOwnMaster(self, nodes)));
         // keep earlier lab nodes only if the best view has no peers; otherwise an unlisted node was removed
         boolean knowsOthers = best.get().view().nodes().size() > 1;
         previous.nodes().stream()
@@ -114,6 +115,18 @@ public final class SnapshotAssembler {
                 .withClaimsOnFailed(byId.values().stream()
                         .flatMap(answer -> answer.self().stream())
                         .toList());
+    }
+
+    /** Lets a replica follow the master that it names itself. The other nodes learn of that only with its next ping, seconds later. */
+    private static void takeOwnMaster(ClusterNode self, Map<NodeId, ClusterNode> nodes) {
+        self.masterId()
+                .filter(master -> nodes.containsKey(master) && nodes.get(master).isMaster())
+                .ifPresent(master -> nodes.computeIfPresent(
+                        self.id(),
+                        (id, believed) ->
+                                believed.isReplica() && !believed.masterId().equals(self.masterId())
+                                        ? believed.asReplicaOf(master)
+                                        : believed));
     }
 
     /** Reuses the previous slot set if it is equal. A set takes two kilobytes, and thousands of snapshots are kept. */

@@ -3,6 +3,7 @@ package org.clusterarium.model.observe;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -16,6 +17,8 @@ import org.clusterarium.model.topology.NodeAddress;
 final class WantedReplicas {
     private static final NodeCommand QUESTION = NodeCommand.of("CONFIG", "GET", NodeInfo.WANTED_REPLICAS);
 
+    private static final String GOOD_REPLICAS = "min_slaves_good_slaves:";
+
     private final ClusterGateway gateway;
     private final Map<NodeAddress, Long> wanted = new ConcurrentHashMap<>();
     /** Servers that denied the query. They are not asked again, because each denial goes into the server's ACL log. */
@@ -25,15 +28,17 @@ final class WantedReplicas {
         this.gateway = gateway;
     }
 
-    /** Returns the INFO fields plus the required number of replicas from the previous poll. Refreshes that number in the background. */
-    InfoReply addTo(InfoReply figures, NodeAddress server) {
-        if (figures.number("min_slaves_good_slaves").orElse(0) == 0 || forbidden.containsKey(server)) {
+    /** Asks for the required number of replicas if a reply to INFO shows that it matters. The stage never fails. */
+    CompletionStage<Void> refresh(NodeReply info, NodeAddress server) {
+        // without a good replica, INFO alone proves that writes are refused
+        boolean matters = info.text()
+                .filter(text -> text.contains(GOOD_REPLICAS) && !text.contains(GOOD_REPLICAS + "0"))
+                .isPresent();
+        if (!matters || forbidden.containsKey(server)) {
             wanted.remove(server);
-            return figures;
+            return CompletableFuture.completedFuture(null);
         }
-        Map<String, String> fields = new LinkedHashMap<>(figures.fields());
-        fields.put(NodeInfo.WANTED_REPLICAS, wanted.getOrDefault(server, 1L).toString());
-        gateway.send(server, QUESTION)
+        return gateway.send(server, QUESTION)
                 .thenCompose(reply -> OldNames.mayHelp(QUESTION, reply)
                         ? gateway.send(server, OldNames.of(QUESTION))
                         : CompletableFuture.completedFuture(reply))
@@ -42,7 +47,18 @@ final class WantedReplicas {
                     if (reply instanceof NodeReply.Error refusal && refusal.forbidsCommand()) {
                         forbidden.put(server, true);
                     }
-                });
+                })
+                .exceptionally(closed -> null);
+    }
+
+    /** Returns the INFO fields plus the required number of replicas from the last {@link #refresh}. */
+    InfoReply addTo(InfoReply figures, NodeAddress server) {
+        Long number = wanted.get(server);
+        if (number == null) {
+            return figures;
+        }
+        Map<String, String> fields = new LinkedHashMap<>(figures.fields());
+        fields.put(NodeInfo.WANTED_REPLICAS, number.toString());
         return new InfoReply(fields);
     }
 }

@@ -221,4 +221,18 @@ class StatusLogTest {
                         .sinceMicros())
                 .isEqualTo(12 * SECOND);
     }
+
+    @Test
+    void aPauseMayBeOlderThanTheProbeThatHasFoundIt() {
+        since(1, HealthState.HEALTHY);
+        HealthVerdict verdict = new HealthVerdict(
+                new Health(HealthState.OUTAGE, List.of(new ServiceFinding.ClientsPaused(Sample.M1)), List.of()),
+                AlarmSuppression.NONE,
+                false,
+                OptionalLong.empty());
+
+        assertThat(log.note("shop", Sample.snapshot(60_000_000, Sample.healthy()), Optional.empty(), verdict, List.of())
+                        .mayBeOlder())
+                .isTrue();
+    }
 }

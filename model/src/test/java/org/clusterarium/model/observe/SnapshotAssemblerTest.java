@@ -86,6 +86,24 @@ class SnapshotAssemblerTest {
     }
 
     @Test
+    void aReplicaFollowsTheMasterThatItNamesBeforeOthersKnowIt() {
+        List<NodeObservation> answered = List.of(
+                observation("127.0.0.11", 7000, view(WHOLE, A), 3, true, 100),
+                observation("127.0.0.12", 7000, view(WHOLE, B), 3, true, 100),
+                observation(
+                        "127.0.0.12",
+                        7001,
+                        view(WHOLE, R).replace("slave " + A.value(), "slave " + C.value()),
+                        3,
+                        true,
+                        60));
+
+        DeploymentSnapshot snapshot = SnapshotAssembler.assemble(whole(), answered, lab(true), 2_000);
+
+        assertThat(snapshot.topology().node(R).orElseThrow().masterId()).contains(C);
+    }
+
+    @Test
     void slotsThatStayTheSameAreKeptOnce() {
         DeploymentSnapshot before = whole();
         DeploymentSnapshot after = SnapshotAssembler.assemble(

@@ -51,6 +51,7 @@ public final class ProbeLedger {
 
     private final @Nullable TrackedOutage[] openOutageBySlot = new @Nullable TrackedOutage[HashSlot.COUNT];
     private final long[] outageEndMicros = new long[HashSlot.COUNT];
+    private final long[] slotAckMicros = new long[HashSlot.COUNT];
     /** The node that most recently accepted writes, per slot. */
     private final @Nullable String[] lastAcceptors = new @Nullable String[HashSlot.COUNT];
 
@@ -77,6 +78,7 @@ public final class ProbeLedger {
         remember(slot, number);
         lastAckMicros.merge(node, timeMicros, Math::max);
         lastAcceptors[slot] = node;
+        slotAckMicros[slot] = timeMicros;
         TrackedOutage ended = openOutageBySlot[slot];
         if (ended != null) {
             end(ended, node, timeMicros);
@@ -129,7 +131,9 @@ public final class ProbeLedger {
         long from = Math.max(outageEndMicros[slot], lastAckMicros.getOrDefault(node, timeMicros));
         // nor before the last acknowledgement of the slot's last acceptor, which may have stood in for this node
         String lastAcceptor = lastAcceptors[slot];
-        from = Math.max(from, lastAcceptor == null ? 0 : lastAckMicros.getOrDefault(lastAcceptor, 0L));
+        if (lastAcceptor != null && !hasMovedUnnoticed(slot, node)) {
+            from = Math.max(from, lastAckMicros.getOrDefault(lastAcceptor, 0L));
+        }
         TrackedOutage outage = new TrackedOutage(node, SlotSet.ofBits(affected), from);
         outage.slots.stream().forEach(out -> openOutageBySlot[out] = outage);
         outages.add(outage);
@@ -138,6 +142,14 @@ public final class ProbeLedger {
         if (outages.size() > MAX_OUTAGES) {
             outages.removeFirst();
         }
+    }
+
+    /** Whether a slot belongs to a node that is out already, and no write has reached it since. It had moved there before, and the probe has learned of that only now. */
+    private boolean hasMovedUnnoticed(int slot, String node) {
+        long servedMicros = Math.max(slotAckMicros[slot], outageEndMicros[slot]);
+        return outages.stream()
+                .anyMatch(outage ->
+                        outage.node.equals(node) && outage.toMicros.isEmpty() && servedMicros <= outage.fromMicros);
     }
 
     /** Counts nodes that accepted the last write as available until now. Ignored during an outage. */

@@ -196,4 +196,19 @@ class ProbeLedgerTest {
     private void refuse(int slot, long timeMicros) {
         ledger.refused(slot, MASTER, timeMicros, () -> SlotSet.of(FIRST), timeMicros);
     }
+
+    @Test
+    void aSlotThatHadMovedToTheDeadMasterSharesItsOutage() {
+        int moved = 16_000;
+        ledger.acknowledged(moved, 9, 0, SUCCESSOR, 500);
+        ledger.acknowledged(1, 10, 0, MASTER, 1_000);
+        refuse(3, 5_000);
+        ledger.acknowledged(16_001, 11, 0, SUCCESSOR, 6_000);
+
+        refuse(moved, 7_000);
+
+        assertThat(ledger.report().interruptions())
+                .singleElement()
+                .matches(outage -> outage.slots().contains(moved) && outage.fromMicros() == 1_000);
+    }
 }

@@ -7,7 +7,6 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.Plan;
@@ -88,10 +87,7 @@ public final class DoctorViewModel {
 
     /** Stages the repair plan; does nothing if there is none. */
     public void planFix() {
-        health.diagnosisState()
-                .get()
-                .diagnosis()
-                .flatMap(Diagnosis::repair)
+        health.latestRepair()
                 .ifPresent(made -> stage.ifPresent(to -> to.accept(made.fix().plan(), made.survey())));
     }
 

@@ -144,6 +144,11 @@ public final class HealthViewModel {
                 .min();
     }
 
+    /** The repair of the latest survey. The servers may have changed since its button was drawn, which the staged plan then reports. */
+    Optional<SurveyResult.Repair> latestRepair() {
+        return liveMonitor().flatMap(known -> known.judge().latest()).flatMap(SurveyResult::repair);
+    }
+
     /** Whether no server answers. */
     public boolean isSilent() {
         return verdict().get().filter(known -> known.silentSince().isPresent()).isPresent();

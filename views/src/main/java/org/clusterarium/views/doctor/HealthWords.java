@@ -80,7 +80,7 @@ public final class HealthWords {
     }
 
     /** Whether keys are missing, clients cannot log in or write, or no failover is possible, which matters more than any other risk. */
-    private static boolean isUrgent(Finding finding) {
+    static boolean isUrgent(Finding finding) {
         return finding instanceof ReplicationFinding.LastCopy
                 || finding instanceof ReplicationFinding.MasterLostKeys
                 || finding instanceof ReplicationFinding.MasterLacksUsers

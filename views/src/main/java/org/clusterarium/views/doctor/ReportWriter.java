@@ -77,7 +77,7 @@ final class ReportWriter {
         boolean hasRepairPlan =
                 diagnosis.repair().filter(made -> !made.fix().plan().isEmpty()).isPresent();
         List<Card> cards = new ArrayList<>();
-        words.describeGrouped(lastCopiesFirst(withoutRepetition(verdict.health().findings())))
+        words.describeGrouped(byUrgency(withoutRepetition(verdict.health().findings())))
                 .forEach((alike, what) -> {
                     Card usual = card(alike, what, words, names, diagnosis, merged, hasRepairPlan);
                     Card card = endangered(alike, usual, diagnosis, verdict)
@@ -120,10 +120,12 @@ final class ReportWriter {
                 hasRepairPlan);
     }
 
-    /** The repairs of other findings can delete these keys, so the user must read of them first. */
-    private static List<Finding> lastCopiesFirst(List<Finding> all) {
+    /** Puts last copies first, because the repairs of other findings can delete their keys. The finding of the headline follows. */
+    private static List<Finding> byUrgency(List<Finding> all) {
         return all.stream()
-                .sorted(Comparator.comparing(finding -> !(finding instanceof ReplicationFinding.LastCopy)))
+                .sorted(Comparator.comparing((Finding finding) -> !(finding instanceof ReplicationFinding.LastCopy))
+                        .thenComparing(Finding::state)
+                        .thenComparing(finding -> !HealthWords.isUrgent(finding)))
                 .toList();
     }
 

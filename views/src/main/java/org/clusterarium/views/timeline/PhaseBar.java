@@ -157,6 +157,8 @@ final class PhaseBar {
                 .filter(one -> one.present().kind() == DeploymentKind.REMOTE)
                 .isPresent();
         String length = quantities.seconds(phase.micros());
+        // a probe finds a pause or a changed ACL seconds after its start
+        mayBeOlder |= isPolled && phase.kind() == Phase.Kind.REFUSED;
         if (isPolled && phase.micros() >= TimeUnit.SECONDS.toMicros(1)) {
             length = messages.get(mayBeOlder ? "phase.aboutOrMore" : "phase.about", Math.round(phase.micros() / 1e6));
         } else if (mayBeOlder) {

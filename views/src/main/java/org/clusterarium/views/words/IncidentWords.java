@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SentinelFinding;
-import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.health.Notification;
 import org.clusterarium.model.history.Change;
 import org.clusterarium.model.incident.Incident;
@@ -176,12 +175,12 @@ public final class IncidentWords {
     }
 
     private String length(Incident incident, long startMicros, long micros) {
-        // most servers do not report CLIENT PAUSE, and a probe finds it seconds late
-        boolean beginsWithPause = incident.facts().stream()
+
+        boolean isFoundLate = incident.facts().stream()
                 .anyMatch(fact -> fact.timeMicros() == startMicros
                         && fact instanceof IncidentFact.NewFinding found
-                        && found.finding() instanceof ServiceFinding.ClientsPaused);
-        return beginsWithPause || incident.endsGapAt(startMicros)
+                        && Incident.isFoundLate(found.finding()));
+        return isFoundLate || incident.endsGapAt(startMicros)
                 ? texts.get("atLeast", duration(micros))
                 : duration(micros);
     }
