@@ -28,6 +28,12 @@ final class BrokenMoves {
     /** Whether no survey has begun and ended since the last outage with such slots. */
     private boolean needsSurvey;
 
+    /** The findings of keys that no client reads, as they were last judged. */
+    private List<Finding> unreadable = List.of();
+
+    /** Whether those findings stay, because an operation moves keys, or no survey has shown its result. Its marks hide them from surveys meanwhile. */
+    private boolean isRepairing;
+
     private boolean isInOutage;
     private boolean isSurveyAfterOutage;
     private boolean isMovingKeys;
@@ -35,7 +41,7 @@ final class BrokenMoves {
 
     /** Notes the verdict on the present. */
     void note(DeploymentSnapshot now, HealthState state) {
-        isInOutage = state == HealthState.OUTAGE;
+        isInOutage = state == HealthState.OUTAGE && !isRepairing;
         if (isInOutage && hasOpenSlots(now)) {
             needsCount = true;
             slots = now.topology().nodes().stream()
@@ -59,6 +65,7 @@ final class BrokenMoves {
                 .flatMap(state -> state.operation().plan().steps().stream())
                 .anyMatch(step -> step instanceof PlanStep.MoveKeys || step instanceof PlanStep.MoveSlots);
         isSurveyAfterOutage = false;
+        isRepairing |= isMovingKeys && !unreadable.isEmpty();
     }
 
     /** Whether a survey must begin at once, because the outage seems to be over. */
@@ -78,6 +85,7 @@ final class BrokenMoves {
     /** Notes the end of a survey, also of one that has failed. */
     void noteSurveyEnd() {
         needsSurvey &= !isSurveyAfterOutage;
+        isRepairing &= isMovingKeys;
     }
 
     /**
@@ -106,12 +114,23 @@ final class BrokenMoves {
         return strayKeys;
     }
 
-    /** The finding that keeps the verdict unknown until the survey has ended; empty if these findings of the present are an outage anyway. */
-    Optional<Finding> doubt(List<Finding> findings) {
-        boolean isOutage = findings.stream().anyMatch(finding -> finding.state() == HealthState.OUTAGE);
-        return needsSurvey && !isOutage && !isMovingKeys
-                ? Optional.of(new SlotFinding.KeysUnchecked(slots))
-                : Optional.empty();
+    /** Adds to the findings of the present what no survey has disproved yet: the outage under repair, or the doubt after an outage. */
+    void addTo(List<Finding> findings) {
+        if (isRepairing) {
+            findings.removeIf(BrokenMoves::isUnreadable);
+            findings.addAll(0, unreadable);
+        } else {
+            unreadable = findings.stream().filter(BrokenMoves::isUnreadable).toList();
+        }
+        if (needsSurvey
+                && !isMovingKeys
+                && findings.stream().noneMatch(finding -> finding.state() == HealthState.OUTAGE)) {
+            findings.addFirst(new SlotFinding.KeysUnchecked(slots));
+        }
+    }
+
+    private static boolean isUnreadable(Finding finding) {
+        return finding instanceof SlotFinding.KeysHidden || finding instanceof SlotFinding.KeysStranded;
     }
 
     private void settle() {

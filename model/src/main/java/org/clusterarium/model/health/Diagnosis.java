@@ -119,7 +119,7 @@ public record Diagnosis(
     /**
      * The intended, temporary effects of a running operation on a cluster.
      *
-     * @param moved slots that the operation moves
+     * @param moved slots that the operation moves, or whose keys it moves
      * @param away nodes that are under manual maintenance, rejoining, or changing their role
      * @param isMaintenance whether this is a maintenance plan, in which masters leave their hosts and come back
      */
@@ -138,7 +138,14 @@ public record Diagnosis(
                 }
             }
             var plan = operation.operation().plan();
-            return new OperationEffects(plan.movedSlots(), away, plan.kind() == PlanKind.MAINTENANCE);
+            SlotSet marked = plan.steps().stream()
+                    .map(step -> switch (step) {
+                        case PlanStep.MoveKeys keys -> keys.slots();
+                        case PlanStep.DeleteCopies copies -> copies.slots();
+                        default -> SlotSet.EMPTY;
+                    })
+                    .reduce(plan.movedSlots(), SlotSet::plus);
+            return new OperationEffects(marked, away, plan.kind() == PlanKind.MAINTENANCE);
         }
 
         /** Whether the operation causes this finding. Unserved slots are never attributed to it. */

@@ -194,8 +194,8 @@ public final class HealthJudge {
 
     private void rememberOrRecall(List<Finding> findings, long micros, boolean isPresent) {
         if (isPresent) {
+            brokenMoves.addTo(findings);
             outages.note(micros, findings);
-            brokenMoves.doubt(findings).ifPresent(findings::addFirst);
         } else {
             findings.addAll(outages.at(micros));
         }

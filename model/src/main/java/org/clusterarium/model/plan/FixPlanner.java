@@ -24,6 +24,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotLoad;
@@ -192,17 +193,28 @@ public final class FixPlanner {
      * a move of open slots to the node.
      */
     private void addHiddenKeys(PlanBuilder plan) {
-        Set<NodeId> targets =
-                plan.build().moves().stream().map(SlotMove::target).collect(Collectors.toSet());
+        Plan before = plan.build();
+        Set<NodeId> targets = before.moves().stream().map(SlotMove::target).collect(Collectors.toSet());
+        ClusterTopology repaired = Projection.after(damage.merged, before);
+        SlotSet unrepaired =
+                slotsByReason.values().stream().map(SlotSet::ofBits).reduce(SlotSet.EMPTY, SlotSet::plus);
         for (NodeId node : damage.masters.keySet()) {
             if (damage.hidesKeys(node) && !targets.contains(node)) {
-                damage.masters.forEach((owner, master) -> {
-                    SlotSet slots = master.slots().minus(damage.slotsInQuestion());
-                    if (!owner.equals(node) && !slots.isEmpty()) {
-                        plan.add(new PlanStep.MoveKeys(node, owner, slots));
-                    }
-                });
+                damage.masters.keySet().stream()
+                        .filter(owner -> !owner.equals(node))
+                        .forEach(owner -> addHiddenKeys(
+                                plan, node, owner, repaired.slotsOf(owner).minus(unrepaired)));
             }
+        }
+    }
+
+    private void addHiddenKeys(PlanBuilder plan, NodeId node, NodeId owner, SlotSet slots) {
+        if (slots.isEmpty()) {
+            return;
+        }
+        plan.add(new PlanStep.MoveKeys(node, owner, slots));
+        if (request.permits(FixOption.DELETE_DIFFERING_COPIES)) {
+            plan.add(new PlanStep.DeleteCopies(node, owner, slots, true));
         }
     }
 

@@ -209,7 +209,7 @@ final class SlotDamage {
 
     /**
      * Infers the replica that has replaced a failed target of open slots, because no view names it while the target is down. That is the only master which
-     * has keys of those slots without owning or importing them, and which may have taken over. The preview tells the user that this is an inference.
+     * has keys of those slots, or hidden keys, without owning or importing the slots, and which may have taken over. The preview tells the user that this is an inference.
      */
     private Optional<NodeId> heirOf(ClusterNode target) {
         if (!target.has(NodeFlag.FAIL) || !target.slots().isEmpty()) {
@@ -220,8 +220,9 @@ final class SlotDamage {
                 .filter(node -> migrating.entrySet().stream()
                         .filter(marks -> marks.getValue().containsValue(target.id()))
                         .map(Map.Entry::getKey)
-                        .anyMatch(
-                                slot -> keys(slot, node) > 0 && !claimants(slot).contains(node) && !isOpen(slot, node)))
+                        .anyMatch(slot -> (keys(slot, node) > 0 || hidesKeys(node))
+                                && !claimants(slot).contains(node)
+                                && !isOpen(slot, node)))
                 .toList();
         return holders.size() == 1 ? Optional.of(holders.getFirst()) : Optional.empty();
     }

@@ -24,6 +24,7 @@ import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.Clusters;
 import org.clusterarium.model.plan.FixPlanner;
+import org.clusterarium.model.plan.FixPlanner.FixOption;
 import org.clusterarium.model.plan.FixPlanner.FixRequest;
 import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
@@ -342,6 +343,12 @@ class TroubledClustersTest {
                         new PlanStep.MoveKeys(id(4), id(0), slotsOf(0)),
                         new PlanStep.MoveKeys(id(4), id(2), slotsOf(2)))
                 .noneMatch(PlanStep.DeleteCopies.class::isInstance);
+        assertThat(FixPlanner.plan(new FixRequest(closed, SlotHoldings.NONE, Set.of(FixOption.DELETE_DIFFERING_COPIES)))
+                        .plan()
+                        .steps())
+                .containsSubsequence(
+                        new PlanStep.MoveKeys(id(4), id(0), slotsOf(0)),
+                        new PlanStep.DeleteCopies(id(4), id(0), slotsOf(0), true));
     }
 
     @Test

@@ -64,6 +64,11 @@ final class CardView extends VBox {
             actions.plan().ifPresent(plan -> getChildren().add(planButton(texts, plan)));
         }
         card.action().ifPresent(action -> getChildren().add(actionButton(action, texts, actions)));
+        card.action().flatMap(FindingAction::alternative).ifPresent(action -> {
+            Button second = actionButton(action, texts, actions);
+            second.getStyleClass().remove("accent");
+            getChildren().add(second);
+        });
         getChildren().add(why);
         for (String fact : card.evidence()) {
             Label evidence = Parts.paragraph(WrappedAddresses.unbroken(fact), "doctor-evidence");

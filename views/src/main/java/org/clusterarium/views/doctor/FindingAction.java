@@ -19,6 +19,11 @@ public sealed interface FindingAction {
         return "";
     }
 
+    /** The action of a second button, for what this one leaves undone; empty if there is none. */
+    default Optional<FindingAction> alternative() {
+        return Optional.empty();
+    }
+
     /** Opens a wizard, with a node chosen. */
     record Wizard(WizardKind kind, Optional<NodeId> node, String key) implements FindingAction {
         /** Creates the action with the usual text of this wizard. */
@@ -81,6 +86,13 @@ public sealed interface FindingAction {
     record Fix(FixOption option, String key) implements FindingAction {
         static final Fix GIVE_UP_SLOTS = new Fix(FixOption.GIVE_UP_SLOTS, "action.giveUp");
         static final Fix BRING_BACK_KEYS = new Fix(FixOption.BRING_BACK_KEYS, "action.bringBack");
+        static final Fix DELETE_COPIES = new Fix(FixOption.DELETE_DIFFERING_COPIES, "action.deleteCopies");
+
+        /** Keys for which the owner has another value are not brought back, and would stay for good. */
+        @Override
+        public Optional<FindingAction> alternative() {
+            return equals(BRING_BACK_KEYS) ? Optional.of(DELETE_COPIES) : Optional.empty();
+        }
     }
 
     /** Ends a fault of a lab. */

@@ -62,7 +62,8 @@ final class FindingActions {
             case SlotFinding.SlotsOfFailedOwner f -> failOverOrGiveUp(f.owner());
             case SlotFinding.SlotsOfLostOwner f -> failOverOrGiveUp(f.owner());
             case SlotFinding.MigrationTargetLost _ -> Optional.of(FindingAction.Fix.GIVE_UP_SLOTS);
-            case SlotFinding.StrayKeys _, SlotFinding.KeysStranded _ -> Optional.of(FindingAction.Fix.BRING_BACK_KEYS);
+            case SlotFinding.StrayKeys _, SlotFinding.KeysStranded _, SlotFinding.KeysHidden _ ->
+                Optional.of(FindingAction.Fix.BRING_BACK_KEYS);
             case SlotFinding.ReplicaEpochOld f -> failOver(f.master());
             case SlotFinding.ImportRepeats f -> send(f.node(), "CLUSTER MIGRATION CANCEL", "ID " + f.task());
             default -> Optional.empty();

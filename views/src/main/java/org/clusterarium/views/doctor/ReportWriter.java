@@ -175,6 +175,8 @@ final class ReportWriter {
                 FindingSubjects.slot(finding),
                 hasRepairPlan
                         && (finding.remedy() == Finding.Remedy.FIX
+                                        && action.flatMap(FindingAction::alternative)
+                                                .isEmpty()
                                 || keepsAllKeys
                                 || refusesForOpenSlot(finding, merged)),
                 action.filter(any -> !keepsAllKeys),

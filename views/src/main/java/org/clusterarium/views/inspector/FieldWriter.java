@@ -3,6 +3,7 @@ package org.clusterarium.views.inspector;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -133,7 +134,12 @@ final class FieldWriter {
                     "slots",
                     messages.get("slots.value", quantities.count(node.slots().size()), ranges)));
         }
-        node.openSlots().forEach(open -> fields.add(field(open, names)));
+        // a repair opens thousands of slots at once, and a row for each would freeze the window
+        node.openSlots().stream()
+                .collect(Collectors.groupingBy(
+                        open -> List.of(open.direction(), open.peer()), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .forEach(alike -> fields.add(field(alike, names)));
     }
 
     private Field field(OpenSlot open, NodeNames names) {
@@ -177,5 +183,14 @@ final class FieldWriter {
 
     private Field field(String key, String value) {
         return new Field(messages.get("field." + key), value, messages.get("help." + key));
+    }
+
+    /** One field for slots that are open in the same direction and with the same peer. */
+    private Field field(List<OpenSlot> alike, NodeNames names) {
+        OpenSlot first = alike.getFirst();
+        String key = "openSlots." + first.direction().name().toLowerCase(Locale.ROOT);
+        return alike.size() == 1
+                ? field(first, names)
+                : field("openSlot", messages.get(key, quantities.count(alike.size()), names.of(first.peer())));
     }
 }

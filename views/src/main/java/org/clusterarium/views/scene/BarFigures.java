@@ -62,7 +62,7 @@ final class BarFigures {
                         own,
                         words.phrase(
                                 Token.TEXT, actor.role().isTrouble() ? "bar.noMaster" : "bar.silent", actor.name()));
-            } else if (refusal != null && refusal != Refusal.MISDIRECTS) {
+            } else if (refusal != null && refusal.hitsAllSlots()) {
                 refusing.put(own, words.phrase(Token.TEXT, refusal.key()));
             } else {
                 shown(own).forEach(range -> served(range, actor));

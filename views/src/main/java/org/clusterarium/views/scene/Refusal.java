@@ -26,6 +26,8 @@ enum Refusal {
     ACL_READS,
     /** Only some slots are affected: those that migrate to a lost node. */
     MISDIRECTS,
+    /** It serves its slots, but holds keys of unknown other slots that no client sees. */
+    HIDES,
     /** The client of a lab is refused, and no node tells why. */
     UNEXPLAINED;
 
@@ -92,12 +94,18 @@ enum Refusal {
             case ServiceFinding.TooFewReplicas it -> all.putIfAbsent(it.master(), REPLICAS);
             case ServiceFinding.AclRefusesReads it -> all.putIfAbsent(it.master(), ACL_READS);
             case SlotFinding.MigrationTargetLost it -> all.putIfAbsent(it.source(), MISDIRECTS);
+            case SlotFinding.KeysHidden it -> all.putIfAbsent(it.node(), HIDES);
             case ServiceFinding.ClientsPaused it -> all.putIfAbsent(it.master(), PAUSED);
             case ServiceFinding.DiskRefused it when it.refusesWrites() -> all.putIfAbsent(it.node(), DISK);
             case ServiceFinding.RefusesCommands it when it.isServing() -> all.putIfAbsent(it.node(), COMMANDS);
             case ServiceFinding.WritesDenied it -> it.masters().forEach(master -> all.putIfAbsent(master, READ_ONLY));
             default -> {}
         }
+    }
+
+    /** Whether it concerns all slots of the master. */
+    boolean hitsAllSlots() {
+        return this != MISDIRECTS && this != HIDES;
     }
 
     String key() {

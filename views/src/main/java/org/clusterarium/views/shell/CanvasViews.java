@@ -41,7 +41,12 @@ final class CanvasViews {
         TopologyViewModel model = new TopologyViewModel(window.moment(), window.selection());
         model.reduceMotion().bind(window.reduceMotion());
         model.setMoves(this::moves);
-        model.setPlanned(() -> window.staged().staged().get().map(StagedPlan::plan));
+        // a plan that is out of date would draw moves that cannot happen
+        model.setPlanned(() -> window.staged()
+                .staged()
+                .get()
+                .filter(staged -> !staged.staleness().isBlocking())
+                .map(StagedPlan::plan));
         model.setChecks(window.health()::findings, window.health()::nodeTimeoutMillis);
         topology = new TopologyView(model, language);
 

@@ -62,7 +62,9 @@ final class FindingButtons {
             case FindingAction.Staged it -> plans.plan(it.planner());
             case FindingAction.Fix it ->
                 plans.planFromSurvey(
-                        it.option() == FixOption.BRING_BACK_KEYS ? Set.of(Measure.KEYS) : Set.of(),
+                        it.option() == FixOption.BRING_BACK_KEYS || it.option() == FixOption.DELETE_DIFFERING_COPIES
+                                ? Set.of(Measure.KEYS)
+                                : Set.of(),
                         survey -> fix(survey, it.option()));
             case FindingAction.Heal it -> lab.inject(it.repair());
             case FindingAction.Command it ->

@@ -66,13 +66,13 @@ final class JudgedOutage {
         unknown.clear();
     }
 
-    /** Returns the phases with the latest outage, and with each one that began within their incident. */
+    /** Returns the phases with the latest outage, and with each one that reaches into their incident. */
     List<Phase> overlay(List<Phase> phases) {
         List<Phase> troubles = phases.stream().filter(JudgedOutage::isTrouble).toList();
         List<Phase> all = phases.stream().map(this::withoutFalseCalm).toList();
         for (Phase outage : outages) {
             if (outage == outages.getLast()
-                    || outage.fromMicros() >= phases.getFirst().toMicros()) {
+                    || outage.toMicros() > phases.getFirst().toMicros()) {
                 all = cover(
                         all,
                         troubles,

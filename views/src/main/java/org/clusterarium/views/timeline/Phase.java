@@ -314,7 +314,35 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                         phases.add(new Phase(kind, from, last.toMicros));
                     });
         }
-        return Outages.overlay(phases, steps);
+        return Outages.overlay(withRegainedMajority(phases, steps), steps);
+    }
+
+    /** Ends the phase without a majority when enough silent masters answer again. The masters that are left are then only silent. */
+    private static List<Phase> withRegainedMajority(List<Phase> phases, List<StoryStep> steps) {
+        if (steps.stream().anyMatch(step -> step.kind() == StoryKind.NO_REPLICA)) {
+            return phases;
+        }
+        List<Phase> all = phases;
+        Set<Optional<NodeId>> silent = new HashSet<>();
+        long missingVotes = 0;
+        for (StoryStep step : steps) {
+            if (step.kind() == StoryKind.SILENT) {
+                silent.add(step.subject());
+            } else if (step.kind() == StoryKind.NO_MAJORITY) {
+                missingVotes = step.needed() - step.count();
+            } else if (step.kind() == StoryKind.ANSWERS && silent.remove(step.subject()) && --missingVotes == 0) {
+                all = all.stream()
+                        .flatMap(phase -> phase.unstuckAt(step.timeMicros()))
+                        .toList();
+            }
+        }
+        return all;
+    }
+
+    private Stream<Phase> unstuckAt(long micros) {
+        return kind == Kind.STUCK && fromMicros < micros && micros < toMicros
+                ? Stream.of(new Phase(kind, fromMicros, micros), new Phase(Kind.SILENT, micros, toMicros))
+                : Stream.of(this);
     }
 
     /** Whether a phase ends a failure: a replica was promoted, the fault was repaired, or the node is back. */

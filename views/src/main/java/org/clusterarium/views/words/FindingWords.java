@@ -291,7 +291,7 @@ public final class FindingWords {
                 of(node(f.replica()), node(f.master()), Long.toString(f.epoch()), Long.toString(f.newestEpoch()));
             case SlotFinding.ImportRepeats f ->
                 of(node(f.node()), slots(f.slots()), f.attempts(), f.reason(), cliCommand(f.node()), f.task());
-            case SlotFinding.KeysHidden f -> of(node(f.node()), quantities.count(f.keys()));
+            case SlotFinding.KeysHidden f -> of(node(f.node()), f.keys());
             case SlotFinding.SlotsOfFailedOwner f -> of(slots(f.slots()), node(f.owner()));
             case SlotFinding.SlotsOfLostOwner f -> of(slots(f.slots()), node(f.owner()));
             case SlotFinding.StrayKeys f -> of(node(f.node()), f.keys(), slots(f.slots()));

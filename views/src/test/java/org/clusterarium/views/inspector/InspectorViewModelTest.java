@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.BusLink;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -49,6 +51,28 @@ class InspectorViewModelTest {
         assertThat(value("Role")).isEqualTo("master");
         assertThat(value("Slots")).isEqualTo("5,462 slots: 5461-10922");
         assertThat(value("Config epoch")).isEqualTo("7");
+    }
+
+    @Test
+    void thousandsOfOpenSlotsShareOneField() {
+        SampleDeployment sample = new SampleDeployment(SampleDeployment.END + 1);
+        DeploymentSnapshot last = at(sample.timeline().snapshotAt(SampleDeployment.END), SampleDeployment.END + 1);
+        List<ClusterNode.OpenSlot> open = IntStream.range(0, 5_000)
+                .mapToObj(slot -> new ClusterNode.OpenSlot(
+                        slot, ClusterNode.OpenSlot.Direction.IMPORTING, SampleDeployment.HOST01_6381))
+                .toList();
+        ((RecordedTimeline) sample.timeline())
+                .append(last.with(last.topology()
+                        .with(last.topology().nodes().stream()
+                                .map(node -> node.id().equals(SampleDeployment.HOST03_6381)
+                                        ? node.withOpenSlots(open)
+                                        : node)
+                                .toList())));
+        moment.deployment().set(Optional.of(sample));
+
+        selection.node().set(Optional.of(SampleDeployment.HOST03_6381));
+
+        assertThat(value("Open slot")).isEqualTo("5,000 slots are coming from 01:6381");
     }
 
     @Test

@@ -415,4 +415,42 @@ class PhaseTest {
                 .extracting(Phase::fromMicros)
                 .contains(SampleDeployment.KILL, SampleDeployment.BOOT);
     }
+
+    @Test
+    void aFailoverIsPossibleAgainWhenAMajorityAnswers() {
+        StoryStep noMajority = new StoryStep(
+                StoryKind.NO_MAJORITY,
+                2,
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                1,
+                2,
+                0,
+                0);
+        List<StoryStep> steps = List.of(
+                about(StoryKind.SILENT, 1, SampleDeployment.HOST01_6381),
+                about(StoryKind.SILENT, 2, SampleDeployment.HOST02_6381),
+                noMajority,
+                about(StoryKind.ANSWERS, 16, SampleDeployment.HOST02_6381));
+
+        assertThat(Phase.of(new Phase(Kind.HEALTHY, 0, 21), steps))
+                .endsWith(new Phase(Kind.STUCK, 2, 16), new Phase(Kind.SILENT, 16, 21));
+    }
+
+    @Test
+    void anOutageThatReachesIntoAnIncidentStaysWhenAnotherOneFollows() {
+        JudgedOutage judged = new JudgedOutage();
+        judged.note(5_000_000, HealthState.OUTAGE, () -> 5_000_000);
+        judged.note(40_000_000, HealthState.HEALTHY, () -> 0);
+        judged.note(50_000_000, HealthState.OUTAGE, () -> 50_000_000);
+
+        assertThat(judged.overlay(List.of(
+                        new Phase(Kind.BEFORE, 0, 10_000_000), new Phase(Kind.PROMOTED, 10_000_000, 60_000_000))))
+                .contains(new Phase(Kind.OUTAGE, 10_000_000, 40_000_000));
+    }
 }

@@ -21,12 +21,15 @@ import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.Situation;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.health.HealthJudge;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.FailoverPlanner;
@@ -385,13 +388,8 @@ class UnfitSuccessorTest {
                 RemoteSession session = open(cluster.server(1), journals)) {
             RedisProcess target = cluster.server(0);
             moveOneKey(cluster.server(2), target);
-            ClusterSurvey survey = session.inspection()
-                    .orElseThrow()
-                    .survey(Set.of())
-                    .toCompletableFuture()
-                    .join();
-            Plan repair = FixPlanner.plan(new FixRequest(survey.observation(), survey.holdings(), Set.of()))
-                    .plan();
+            ClusterSurvey survey = survey(session);
+            Plan repair = repair(session);
             Supplier<PlanStaleness> staleness =
                     () -> new PlanStaleness(List.of()).withPolls(repair, survey.picture(), session.latest());
             Await.until("the polls show the open slot", () -> !staleness.get().isBlocking());
@@ -403,6 +401,56 @@ class UnfitSuccessorTest {
             assertThat(staleness.get().differences())
                     .allMatch(one -> one.reason().what() == PlanObstacle.CLOSED_SINCE);
         }
+    }
+
+    @Test
+    void theKeysThatTheSuccessorOfATargetHidesAreNotGivenUp() {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8_8, 3, 1);
+                RemoteSession session = open(cluster.server(1), journals);
+                FleetWatch fleet = new FleetWatch(name -> AlarmSuppression.NONE)) {
+            RedisProcess successor = cluster.server(3);
+            moveOneKey(cluster.server(2), cluster.server(0));
+            Await.until(
+                    "the replica has the key",
+                    () -> successor.ask("INFO", "keyspace").contains("keys=1,"));
+            fleet.watch(List.of(session));
+            cluster.server(0).kill();
+            Await.until(
+                    "the key is missed",
+                    () -> has(fleet, SlotFinding.KeysHidden.class)
+                            && !has(fleet, SlotFinding.SlotsOfFailedOwner.class)
+                            && !has(fleet, SlotFinding.ClusterDown.class));
+
+            assertThat(repair(session).moves())
+                    .extracting(move -> move.target().value())
+                    .containsExactly(successor.ask("CLUSTER", "MYID"));
+
+            cluster.server(2).send("CLUSTER", "SETSLOT", SLOT_OF_FOO, "STABLE");
+            Await.until("only the hidden key is left", () -> !has(fleet, SlotFinding.MigrationTargetLost.class));
+            session.switchMode(ConnectionMode.OPERATE, "");
+            Operations operations = session.operations().orElseThrow();
+            operations
+                    .start(repair(session), OperationPace.FULL)
+                    .toCompletableFuture()
+                    .join();
+            Await.until("the outage is over", () -> !has(fleet, SlotFinding.KeysHidden.class));
+            assertThat(cluster.server(2).ask("GET", "foo")).isEqualTo("value");
+            assertThat(operations.current().orElseThrow().state().isUnderWay()).isFalse();
+        }
+    }
+
+    private static ClusterSurvey survey(RemoteSession session) {
+        return session.inspection()
+                .orElseThrow()
+                .survey(Set.of())
+                .toCompletableFuture()
+                .join();
+    }
+
+    private static Plan repair(RemoteSession session) {
+        ClusterSurvey survey = survey(session);
+        return FixPlanner.plan(new FixRequest(survey.observation(), survey.holdings(), Set.of()))
+                .plan();
     }
 
     /** Moves the key {@code foo}, and leaves its slot open. */
