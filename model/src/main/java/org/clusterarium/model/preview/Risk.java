@@ -298,4 +298,9 @@ public sealed interface Risk {
     @WireName("SuccessorInferred")
     @Rated(Level.MEDIUM)
     record SuccessorInferred(NodeId successor, NodeId target) implements Risk {}
+
+    /** Keys are deleted on a node that does not own their slots, although the owner has other values for them. No server tells which value is newer. */
+    @WireName("DifferingCopiesDeleted")
+    @Rated(Level.HIGH)
+    record DifferingCopiesDeleted(NodeId node, NodeId owner) implements Risk {}
 }

@@ -226,6 +226,8 @@ final class RiskAssessor {
             case PlanStep.CloseSlots close ->
                 lostTargets(close.node(), close.slots())
                         .forEach((target, slots) -> risks.add(new Risk.MovedKeysGivenUp(target, slots)));
+            case PlanStep.DeleteCopies copies
+            when copies.differing() -> risks.add(new Risk.DifferingCopiesDeleted(copies.node(), copies.owner()));
             case PlanStep.MoveSlots moved when plan.kind() != PlanKind.UNDO -> assess(moved);
             case SentinelStep.FailOver failover -> {
                 assessFollowers(failover.master(), failover.replica());

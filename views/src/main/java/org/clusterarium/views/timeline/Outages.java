@@ -106,7 +106,7 @@ final class Outages {
             }
             // keep the start of a phase visible, even if the outage covers all of it
             boolean alwaysKeepsStart = isBeforeIncident
-                    || phase.kind() == Kind.PROMOTED
+                    || phase.kind() == Kind.PROMOTED && !isRestOfPromotion(phase, phases)
                     || isFailingOver(phase.kind()) && outage.kind() == Kind.UNSERVED;
             if (alwaysKeepsStart || phase.fromMicros() < from) {
                 all.add(new Phase(phase.kind(), phase.fromMicros(), from));
@@ -125,6 +125,14 @@ final class Outages {
             }
         }
         return all;
+    }
+
+    /** Whether a phase only continues a promotion that another outage has split. */
+    private static boolean isRestOfPromotion(Phase phase, List<Phase> phases) {
+        int index = phases.indexOf(phase);
+        return index >= 2
+                && phases.get(index - 2).kind() == Kind.PROMOTED
+                && phases.get(index - 1).kind().compareTo(Kind.SPLIT) >= 0;
     }
 
     private static boolean isFailingOver(Kind phase) {

@@ -187,6 +187,7 @@ public final class PlanWords {
             case Risk.Emptied(var node) -> of(node);
             case Risk.KeysLeftBehind(var node, var slots) -> of(node, slots);
             case Risk.MovedKeysGivenUp(var target, var slots) -> of(target, slots);
+            case Risk.DifferingCopiesDeleted(var node, var owner) -> of(node, owner);
             case Risk.SuccessorInferred(var successor, var target) -> of(successor, target);
             case Risk.Irreversible(PlanStep.Forget forget) -> of(forget.node());
             case Risk.Irreversible(var step) -> new Object[] {step(step)};
