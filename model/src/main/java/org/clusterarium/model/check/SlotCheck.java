@@ -125,15 +125,15 @@ public final class SlotCheck {
     }
 
     private void checkOpenSlots() {
-        for (NodeView view : views) {
-            view.topology()
-                    .node(view.observer())
-                    .ifPresent(self -> self.openSlots()
-                            .forEach(slot -> findings.add(
-                                    self.isReplica()
-                                            ? new SlotFinding.SlotOpenOnReplica(self.id(), slot)
-                                            : new SlotFinding.SlotOpen(self.id(), slot))));
-        }
+        // masters first: the mark of a replica often only mirrors that of its master
+        views.stream()
+                .flatMap(view -> view.topology().node(view.observer()).stream())
+                .sorted(Comparator.comparing(ClusterNode::isReplica))
+                .forEach(self -> self.openSlots()
+                        .forEach(slot -> findings.add(
+                                self.isReplica()
+                                        ? new SlotFinding.SlotOpenOnReplica(self.id(), slot)
+                                        : new SlotFinding.SlotOpen(self.id(), slot))));
     }
 
     /** The targets of a master's open slots that cannot answer the clients which it sends there. {@code source} is its entry in its own view. */

@@ -137,7 +137,7 @@ public sealed interface SlotFinding extends Finding {
     record ReplicaEpochOld(NodeId replica, NodeId master, long epoch, long newestEpoch) implements SlotFinding {}
 
     /**
-     * A master still migrates slots to a node that has failed, or is a replica now. It answers ASK for each key that it lacks, and clients get no value there.
+     * A master still migrates slots to a node that has failed, is a replica now, or does not import them. It answers ASK for each key that it lacks, and clients get no value there.
      *
      * @param slots those that the source marks as migrating to this target
      */
@@ -158,4 +158,9 @@ public sealed interface SlotFinding extends Finding {
     @Judgement(area = Area.SLOTS, state = HealthState.UNKNOWN, remedy = Remedy.WAIT)
     @WireName("KeysUnchecked")
     record KeysUnchecked(SlotSet slots) implements SlotFinding {}
+
+    /** A master still has {@linkplain KeysHidden hidden keys} after a complete repair. Their owners have other values for them, which clients read. */
+    @Judgement(area = Area.SLOTS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
+    @WireName("CopiesHidden")
+    record CopiesHidden(NodeId node, long keys) implements SlotFinding {}
 }

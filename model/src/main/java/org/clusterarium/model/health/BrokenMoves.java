@@ -1,15 +1,21 @@
 package org.clusterarium.model.health;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /**
@@ -20,7 +26,13 @@ final class BrokenMoves {
     /** The slots that were open during an outage, until a move of keys or a count without stray keys settles them. */
     private SlotSet slots = SlotSet.EMPTY;
 
+    /** The slots that were open at the last survey. A running move has left them by the next one. */
+    private SlotSet lastOpenSlots = SlotSet.EMPTY;
+
     private List<Finding> strayKeys = List.of();
+
+    /** How many hidden keys a complete repair has left on each master; {@link Long#MAX_VALUE} until a survey has told. Their owners have other values for them. */
+    private final Map<NodeId, Long> hiddenCopies = new HashMap<>();
 
     /** Whether a broken move or a repair may have left stray keys, or some were known, and no survey has counted all keys since. */
     private boolean needsCount;
@@ -68,6 +80,31 @@ final class BrokenMoves {
         isRepairing |= isMovingKeys && !unreadable.isEmpty();
     }
 
+    /** Notes a plan that has run to its end. */
+    void noteDone(Plan plan, ClusterTopology now) {
+        for (ClusterNode master : now.masters()) {
+            SlotSet swept = plan.steps().stream()
+                    .map(step -> step instanceof PlanStep.MoveKeys keys
+                                    && keys.source().equals(master.id())
+                            ? keys.slots()
+                            : SlotSet.EMPTY)
+                    .reduce(master.slots(), SlotSet::plus);
+            if (swept.equals(SlotSet.ALL) && !master.slots().equals(SlotSet.ALL)) {
+                hiddenCopies.put(master.id(), Long.MAX_VALUE);
+            }
+        }
+    }
+
+    /** Forgets the copies of a master that has no hidden keys any more, or more than before. */
+    private void noteCopies(ClusterObservation seen) {
+        if (!isMovingKeys) {
+            hiddenCopies.replaceAll((node, before) -> seen.factsOf(node).hiddenKeys() > before
+                    ? 0
+                    : seen.factsOf(node).hiddenKeys());
+            hiddenCopies.values().removeIf(keys -> keys == 0);
+        }
+    }
+
     /** Whether a survey must begin at once, because the outage seems to be over. */
     boolean isSurveyUrgent() {
         return needsSurvey && !isInOutage && !isSurveyAfterOutage && !isMovingKeys;
@@ -94,7 +131,10 @@ final class BrokenMoves {
      * @param then the snapshot at the start of the survey
      */
     SurveyResult noteResult(SurveyResult result, DeploymentSnapshot then) {
-        SurveyResult judged = result.afterBrokenMove(slots);
+        // an operation opens slots itself, and keeps them open for long
+        SurveyResult judged = result.after(slots, isMovingKeys ? SlotSet.EMPTY : slots.plus(lastOpenSlots));
+        lastOpenSlots = isMovingKeys ? SlotSet.EMPTY : result.openSlots();
+        noteCopies(result.survey().observation());
         boolean hasCountedAll = result.hasCountedKeys()
                 && isCountable(then)
                 && SlotHoldings.slotsInQuestion(result.survey().observation().views())
@@ -116,6 +156,10 @@ final class BrokenMoves {
 
     /** Adds to the findings of the present what no survey has disproved yet: the outage under repair, or the doubt after an outage. */
     void addTo(List<Finding> findings) {
+        findings.replaceAll(
+                finding -> finding instanceof SlotFinding.KeysHidden hidden && hiddenCopies.containsKey(hidden.node())
+                        ? new SlotFinding.CopiesHidden(hidden.node(), hidden.keys())
+                        : finding);
         if (isRepairing) {
             findings.removeIf(BrokenMoves::isUnreadable);
             findings.addAll(0, unreadable);

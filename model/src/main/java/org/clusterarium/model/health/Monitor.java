@@ -11,7 +11,10 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.RemoteConnection;
+import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -91,6 +94,14 @@ public final class Monitor {
         pending = Optional.empty();
         followedRun = shared.latest();
         brokenMoves.noteOperation(begun);
+        deployment
+                .operations()
+                .flatMap(Operations::current)
+                .map(OperationProgress::state)
+                .filter(state -> begun.isEmpty() && state.phase() == OperationPhase.DONE)
+                .ifPresent(state -> brokenMoves.noteDone(
+                        state.operation().plan(),
+                        deployment.timeline().snapshotAt(deployment.nowMicros()).topology()));
         failure = Optional.empty();
     }
 

@@ -16,11 +16,12 @@ public final class PastOutages {
     /** The findings from each moment of change on, in microseconds of the deployment's clock. */
     private final NavigableMap<Long, List<Finding>> changes = new TreeMap<>();
 
-    /** Whether a finding is an outage that neither a snapshot nor an event shows. */
+    /** Whether a finding is an outage that snapshots and events may not show. */
     public static boolean needsSurvey(Finding finding) {
         return finding instanceof ServiceFinding.WritesDenied
                 || finding instanceof SlotFinding.KeysHidden
-                || finding instanceof SlotFinding.KeysStranded;
+                || finding instanceof SlotFinding.KeysStranded
+                || finding instanceof SlotFinding.MigrationTargetLost;
     }
 
     /** Records the findings of the present. */

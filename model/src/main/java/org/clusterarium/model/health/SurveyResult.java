@@ -39,21 +39,37 @@ public record SurveyResult(
                 survey,
                 hasCountedKeys,
                 Stream.concat(
-                                FixPlanner.strandedKeys(survey.observation(), survey.holdings()).stream(),
+                                FixPlanner.brokenMoves(survey.observation(), survey.holdings(), SlotSet.EMPTY).stream(),
                                 strays.stream())
                         .toList(),
                 Optional.of(new Repair(FixPlanner.plan(request), survey)));
     }
 
-    /** Returns a copy in which stray keys of these slots count as stranded. Their move broke off, and no repair has decided about them since. */
-    SurveyResult afterBrokenMove(SlotSet slots) {
-        List<Finding> findings = strayKeys.stream()
-                .map(finding -> finding instanceof SlotFinding.StrayKeys stray
-                                && stray.slots().minus(slots).isEmpty()
-                        ? asStranded(stray)
-                        : finding)
-                .toList();
-        return new SurveyResult(survey, hasCountedKeys, findings, repair);
+    /**
+     * Returns a copy that judges these slots more strictly.
+     *
+     * @param broken slots whose move broke off, and about which no repair has decided since. Their stray keys count as stranded
+     * @param stalled open slots that no move is passing through
+     */
+    SurveyResult after(SlotSet broken, SlotSet stalled) {
+        Stream<Finding> strays = strayKeys.stream()
+                .flatMap(finding -> finding instanceof SlotFinding.StrayKeys stray
+                        ? Stream.of(stray.slots().minus(broken).isEmpty() ? asStranded(stray) : stray)
+                        : Stream.empty());
+        List<Finding> ofOpenSlots =
+                repair.isEmpty() ? List.of() : FixPlanner.brokenMoves(survey.observation(), survey.holdings(), stalled);
+        return new SurveyResult(
+                survey,
+                hasCountedKeys,
+                Stream.concat(ofOpenSlots.stream(), strays).toList(),
+                repair);
+    }
+
+    /** The slots that any node marks as migrating or importing. */
+    SlotSet openSlots() {
+        return survey.picture().topology().nodes().stream()
+                .map(ClusterNode::markedSlots)
+                .reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
     private Finding asStranded(SlotFinding.StrayKeys stray) {

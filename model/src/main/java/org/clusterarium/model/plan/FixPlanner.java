@@ -65,12 +65,18 @@ public final class FixPlanner {
         return findings;
     }
 
-    /** Returns findings for keys that a move has brought to its target before its source was replaced. Every survey counts the keys of open slots. */
-    public static List<Finding> strandedKeys(ClusterObservation observation, SlotHoldings holdings) {
+    /**
+     * Returns findings for open slots whose source and target no longer agree, so that clients miss keys. Every survey counts the keys of open slots.
+     *
+     * @param stalled slots that no move is passing through. In a running move, answers of different moments can disagree without any harm
+     */
+    public static List<Finding> brokenMoves(ClusterObservation observation, SlotHoldings holdings, SlotSet stalled) {
         SlotDamage damage = new SlotDamage(observation, holdings);
         List<Finding> findings = new ArrayList<>();
         for (NodeId node : damage.masters.keySet()) {
-            damage.stranded(node)
+            damage.unawaited(node, stalled)
+                    .forEach((target, slots) -> findings.add(new SlotFinding.MigrationTargetLost(node, target, slots)));
+            damage.stranded(node, stalled)
                     .forEach((owner, slots) ->
                             findings.add(new SlotFinding.KeysStranded(node, owner, slots, damage.keys(slots, node))));
         }

@@ -108,15 +108,32 @@ final class SlotDamage {
         return byOwner;
     }
 
-    /** Returns the slots in which this master has imported keys from a former owner, by their present owner. That owner must not know of the move. */
-    Map<NodeId, SlotSet> stranded(NodeId holder) {
+    /**
+     * Returns the slots in which this master has imported keys, by their present owner, if that owner does not know of the move.
+     *
+     * @param stalled slots that no move is passing through. Other slots count only if their import is from a former owner
+     */
+    Map<NodeId, SlotSet> stranded(NodeId holder, SlotSet stalled) {
         Map<NodeId, SlotSet> byOwner = new TreeMap<>();
         importing.forEach((slot, sources) -> claimants(slot).stream()
-                .filter(owner -> !owner.equals(holder) && !owner.equals(sources.getOrDefault(holder, owner)))
+                .filter(owner -> !owner.equals(holder) && sources.containsKey(holder))
+                .filter(owner -> stalled.contains(slot) || !owner.equals(sources.get(holder)))
                 .filter(owner ->
                         keys(slot, holder) > 0 && migratingTo(slot, owner).isEmpty())
                 .forEach(owner -> byOwner.merge(owner, SlotSet.ofSlots(List.of(slot)), SlotSet::plus)));
         return byOwner;
+    }
+
+    /** Returns the stalled slots that a master migrates to another one which neither imports nor owns them, by that target. Clients are sent back and forth. */
+    Map<NodeId, SlotSet> unawaited(NodeId source, SlotSet stalled) {
+        Map<NodeId, SlotSet> byTarget = new TreeMap<>();
+        migrating.keySet().stream()
+                .filter(slot -> stalled.contains(slot) && claimants(slot).equals(List.of(source)))
+                .forEach(slot -> migratingTo(slot, source)
+                        .filter(target -> masters.containsKey(target)
+                                && importingFrom(slot, target).isEmpty())
+                        .ifPresent(target -> byTarget.merge(target, SlotSet.ofSlots(List.of(slot)), SlotSet::plus)));
+        return byTarget;
     }
 
     /** Whether any other node considers this node the slot's owner. */

@@ -32,7 +32,7 @@ class HealthTest {
             """,
             HealthState.AT_RISK,
             """
-            ClientsAlmostFull FewMasters NoAutomaticFailover NoSpareReplica ReplicaLacksUsers ReplicaNeedsReplicas ReplicationLoop
+            ClientsAlmostFull CopiesHidden FewMasters NoAutomaticFailover NoSpareReplica ReplicaLacksUsers ReplicaNeedsReplicas ReplicationLoop
             AddressLost ConfigurationDiffers CopyRepeats DiskRefused ImportRepeats OperationUnfinished ReplicaMissing
             ReplicaLacksKeys ReplicaTooOld ReplicaTooSmall DownAfterShort EpochCollision FewSentinels
             FollowsOutsider Ghost HidesInfoFromSentinels InHandshake LinkDown MajorityOnOneHost

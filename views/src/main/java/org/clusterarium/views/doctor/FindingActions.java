@@ -64,6 +64,7 @@ final class FindingActions {
             case SlotFinding.MigrationTargetLost _ -> Optional.of(FindingAction.Fix.GIVE_UP_SLOTS);
             case SlotFinding.StrayKeys _, SlotFinding.KeysStranded _, SlotFinding.KeysHidden _ ->
                 Optional.of(FindingAction.Fix.BRING_BACK_KEYS);
+            case SlotFinding.CopiesHidden _ -> Optional.of(FindingAction.Fix.DELETE_COPIES);
             case SlotFinding.ReplicaEpochOld f -> failOver(f.master());
             case SlotFinding.ImportRepeats f -> send(f.node(), "CLUSTER MIGRATION CANCEL", "ID " + f.task());
             default -> Optional.empty();

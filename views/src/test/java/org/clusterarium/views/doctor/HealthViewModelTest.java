@@ -147,7 +147,7 @@ class HealthViewModelTest {
     @Test
     void aRiskThatStaysIsSurveyedLessAndLessOften() {
         watch(SampleDeployment.END);
-        port.showing(Damage.manyOpenSlots());
+        port.showing(Damage.manyOpenSlots(SampleDeployment.HOST02_6382));
         health.pulse(Monitor.CALM_PAUSE_MICROS);
         assertThat(state()).isEqualTo(HealthState.AT_RISK);
         int before = port.asked().size();

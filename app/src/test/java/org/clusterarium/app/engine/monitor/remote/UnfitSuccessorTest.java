@@ -59,6 +59,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas that take over without the keys or the rights of their master. */
 @Tag("slow")
@@ -403,8 +404,9 @@ class UnfitSuccessorTest {
         }
     }
 
-    @Test
-    void theKeysThatTheSuccessorOfATargetHidesAreNotGivenUp() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theKeysThatTheSuccessorOfATargetHidesAreNotGivenUp(boolean isWrittenAgain) {
         try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_8_8, 3, 1);
                 RemoteSession session = open(cluster.server(1), journals);
                 FleetWatch fleet = new FleetWatch(name -> AlarmSuppression.NONE)) {
@@ -426,6 +428,9 @@ class UnfitSuccessorTest {
                     .containsExactly(successor.ask("CLUSTER", "MYID"));
 
             cluster.server(2).send("CLUSTER", "SETSLOT", SLOT_OF_FOO, "STABLE");
+            if (isWrittenAgain) {
+                cluster.server(2).send("SET", "foo", "newer");
+            }
             Await.until("only the hidden key is left", () -> !has(fleet, SlotFinding.MigrationTargetLost.class));
             session.switchMode(ConnectionMode.OPERATE, "");
             Operations operations = session.operations().orElseThrow();
@@ -434,8 +439,9 @@ class UnfitSuccessorTest {
                     .toCompletableFuture()
                     .join();
             Await.until("the outage is over", () -> !has(fleet, SlotFinding.KeysHidden.class));
-            assertThat(cluster.server(2).ask("GET", "foo")).isEqualTo("value");
             assertThat(operations.current().orElseThrow().state().isUnderWay()).isFalse();
+            assertThat(cluster.server(2).ask("GET", "foo")).isEqualTo(isWrittenAgain ? "newer" : "value");
+            assertThat(has(fleet, SlotFinding.CopiesHidden.class)).isEqualTo(isWrittenAgain);
         }
     }
 
@@ -451,6 +457,27 @@ class UnfitSuccessorTest {
         ClusterSurvey survey = survey(session);
         return FixPlanner.plan(new FixRequest(survey.observation(), survey.holdings(), Set.of()))
                 .plan();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMoveThatOneEndHasForgottenIsAnOutage(boolean isForgottenBySource) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0);
+                RemoteSession session = open(cluster.server(1), journals);
+                FleetWatch fleet = new FleetWatch(name -> AlarmSuppression.NONE)) {
+            moveOneKey(cluster.server(2), cluster.server(0));
+            cluster.server(isForgottenBySource ? 2 : 0).send("CLUSTER", "SETSLOT", SLOT_OF_FOO, "STABLE");
+
+            fleet.watch(List.of(session));
+
+            Await.until(
+                    "the key is missed",
+                    () -> has(
+                            fleet,
+                            isForgottenBySource
+                                    ? SlotFinding.KeysStranded.class
+                                    : SlotFinding.MigrationTargetLost.class));
+        }
     }
 
     /** Moves the key {@code foo}, and leaves its slot open. */
