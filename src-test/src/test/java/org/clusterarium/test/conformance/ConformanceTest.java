@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.FieldSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class ConformanceTest {
-    private static final int SIDE_BY_SIDE = 8;
+    /** Each script starts several JVMs. With more of them, a handshake can time out, and {@code redis-cli --cluster create} then waits for good. */
+    private static final int SIDE_BY_SIDE = Math.clamp(2L * Runtime.getRuntime().availableProcessors(), 4, 8);
     /** Behind a script's name: with passwords everywhere. */
     private static final String WITH_PASSWORD = " AUTH=1";
     /** Behind a script's name: with Sentinels of three kinds, which vote together. */

@@ -53,6 +53,8 @@ record ScriptRun(boolean ended, int exitCode, String output) {
             Process process = builder.start();
             boolean ended = process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS);
             if (!ended) {
+                // a script that waits for redis-cli runs no trap, so its servers would stay
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroy();
                 process.waitFor(60, TimeUnit.SECONDS);
             }
