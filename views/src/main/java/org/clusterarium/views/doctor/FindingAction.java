@@ -24,6 +24,14 @@ public sealed interface FindingAction {
         return Optional.empty();
     }
 
+    /** Surveys the servers, and stages the usual repair. It stands in for the plan of the latest survey while that is out of date. */
+    record Repair() implements FindingAction {
+        @Override
+        public String key() {
+            return "plan";
+        }
+    }
+
     /** Opens a wizard, with a node chosen. */
     record Wizard(WizardKind kind, Optional<NodeId> node, String key) implements FindingAction {
         /** Creates the action with the usual text of this wizard. */

@@ -24,6 +24,7 @@ import org.clusterarium.model.health.Diagnosis;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.text.WireNames;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
@@ -74,12 +75,11 @@ final class ReportWriter {
         ClusterTopology merged = diagnosis.merged();
         int asked = diagnosis.observation().map(known -> known.views().size()).orElse(0);
         FindingWords words = new FindingWords(texts.locale(), names::of, MAX_LISTED).withNodeCount(asked);
-        boolean hasRepairPlan =
-                diagnosis.repair().filter(made -> !made.fix().plan().isEmpty()).isPresent();
+
         List<Card> cards = new ArrayList<>();
         words.describeGrouped(byUrgency(withoutRepetition(verdict.health().findings())))
                 .forEach((alike, what) -> {
-                    Card usual = card(alike, what, words, names, diagnosis, merged, hasRepairPlan);
+                    Card usual = card(alike, what, words, names, diagnosis, merged, verdict.isOperating());
                     Card card = endangered(alike, usual, diagnosis, verdict)
                             .map(holder ->
                                     usual.withAdviceOnly(texts.get("help.keysFirst", names.of(holder), usual.help())))
@@ -117,7 +117,11 @@ final class ReportWriter {
                 diagnosis.repair().map(made -> made.fix().left()).orElse(List.of()).stream()
                         .map(reasons::of)
                         .toList(),
-                hasRepairPlan);
+                hasRepairPlan(diagnosis));
+    }
+
+    private static boolean hasRepairPlan(Diagnosis diagnosis) {
+        return diagnosis.repair().filter(made -> !made.fix().plan().isEmpty()).isPresent();
     }
 
     /** Puts last copies first, because the repairs of other findings can delete their keys. The finding of the headline follows. */
@@ -146,8 +150,9 @@ final class ReportWriter {
             NodeNames names,
             Diagnosis diagnosis,
             ClusterTopology merged,
-            boolean hasRepairPlan) {
+            boolean isOperating) {
         Finding finding = alike.get(0);
+        boolean hasRepairPlan = hasRepairPlan(diagnosis);
         List<NodeLink> links = FindingSubjects.nodes(alike).stream()
                 .map(id -> new NodeLink(id, names.of(id)))
                 .sorted(Comparator.comparing(NodeLink::name))
@@ -156,6 +161,11 @@ final class ReportWriter {
         Optional<FindingAction> action = labRepair
                 .apply(finding)
                 .or(() -> new FindingActions(merged, diagnosis.observation()).of(cause(finding, diagnosis)))
+                .or(() -> Optional.of(new FindingAction.Repair())
+                        .filter(any -> finding.remedy() == Finding.Remedy.FIX
+                                && diagnosis.repair().isEmpty()
+                                && merged.has(Capability.SLOTS)
+                                && !isOperating))
                 .filter(isPossible);
         // nothing needs to be given up unless the usual repair waits for a silent master
         boolean keepsAllKeys = hasRepairPlan

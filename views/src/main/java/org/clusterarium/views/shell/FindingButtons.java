@@ -65,7 +65,8 @@ final class FindingButtons {
                         it.option() == FixOption.BRING_BACK_KEYS || it.option() == FixOption.DELETE_DIFFERING_COPIES
                                 ? Set.of(Measure.KEYS)
                                 : Set.of(),
-                        survey -> fix(survey, it.option()));
+                        survey -> fix(survey, Set.of(it.option())));
+            case FindingAction.Repair _ -> plans.planFromSurvey(Set.of(), survey -> fix(survey, Set.of()));
             case FindingAction.Heal it -> lab.inject(it.repair());
             case FindingAction.Command it ->
                 whenOperating(
@@ -78,8 +79,8 @@ final class FindingButtons {
         }
     }
 
-    private static Plan fix(ClusterSurvey survey, FixOption option) {
-        FixPlan fix = FixPlanner.plan(new FixRequest(survey.observation(), survey.holdings(), Set.of(option)));
+    private static Plan fix(ClusterSurvey survey, Set<FixOption> options) {
+        FixPlan fix = FixPlanner.plan(new FixRequest(survey.observation(), survey.holdings(), options));
         if (fix.plan().isEmpty() && !fix.left().isEmpty()) {
             throw new RefusedException(fix.left().getFirst());
         }

@@ -1,12 +1,14 @@
 package org.clusterarium.app.engine.operation.step;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.app.engine.operation.SlotCommands;
@@ -86,7 +88,7 @@ final class AgreementStep implements Step {
     AgreementStep(StepContext context) {
         this.context = context;
         departed = context.departed();
-        nodes = context.routes().nodesExcept(departed);
+        nodes = new ArrayList<>(context.routes().nodesExcept(departed));
         fresh = context.fresh;
         for (PlanStep step : context.plan().steps()) {
             if (step instanceof PlanStep.Meet meet) {
@@ -101,7 +103,7 @@ final class AgreementStep implements Step {
         // never ignore removed nodes: they must vanish from all views, dead or not
         ignoredDeadNodes = context.routes().dead().stream()
                 .filter(node -> ignoresDeadNodes && !departed.contains(node))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
         mayBeBanned = !owners.isEmpty() && !fresh.containsAll(contacts.keySet());
     }
 
@@ -149,9 +151,12 @@ final class AgreementStep implements Step {
                 .flatMap(command -> nodes.stream().map(node -> new Question(context.addressOf(node), command)))
                 .toList());
         long seconds = io.elapsed().toSeconds();
-        List<NodeView> views = ServerQuery.views(replies.subList(0, nodes.size())).stream()
-                .map(this::withoutIgnoredDeadNodes)
-                .toList();
+        List<NodeView> answers = ServerQuery.views(replies.subList(0, nodes.size()));
+        if (addReturnedNodes(answers)) {
+            return poll(io);
+        }
+        List<NodeView> views =
+                answers.stream().map(this::withoutIgnoredDeadNodes).toList();
         Agreement agreement = Agreement.of(views, expected(views, seconds), departed);
         Optional<Reason> missing =
                 agreement.missing().or(() -> notServing(views, replies.subList(nodes.size(), replies.size())));
@@ -160,6 +165,16 @@ final class AgreementStep implements Step {
                 .filter(reason -> seconds >= (reason.what() == PlanObstacle.NOT_ACCEPTED ? REFUSAL_SECONDS : 1))
                 .map(reason -> Agreement.withTimeLeft(reason, seconds));
         return new Poll(views, agreement, missing);
+    }
+
+    /** Includes the nodes that were dead at the start and are back, if a node was removed. They would tell the others of it again. Returns whether there were any. */
+    private boolean addReturnedNodes(List<NodeView> views) {
+        List<NodeId> returned = context.routes().dead().stream()
+                .filter(node -> !departed.isEmpty() && !departed.contains(node) && !nodes.contains(node))
+                .filter(node -> views.stream().anyMatch(view -> view.topology().isUsable(node)))
+                .toList();
+        ignoredDeadNodes.removeAll(returned);
+        return nodes.addAll(returned);
     }
 
     /** Sends what speeds the agreement up, and waits for no reply. */

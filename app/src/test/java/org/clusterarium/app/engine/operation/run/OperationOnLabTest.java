@@ -42,6 +42,7 @@ import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Deployment;
@@ -224,6 +225,45 @@ class OperationOnLabTest {
             Await.until(
                     "the lab has ended it",
                     () -> lab.nodes().stream().noneMatch(node -> node.id().equals(replica)));
+        }
+    }
+
+    @Test
+    void aNodeThatReturnsDuringARemovalForgetsTheRemovedOneToo() {
+        VirtualLab.Options six = new VirtualLab.Options("test", new LabOptions(4, 4, 1, 7_000, 1_000), 12);
+        try (SimulatedSession session = SimulatedSession.start(six, OperationOnLabTest::work)) {
+            VirtualLab lab = done(session.lab());
+            Operations operations = lab.operations().orElseThrow();
+            List<ClusterNode> masters = lab.latest().topology().masters();
+            NodeId leaving = masters.getFirst().id();
+            NodeId away = lab.latest()
+                    .topology()
+                    .replicasOf(masters.getLast().id())
+                    .getFirst()
+                    .id();
+            done(lab.inject(new Fault.KillNode(away)));
+            Await.until(
+                    "it has failed",
+                    () -> picture(operations)
+                            .topology()
+                            .node(away)
+                            .orElseThrow()
+                            .has(NodeFlag.FAIL));
+            done(operations.start(
+                    RemoveNodePlanner.plan(
+                            picture(operations), new RemoveNodeRequest(leaving, Measure.SLOTS, false, true)),
+                    OperationPace.CLASSROOM));
+
+            done(lab.inject(new Fault.BootNode(away)));
+            Await.until("it is back", () -> picture(operations).topology().isUsable(away));
+            operations.setPace(OperationPace.FULL);
+            awaitDone(operations);
+
+            assertThat(done(operations.inspection().survey(Set.of()))
+                            .observation()
+                            .views())
+                    .anyMatch(view -> view.observer().equals(away))
+                    .noneMatch(view -> view.topology().node(leaving).isPresent());
         }
     }
 
