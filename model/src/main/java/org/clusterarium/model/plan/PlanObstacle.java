@@ -141,7 +141,7 @@ public enum PlanObstacle {
     EPOCH_BACK("the epoch went back from {0} to {1}, so this may be another cluster"),
     EPOCH_ADVANCED("the epoch advanced from {0} to {1}"),
     SLOTS_CHANGED("slots have new owners since the plan was made"),
-    NODE_LEFT("node {0} has left the cluster"),
+    NODE_LEFT("node {0} has left the cluster, or is down and no longer listed"),
     NODE_JOINED("node {0} has joined the cluster"),
     SLOTS_ELSEWHERE("{1} no longer owns these slots: {0}"),
     SLOTS_OWNED("these slots have an owner now: {0}"),

@@ -379,13 +379,15 @@ final class RiskAssessor {
     }
 
     private void assess(SentinelStep.Reset reset) {
-        picture.watching().reports().leading(reset.name()).stream()
+        // ask all Sentinels: one that was added after a failover has never known the old master
+        picture.watching().reports().opinions(reset.name()).stream()
                 .map(SentinelReports.Opinion::master)
                 .flatMap(master -> master.replicas().stream()
                         .filter(replica ->
                                 replica.mayReturnAsMaster(master.instance().address())))
                 .map(replica ->
                         new Risk.ServerForgotten(replica.instance().address().hostAndPort(), reset.name()))
+                .distinct()
                 .filter(risk -> !risks.contains(risk))
                 .forEach(risks::add);
     }

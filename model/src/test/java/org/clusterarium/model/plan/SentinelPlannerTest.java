@@ -162,6 +162,21 @@ class SentinelPlannerTest {
                         new Risk.ServerForgotten("10.0.0.3:6379", NAME));
     }
 
+    @Test
+    void aSentinelThatHasNeverKnownTheOldMasterHidesNoRisk() {
+        List<SentinelReports.SentinelReport> old = new Sentinels(3)
+                .switched(1, 2, 3)
+                .replicas("s_down,slave")
+                .following(1)
+                .reports()
+                .all();
+        List<SentinelReports.SentinelReport> fresh =
+                new Sentinels(3).switched(1, 2, 3).reports().all();
+
+        assertThat(risks(new SentinelReports(List.of(fresh.get(0), old.get(1), fresh.get(2)))))
+                .contains(new Risk.ServerForgotten("10.0.0.1:6379", NAME));
+    }
+
     private static List<Risk> risks(SentinelReports reports) {
         ClusterPicture picture =
                 ClusterPicture.of(MergedView.of(SentinelViews.of(reports))).with(new Watching(reports, Map.of()));

@@ -107,18 +107,25 @@ final class SentinelMomentWriter {
                 : Optional.of(sentences.getLast().text() + messages.get("moment.stop"));
     }
 
-    /** Names of the masters that answer, or of all servers that do not. */
     /** What the Sentinels will do about two masters. They keep the one that they name, which need not be the newer one. */
     private String endOfSplit(DeploymentSnapshot shown, NodeNames names) {
         SentinelReports reports = shown.sentinels();
+        // after SENTINEL RESET, they no longer know a master that was down
+        boolean isKnown = shown.topology().masters().stream()
+                .filter(master -> shown.answers(master.id()))
+                .allMatch(master -> reports.all().stream()
+                        .flatMap(sentinel -> sentinel.masters().stream())
+                        .anyMatch(watched -> watched.has(master.address())));
+        String key = isKnown ? "moment.group.split.next" : "moment.group.split.unknown";
         return reports.masterNames().stream()
                 .flatMap(name -> reports.leading(name).stream())
                 .map(opinion -> AddressId.of(opinion.master().instance().address()))
                 .findFirst()
-                .map(named -> messages.get("moment.group.split.next", names.of(named)))
+                .map(named -> messages.get(key, names.of(named)))
                 .orElse(reports.isEmpty() ? "" : messages.get("moment.group.split.unasked"));
     }
 
+    /** Names of the masters that answer, or of all servers that do not. */
     private static List<String> answering(DeploymentSnapshot shown, boolean answers, NodeNames names) {
         return shown.topology().nodes().stream()
                 .filter(node -> shown.answers(node.id()) == answers && (node.isMaster() || !answers))
