@@ -56,9 +56,7 @@ final class BrokenMoves {
         isInOutage = state == HealthState.OUTAGE && !isRepairing;
         if (isInOutage && hasOpenSlots(now)) {
             needsCount = true;
-            slots = now.topology().nodes().stream()
-                    .map(ClusterNode::markedSlots)
-                    .reduce(slots, SlotSet::plus);
+            slots = slots.plus(now.topology().markedSlots());
         }
         needsSurvey |= isInOutage && !slots.isEmpty();
         isSurveyAfterOutage &= !isInOutage;
@@ -133,7 +131,9 @@ final class BrokenMoves {
     SurveyResult noteResult(SurveyResult result, DeploymentSnapshot then) {
         // an operation opens slots itself, and keeps them open for long
         SurveyResult judged = result.after(slots, isMovingKeys ? SlotSet.EMPTY : slots.plus(lastOpenSlots));
-        lastOpenSlots = isMovingKeys ? SlotSet.EMPTY : result.openSlots();
+        lastOpenSlots = isMovingKeys
+                ? SlotSet.EMPTY
+                : result.survey().picture().topology().markedSlots();
         noteCopies(result.survey().observation());
         boolean hasCountedAll = result.hasCountedKeys()
                 && isCountable(then)

@@ -65,13 +65,6 @@ public record SurveyResult(
                 repair);
     }
 
-    /** The slots that any node marks as migrating or importing. */
-    SlotSet openSlots() {
-        return survey.picture().topology().nodes().stream()
-                .map(ClusterNode::markedSlots)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
-    }
-
     private Finding asStranded(SlotFinding.StrayKeys stray) {
         return survey.picture().topology().owners().stream()
                 .filter(owner -> !owner.slots().and(stray.slots()).isEmpty())

@@ -314,4 +314,9 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
                                 target.isReplica() || target.has(NodeFlag.FAIL) || target.has(NodeFlag.NOADDR))
                         .isPresent();
     }
+
+    /** The slots that any node marks as migrating or importing. */
+    public SlotSet markedSlots() {
+        return nodes().stream().map(ClusterNode::markedSlots).reduce(SlotSet.EMPTY, SlotSet::plus);
+    }
 }
