@@ -41,6 +41,12 @@ public final class LabNames {
         return of(node).filter(name -> name.equals(shard(name))).isPresent();
     }
 
+    /** Whether both nodes got their names in the same shard, as A and A2 did. */
+    public boolean beganInOneShard(NodeId one, NodeId other) {
+        return of(one).isPresent()
+                && of(one).map(LabNames::shard).equals(of(other).map(LabNames::shard));
+    }
+
     /** Names a master, unless it has a name. */
     public void addMaster(NodeId node) {
         add(node, 0, LabNames::letters);

@@ -183,6 +183,15 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record ServerForgotten(String server, String master) implements Risk {}
 
+    /**
+     * The Sentinels forget a Sentinel that is down, although the plan removes something else. It no longer counts for their majority, and it misses the removal.
+     *
+     * @param sentinel its address
+     */
+    @WireName("SentinelForgotten")
+    @Rated(Level.MEDIUM)
+    record SentinelForgotten(String sentinel, String master) implements Risk {}
+
     /** The node has keys of its own, which are replaced by those of its new master when it syncs. */
     @WireName("KeysDropped")
     @Rated(Level.HIGH)

@@ -33,6 +33,7 @@ import org.clusterarium.model.plan.UndoPlanner;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SlotLoad;
@@ -382,14 +383,25 @@ final class RiskAssessor {
         // ask all Sentinels: one that was added after a failover has never known the old master
         picture.watching().reports().opinions(reset.name()).stream()
                 .map(SentinelReports.Opinion::master)
-                .flatMap(master -> master.replicas().stream()
-                        .filter(replica ->
-                                replica.mayReturnAsMaster(master.instance().address())))
-                .map(replica ->
-                        new Risk.ServerForgotten(replica.instance().address().hostAndPort(), reset.name()))
+                .flatMap(master -> Stream.concat(forgottenServers(master), forgottenSentinels(master)))
                 .distinct()
                 .filter(risk -> !risks.contains(risk))
                 .forEach(risks::add);
+    }
+
+    private static Stream<Risk> forgottenServers(MasterReport master) {
+        return master.replicas().stream()
+                .filter(replica -> replica.mayReturnAsMaster(master.instance().address()))
+                .map(replica ->
+                        new Risk.ServerForgotten(replica.instance().address().hostAndPort(), master.name()));
+    }
+
+    /** Empty unless the plan removes a node. Other plans reset the Sentinels in order to forget the dead. */
+    private Stream<Risk> forgottenSentinels(MasterReport master) {
+        return master.sentinels().stream()
+                .filter(peer -> plan.kind() == PlanKind.REMOVE_NODE && peer.isLost())
+                .filter(peer -> !picture.watching().reports().answering().contains(peer.address()))
+                .map(peer -> new Risk.SentinelForgotten(peer.address().hostAndPort(), master.name()));
     }
 
     private void assessVersions(NodeId node, NodeId master) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
@@ -338,7 +339,7 @@ final class StoryBuilder {
     }
 
     private void onClusterStateChanged(ClusterStateChanged event) {
-        if (!event.ok()) {
+        if (!event.ok() && !isLeaving(event)) {
             reportingClusterDown.add(event.observer());
             addOnce(
                     StoryKind.CLUSTER_DOWN,
@@ -350,6 +351,14 @@ final class StoryBuilder {
                 && steps.stream().anyMatch(step -> step.kind() == StoryKind.CLUSTER_DOWN)) {
             addOnce(StoryKind.CLUSTER_UP, new StoryStepBuilder(StoryKind.CLUSTER_UP, event).actor(event.observer()));
         }
+    }
+
+    /** Whether the observer is being removed. Its reset leaves it alone and without slots, which says nothing about the cluster. */
+    private boolean isLeaving(ClusterStateChanged event) {
+        LongPredicate isMember = micros ->
+                timeline.snapshotAt(micros).topology().node(event.observer()).isPresent();
+        return isMember.test(event.timeMicros() - NEXT_POLL_MICROS)
+                && !isMember.test(event.timeMicros() + NEXT_POLL_MICROS);
     }
 
     /** Slots whose master has failed and was not replaced yet. */

@@ -177,6 +177,21 @@ class SentinelPlannerTest {
                 .contains(new Risk.ServerForgotten("10.0.0.1:6379", NAME));
     }
 
+    @Test
+    void removingASentinelNamesTheDeadOneThatIsForgottenToo() {
+        ClusterPicture picture = picture(new Sentinels(4).dead(4));
+        Plan removal = SentinelPlanner.retire(
+                picture, picture.watching().reports().all().getFirst());
+        Risk forgotten = new Risk.SentinelForgotten(Sentinels.sentinel(4).hostAndPort(), NAME);
+
+        assertThat(PlanPreview.of(removal, picture, MoveRates.DEFAULT, SlotSet.EMPTY)
+                        .risks())
+                .containsOnlyOnce(forgotten);
+        assertThat(PlanPreview.of(SentinelPlanner.forgetDead(picture, NAME), picture, MoveRates.DEFAULT, SlotSet.EMPTY)
+                        .risks())
+                .doesNotContain(forgotten);
+    }
+
     private static List<Risk> risks(SentinelReports reports) {
         ClusterPicture picture =
                 ClusterPicture.of(MergedView.of(SentinelViews.of(reports))).with(new Watching(reports, Map.of()));

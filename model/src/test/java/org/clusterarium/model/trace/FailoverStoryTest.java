@@ -39,6 +39,7 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -373,5 +374,22 @@ class FailoverStoryTest {
         assertThat(FailoverStory.latest(polled, 20).orElseThrow().steps())
                 .extracting(StoryStep::kind)
                 .containsExactly(StoryKind.RESTARTED, SLOTS_LOST);
+    }
+
+    @Test
+    void theResetOfARemovedNodeIsNoOutage() {
+        RecordedTimeline told = new RecordedTimeline();
+        told.append(serving(1, SlotSet.ALL));
+        told.append(new TraceEvent.ClusterStateChanged(5_000_000, R1, false));
+        assertThat(FailoverStory.since(told, KILL, 9_000_000).steps())
+                .extracting(StoryStep::kind)
+                .containsExactly(StoryKind.CLUSTER_DOWN);
+
+        List<ClusterNode> others = Sample.healthy().nodes().stream()
+                .filter(node -> !node.id().equals(R1))
+                .toList();
+        told.append(Sample.snapshot(5_500_000, Sample.healthy().with(others)));
+
+        assertThat(FailoverStory.since(told, KILL, 9_000_000).steps()).isEmpty();
     }
 }

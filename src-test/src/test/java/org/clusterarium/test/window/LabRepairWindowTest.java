@@ -3,12 +3,19 @@ package org.clusterarium.test.window;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
 import javafx.scene.control.Button;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.ReplicatePlanner;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.testservers.Await;
@@ -49,6 +56,51 @@ class LabRepairWindowTest {
             awaitMaster(window, "A");
             window.picture("lab-repaired-" + kind);
         }
+    }
+
+    @Test
+    void repairEverythingBringsBackAFirstMasterThatFollowsAnotherShard() {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.CLUSTER, true, 3, 3, 1, 0, 2_000, 42));
+            awaitMaster(window, "A");
+            MomentViewModel moment = window.window().moment();
+            Deployment lab = window.get(() -> moment.deployment().get().orElseThrow());
+            lab.lab().orElseThrow().inject(new Fault.KillHost("host01"));
+            awaitMaster(window, "A2");
+            lab.lab().orElseThrow().inject(new Fault.BootHost("host01"));
+            window.awaitText("health-reason", "2 of 3 masters are on host0");
+            NodeId first = named(window, "A");
+            NodeId other = named(window, "B");
+            Operations operations = lab.operations().orElseThrow();
+            operations
+                    .inspection()
+                    .survey(Set.of())
+                    .thenCompose(seen -> operations.start(
+                            ReplicatePlanner.plan(seen.picture(), first, Optional.of(other)), OperationPace.FULL));
+            Await.until(
+                    "A follows B",
+                    TIMEOUT_SECONDS,
+                    () -> window.get(() -> moment.snapshot().get().topology().follows(first, other)));
+
+            window.press("healAll");
+
+            awaitMaster(window, "A");
+            assertThat(window.get(() ->
+                            moment.snapshot().get().topology().slotsOf(first).contains(0)))
+                    .isTrue();
+        }
+    }
+
+    private static NodeId named(ConnectedWindow window, String name) {
+        DeploymentSnapshot now =
+                window.get(() -> window.window().moment().snapshot().get());
+        return now.topology().nodes().stream()
+                .map(ClusterNode::id)
+                .filter(node -> NodeNames.of(now).of(node).equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test

@@ -116,7 +116,7 @@ public final class ChaosViewModel {
         updateObstacle();
         LastingFaults faults = HostControl.faults(moment);
         weather.set(faults.weather());
-        isDisplaced.set(!PlacementRepair.displaced(snapshot).isEmpty());
+        isDisplaced.set(PlacementRepair.isNeeded(snapshot));
         hosts.set(HostControl.of(snapshot, faults));
         if (!isCoarse()) {
             reportedTick = NO_TICK;

@@ -1,5 +1,6 @@
 package org.clusterarium.views.chaos;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,8 @@ final class PlacementRepair {
     private final Executor windowThread;
     private final Consumer<Throwable> onFailure;
     private Subscription waiting = Subscription.EMPTY;
-    private boolean hasDemoted;
+    /** The nodes that this repair has told to follow another master. Each is told once, although snapshots arrive before its plan begins. */
+    private final Set<NodeId> redirected = new HashSet<>();
 
     /** @param onFailure called on the window's thread if the failovers could not begin */
     PlacementRepair(MomentViewModel moment, Executor windowThread, Consumer<Throwable> onFailure) {
@@ -44,8 +46,34 @@ final class PlacementRepair {
         this.onFailure = onFailure;
     }
 
+    /** Whether a node that began as a master is a replica, and the repair would make it a master again. */
+    static boolean isNeeded(DeploymentSnapshot snapshot) {
+        return !displaced(snapshot).isEmpty() || !strays(snapshot).isEmpty();
+    }
+
+    /**
+     * Nodes that began as masters and follow another shard, each with the present master of its own shard. A master that boots during a move can end up so: it
+     * follows the node that took the last of its slots.
+     */
+    private static Map<NodeId, NodeId> strays(DeploymentSnapshot snapshot) {
+        LabNames names = new LabNames(snapshot.hosts());
+        Map<NodeId, NodeId> homes = new LinkedHashMap<>();
+        for (ClusterNode node : snapshot.topology().nodes()) {
+            if (names.beganAsMaster(node.id())
+                    && node.masterId()
+                            .filter(master -> !names.beganInOneShard(node.id(), master))
+                            .isPresent()) {
+                snapshot.topology().owners().stream()
+                        .filter(owner -> names.beganInOneShard(node.id(), owner.id()))
+                        .findFirst()
+                        .ifPresent(home -> homes.put(node.id(), home.id()));
+            }
+        }
+        return homes;
+    }
+
     /** Replicas that began as masters, and whose master did not; at most one of each shard. */
-    static List<NodeId> displaced(DeploymentSnapshot snapshot) {
+    private static List<NodeId> displaced(DeploymentSnapshot snapshot) {
         LabNames names = new LabNames(snapshot.hosts());
         Map<NodeId, NodeId> byMaster = new LinkedHashMap<>();
         for (ClusterNode node : snapshot.topology().nodes()) {
@@ -59,7 +87,7 @@ final class PlacementRepair {
     /** Waits for the nodes of the lab that is shown, until another deployment is shown. */
     void begin() {
         cancel();
-        hasDemoted = false;
+        redirected.clear();
         waiting = Subscription.combine(
                 moment.deployment().subscribe((before, after) -> cancel()),
                 moment.snapshot().subscribe((before, now) -> failBackIfSettled(now)));
@@ -76,25 +104,31 @@ final class PlacementRepair {
             return;
         }
         Optional<TraceEvent.Promoted> split = moment.timeline().flatMap(past -> SplitBrain.unwatched(now, past));
-        if (split.isPresent() && !hasDemoted) {
+        if (split.isPresent()) {
             // without a cluster or Sentinels, nothing else tells the old master that it was replaced
-            hasDemoted = true;
-            start(
-                    operations,
-                    picture -> ReplicatePlanner.plan(
-                            picture,
-                            split.get().formerMaster(),
-                            Optional.of(split.get().node())));
+            redirect(operations, split.get().formerMaster(), split.get().node());
+        } else if (isSettled(now)) {
+            strays(now).entrySet().stream()
+                    .findFirst()
+                    .ifPresentOrElse(
+                            stray -> redirect(operations, stray.getKey(), stray.getValue()),
+                            () -> failBack(operations, now));
         }
+    }
+
+    private void redirect(Operations operations, NodeId node, NodeId master) {
+        if (redirected.add(node)) {
+            start(operations, picture -> ReplicatePlanner.plan(picture, node, Optional.of(master)));
+        }
+    }
+
+    private void failBack(Operations operations, DeploymentSnapshot now) {
         List<NodeId> successors = displaced(now);
-        if (split.isPresent()
-                || !isSettled(now)
-                || !successors.stream().allMatch(successor -> sentinelsWouldPromote(now, successor))) {
-            return;
-        }
-        cancel();
-        if (!successors.isEmpty()) {
-            start(operations, picture -> MaintenancePlanner.failBack(picture, successors));
+        if (successors.stream().allMatch(successor -> sentinelsWouldPromote(now, successor))) {
+            cancel();
+            if (!successors.isEmpty()) {
+                start(operations, picture -> MaintenancePlanner.failBack(picture, successors));
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyIntegerProperty;
@@ -18,6 +19,7 @@ import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
@@ -28,6 +30,8 @@ import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.LatestRequest;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -67,7 +71,11 @@ public final class WizardViewModel {
     private final ReadOnlyObjectWrapper<Preview> currentPreview;
     private final ReadOnlyIntegerWrapper page = new ReadOnlyIntegerWrapper();
     private final ReadOnlyBooleanWrapper busy = new ReadOnlyBooleanWrapper();
-    private final Subscription deployments;
+    private final Subscription updates;
+
+    /** The snapshot that was shown when the last survey began. */
+    private DeploymentSnapshot surveyedAt;
+
     private Set<Measure> surveyedMeasures = Set.of();
     private Subscription changes = Subscription.EMPTY;
     private final SurveyTracker surveyTracker;
@@ -97,11 +105,14 @@ public final class WizardViewModel {
         this.language = language;
         texts = Messages.of(WizardViewModel.class, "Wizard", language);
         currentPreview = new ReadOnlyObjectWrapper<>(emptyPreview());
-        deployments = moment.deployment().subscribe((before, after) -> cancel());
+        surveyedAt = moment.snapshot().get();
+        updates = Subscription.combine(
+                moment.deployment().subscribe((before, after) -> cancel()),
+                moment.snapshot().subscribe((before, now) -> refreshIfOutdated(now)));
     }
 
     public void dispose() {
-        deployments.unsubscribe();
+        updates.unsubscribe();
         cancel();
     }
 
@@ -135,6 +146,7 @@ public final class WizardViewModel {
         EnumSet<Measure> wanted = EnumSet.of(Measure.SLOTS);
         wanted.addAll(current.measures());
         moment.resumeSimulation();
+        surveyedAt = moment.snapshot().get();
         surveyState.set(SurveyState.LOADING);
         clusterRequests.await(
                 inspection.survey(wanted, surveyTracker.begin()),
@@ -146,6 +158,27 @@ public final class WizardViewModel {
                     failure.set(reason(error));
                     surveyState.set(SurveyState.FAILED);
                 });
+    }
+
+    /** Surveys again if planning was refused and the deployment has changed since. A refusal may tell the user to wait for just that. */
+    private void refreshIfOutdated(DeploymentSnapshot now) {
+        boolean isRefused = request.get()
+                        .filter(current -> page.get() == current.pages() - 1)
+                        .isPresent()
+                && surveyState.get() == SurveyState.READY
+                && currentPreview.get().draft() instanceof WizardDraft.Problem;
+        if (isRefused
+                && !(roles(surveyedAt).equals(roles(now))
+                        && surveyedAt.sentinels().isAlike(now.sentinels()))) {
+            refresh();
+        }
+    }
+
+    /** The master of each node that is up; empty for a master. */
+    private static Map<NodeId, Optional<NodeId>> roles(DeploymentSnapshot snapshot) {
+        return snapshot.topology().nodes().stream()
+                .filter(ClusterNode::isUsable)
+                .collect(Collectors.toMap(ClusterNode::id, ClusterNode::masterId));
     }
 
     private void show(WizardRequest current, ClusterSurvey survey, Inspection inspection) {

@@ -179,6 +179,7 @@ public final class PlanWords {
             case Risk.RollbackEnds(var step, var version, var newVersion) ->
                 new Object[] {step(step), version, newVersion};
             case Risk.ServerForgotten(var server, var master) -> of(server, master);
+            case Risk.SentinelForgotten(var sentinel, var master) -> of(sentinel, master);
             case Risk.KeysDropped(var node, var master, var keys, var theirs) -> of(node, master, keys, theirs);
             case Risk.WritesStop(var master, var wanted, var passes) -> of(master, wanted);
             case Risk.Setting(var effect, var option, var nodes) -> of(option, nodes);

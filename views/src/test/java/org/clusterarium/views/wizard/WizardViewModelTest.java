@@ -5,6 +5,8 @@ import static org.clusterarium.views.wizard.catalog.WizardRequests.make;
 
 import java.util.Locale;
 import java.util.Optional;
+import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.wizard.catalog.WizardCatalog;
 import org.clusterarium.views.wizard.catalog.WizardKind;
@@ -49,5 +51,24 @@ class WizardViewModelTest {
         port.release();
         assertThat(request.shares().get()).isEmpty();
         assertThat(bench.frame().request().get()).isEmpty();
+    }
+
+    @Test
+    void aRefusalIsLookedAtAgainWhenTheRolesChange() {
+        long down = SampleDeployment.FAIL + 500_000;
+        bench.deployment().setNow(down);
+        bench.moment().pulse(1);
+        bench.operations()
+                .showing(SampleOperations.survey(bench.moment().snapshot().get()));
+        bench.open(WizardCatalog.request(
+                WizardKind.REMOVE_NODE, Optional.of(SampleDeployment.HOST02_6381), Optional.empty(), Locale.ENGLISH));
+        assertThat(bench.problem()).startsWith("node: ");
+
+        bench.operations()
+                .showing(SampleOperations.survey(bench.deployment().timeline().snapshotAt(SampleDeployment.END)));
+        bench.deployment().setNow(SampleDeployment.END);
+        bench.moment().pulse(1_000_000_000);
+
+        assertThat(bench.plan().kind()).isEqualTo(PlanKind.REMOVE_NODE);
     }
 }
