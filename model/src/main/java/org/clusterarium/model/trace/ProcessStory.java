@@ -1,10 +1,12 @@
 package org.clusterarium.model.trace;
 
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.NodeId;
 
 /** Derives the story steps that no event reports: why a process ended, and how much data it came back with. */
 final class ProcessStory {
@@ -94,5 +96,16 @@ final class ProcessStory {
         NodeStatus before =
                 timeline.snapshotAt(running.timeMicros() - 1).nodes().get(running.node());
         return before != null && before.process() == ProcessState.KILLED;
+    }
+
+    /**
+     * Whether a member leaves the deployment soon after a moment. Its reset leaves it alone and without slots, which says nothing about the cluster.
+     *
+     * @param withinMicros how soon
+     */
+    static boolean isRemoved(NodeId node, long timeMicros, long withinMicros, Timeline timeline) {
+        LongPredicate isMember =
+                micros -> timeline.snapshotAt(micros).topology().node(node).isPresent();
+        return isMember.test(timeMicros - NEAR_MICROS) && !isMember.test(timeMicros + withinMicros);
     }
 }

@@ -64,17 +64,24 @@ public final class SplitBrain {
      * refused writes. No other event shows that it takes them again.
      */
     static Optional<List<NodeId>> afterRecovery(TraceEvent.SentinelPublished event, Timeline timeline) {
-        SentinelReports reports = timeline.snapshotAt(event.timeMicros()).sentinels();
         return ParsedSentinelEvent.of(event.event(), event.text())
                 .subject()
                 .filter(any -> event.event().equals("-sdown"))
-                .flatMap(server -> reports.all().stream()
-                        .flatMap(sentinel -> sentinel.masters().stream())
-                        .filter(master -> master.replica(server).isPresent())
-                        .findFirst()
-                        .map(master -> List.of(
-                                AddressId.of(server),
-                                AddressId.of(master.instance().address()))));
+                .map(AddressId::of)
+                .flatMap(server -> masterBySentinels(server, timeline.snapshotAt(event.timeMicros()))
+                        .map(master -> List.of(server, master)));
+    }
+
+    /** The master under which a Sentinel that answers lists the server as a replica. */
+    static Optional<NodeId> masterBySentinels(NodeId server, DeploymentSnapshot snapshot) {
+        return snapshot.sentinels().all().stream()
+                .filter(SentinelReports.SentinelReport::answers)
+                .flatMap(sentinel -> sentinel.masters().stream())
+                .filter(master -> master.replicas().stream()
+                        .anyMatch(replica ->
+                                AddressId.of(replica.instance().address()).equals(server)))
+                .findFirst()
+                .map(master -> AddressId.of(master.instance().address()));
     }
 
     /** Whether neither a cluster nor Sentinels exist, so that only an operator can end a split brain. */

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongPredicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
@@ -99,7 +98,8 @@ final class StoryBuilder {
     }
 
     void accept(TraceEvent event) {
-        if ((event instanceof BecameReplica || event instanceof Synchronised) && isOver(event.timeMicros())) {
+        if (event instanceof BecameReplica change && isEpilogue(change.node(), event.timeMicros())
+                || event instanceof Synchronised sync && isEpilogue(sync.replica(), event.timeMicros())) {
             return;
         }
         switch (event) {
@@ -128,8 +128,11 @@ final class StoryBuilder {
         return steps;
     }
 
-    private boolean isOver(long micros) {
-        return hasReportedAllReturned && micros - steps.getLast().timeMicros() > MAX_PAUSE_MICROS;
+    /** Whether a replica's step comes after the story has ended: much later, or on the way to its removal. */
+    private boolean isEpilogue(NodeId replica, long micros) {
+        return hasReportedAllReturned
+                && (micros - steps.getLast().timeMicros() > MAX_PAUSE_MICROS
+                        || ProcessStory.isRemoved(replica, micros, MAX_PAUSE_MICROS, timeline));
     }
 
     private void onSentinelEvent(TraceEvent.SentinelPublished event) {
@@ -199,14 +202,15 @@ final class StoryBuilder {
     /** Handles a node that is back. Checks for split brain only outside clusters: a cluster node learns of its successor before it accepts writes. */
     private void onNodeBack(NodeId node, TraceEvent event) {
         absent.running(node);
-        if (!absent.isAwaited(node)) {
+        Optional<NodeId> successor = successorByShard
+                .getOrDefault(node, Optional.empty())
+                // the node may have been replaced before this story began
+                .or(() -> SplitBrain.masterBySentinels(node, timeline.snapshotAt(event.timeMicros())))
+                .filter(master -> !master.equals(node) && !before.topology().has(Capability.BUS));
+        if (!absent.isAwaited(node) && successor.isEmpty()) {
             addKeyLoss(event);
         }
-        successorByShard
-                .getOrDefault(node, Optional.empty())
-                .filter(successor ->
-                        !successor.equals(node) && !before.topology().has(Capability.BUS))
-                .ifPresent(successor -> addSplitBrain(node, successor, event));
+        successor.ifPresent(master -> addSplitBrain(node, master, event));
     }
 
     private void addKeyLoss(TraceEvent event) {
@@ -219,6 +223,9 @@ final class StoryBuilder {
     private boolean addSplitBrain(NodeId former, NodeId successor, TraceEvent event) {
         Optional<StoryStepBuilder> line = SplitBrain.between(former, successor, event, timeline);
         if (line.isPresent()) {
+            // hosts that boot together report one after the other
+            hasReportedAllReturned &= !steps.removeIf(step -> step.kind() == StoryKind.ALL_RETURNED
+                    && event.timeMicros() - step.timeMicros() <= NEXT_POLL_MICROS);
             add(line.get());
             splitBrainMasters = List.of(former, successor);
         }
@@ -339,8 +346,12 @@ final class StoryBuilder {
     }
 
     private void onClusterStateChanged(ClusterStateChanged event) {
-        if (!event.ok() && !isLeaving(event)) {
+        if (!event.ok() && !ProcessStory.isRemoved(event.observer(), event.timeMicros(), NEXT_POLL_MICROS, timeline)) {
             reportingClusterDown.add(event.observer());
+            // tell it again: the minority behind a cut can notice it after the majority has recovered
+            if (!isOkAtOnce(event) && addedKeys.remove(StoryKind.CLUSTER_UP)) {
+                addedKeys.remove(StoryKind.CLUSTER_DOWN);
+            }
             addOnce(
                     StoryKind.CLUSTER_DOWN,
                     new StoryStepBuilder(StoryKind.CLUSTER_DOWN, event)
@@ -353,12 +364,12 @@ final class StoryBuilder {
         }
     }
 
-    /** Whether the observer is being removed. Its reset leaves it alone and without slots, which says nothing about the cluster. */
-    private boolean isLeaving(ClusterStateChanged event) {
-        LongPredicate isMember = micros ->
-                timeline.snapshotAt(micros).topology().node(event.observer()).isPresent();
-        return isMember.test(event.timeMicros() - NEXT_POLL_MICROS)
-                && !isMember.test(event.timeMicros() + NEXT_POLL_MICROS);
+    /** Whether a node that has begun to refuse commands ends that within a moment, as one does that has just booted. */
+    private boolean isOkAtOnce(ClusterStateChanged event) {
+        return timeline.events(event.timeMicros(), event.timeMicros() + ONE_POLL_MICROS).stream()
+                .anyMatch(later -> later instanceof ClusterStateChanged it
+                        && it.ok()
+                        && it.observer().equals(event.observer()));
     }
 
     /** Slots whose master has failed and was not replaced yet. */

@@ -392,4 +392,15 @@ class FailoverStoryTest {
 
         assertThat(FailoverStory.since(told, KILL, 9_000_000).steps()).isEmpty();
     }
+
+    @Test
+    void aNodeThatRefusesAfterAllHadRecoveredIsTold() {
+        timeline.append(new TraceEvent.ClusterStateChanged(KILL + 9_400_000, M3, false));
+        timeline.append(new TraceEvent.ClusterStateChanged(KILL + 9_900_000, M3, true));
+
+        assertThat(story(Long.MAX_VALUE).steps())
+                .extracting(StoryStep::kind)
+                .containsSubsequence(
+                        StoryKind.CLUSTER_DOWN, StoryKind.CLUSTER_UP, StoryKind.CLUSTER_DOWN, StoryKind.CLUSTER_UP);
+    }
 }

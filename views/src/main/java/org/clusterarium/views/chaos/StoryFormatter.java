@@ -18,7 +18,6 @@ import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.serverlog.LoggedSentinels;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
-import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.ReplicaFitness;
@@ -250,8 +249,7 @@ public final class StoryFormatter {
                 sentinels,
                 news.subject().isEmpty() ? "" : messages.get("type." + news.type()),
                 news.subject().map(names::ofAddress).orElse(""),
-                news.rest().replace("#quorum ", ""),
-                news.subject().map(NodeAddress::hostAndPort).orElse(""));
+                news.rest().replace("#quorum ", ""));
     }
 
     private String reason(StoryStep.RejectionReason handicap) {

@@ -12,6 +12,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
@@ -31,9 +32,14 @@ final class OperationWords {
 
     /** @param names what nodes are called */
     OperationWords(Messages messages, Function<NodeId, String> names) {
+        this(messages, names, NodeAddress::hostAndPort);
+    }
+
+    /** @param addresses what Sentinels and their servers are called */
+    OperationWords(Messages messages, Function<NodeId, String> names, Function<NodeAddress, String> addresses) {
         this.messages = messages;
         this.names = names;
-        plans = new PlanWords(messages.locale(), names);
+        plans = new PlanWords(messages.locale(), names, addresses);
         quantities = new Quantities(messages.locale());
     }
 

@@ -45,7 +45,8 @@ public record StripContext(
 
     /** Returns the texts for a plan. They name its new nodes by their address. */
     OperationWords words(Plan plan) {
-        return new OperationWords(messages, storyBuilder().names(plan));
+        PlanStoryBuilder story = storyBuilder();
+        return new OperationWords(messages, story.names(plan), story.addresses(plan));
     }
 
     PlanStoryBuilder storyBuilder() {

@@ -18,6 +18,7 @@ import org.clusterarium.model.preview.PlanPreview.NodeChange;
 import org.clusterarium.model.preview.PlanPreview.NodeState;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.model.topology.SlotSet;
@@ -62,9 +63,15 @@ public final class PlanStoryBuilder {
                 : plan.node(id).map(node -> names.at(node.address())).orElseGet(() -> names.of(id));
     }
 
+    /** What the Sentinels and servers of a plan are called, by their addresses. Those outside a lab keep the whole address. */
+    public Function<NodeAddress, String> addresses(Plan plan) {
+        NodeNames later = names.after(plan);
+        return names.hasLabNames() ? later::ofAddress : NodeAddress::hostAndPort;
+    }
+
     public PlanStory build(Plan plan, PlanPreview preview) {
         Function<NodeId, String> nameOf = names(plan);
-        PlanWords words = new PlanWords(language, nameOf);
+        PlanWords words = new PlanWords(language, nameOf, addresses(plan));
         Map<NodeId, String> hosts = hosts(plan);
         ShardNumbering numbers = hosts.isEmpty() ? shards : shards.next(Projection.after(ClusterTopology.EMPTY, plan));
         List<NodeLine> all = preview.nodes().stream()

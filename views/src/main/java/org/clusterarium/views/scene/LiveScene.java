@@ -49,10 +49,12 @@ public final class LiveScene {
         words = new SceneWords(moment.snapshot(), viewport.language());
         events = new RecentEvents(moment);
         servers = new ServerActors(moment, focus, events, words);
-        Stream.concat(servers.all().stream(), new SentinelActors(moment, events, words).all().stream())
-                .forEach(actor -> actors.put(actor.id(), actor));
+        SentinelActors sentinels = new SentinelActors(moment, events, words);
+        Stream.concat(servers.all().stream(), sentinels.all().stream()).forEach(actor -> actors.put(actor.id(), actor));
 
-        focus.plan().map(servers::newcomers).orElse(List.of()).forEach(actor -> actors.putIfAbsent(actor.id(), actor));
+        focus.plan().stream()
+                .flatMap(plan -> Stream.concat(servers.newcomers(plan).stream(), sentinels.newcomers(plan).stream()))
+                .forEach(actor -> actors.putIfAbsent(actor.id(), actor));
         bounds = new Box(
                 MARGIN,
                 MARGIN,

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
 import org.clusterarium.model.topology.NodeId;
@@ -81,6 +83,23 @@ final class SentinelActors {
 
     List<Actor> all() {
         return moment.snapshot().sentinels().all().stream().map(this::actor).toList();
+    }
+
+    /** The Sentinels that a plan adds on known hosts. */
+    List<Actor> newcomers(Plan plan) {
+        return words.names().newSentinels(plan).stream()
+                .map(address -> new Actor(
+                        AddressId.of(address),
+                        words.names().after(plan).ofAddress(address),
+                        address,
+                        Actor.Kind.SENTINEL,
+                        ShardNumbering.NONE,
+                        false,
+                        SlotSet.EMPTY,
+                        words.phrase(Token.TEXT, "role.new"),
+                        words.phrase(Token.MUTED, "note.new"),
+                        Optional.empty()))
+                .toList();
     }
 
     private Actor actor(SentinelReport sentinel) {

@@ -36,6 +36,9 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
     /** The first polls can lack the answers of some masters. */
     private static final long FIRST_POLLS_MICROS = 3_000_000;
 
+    /** The processes of one host stop within this time. */
+    private static final long TOGETHER_MICROS = 100_000;
+
     private static final Set<StoryKind> FAILURES = Set.of(StoryKind.SILENT, StoryKind.PFAIL, StoryKind.FAIL_AGREED);
 
     /** The kinds of phases. Those from {@link #OFF} to {@link #PROMOTED} are declared in the order of a failover. */
@@ -63,7 +66,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         EMPTIED(Token.DANGER),
         BACK(Token.OK),
         STUCK(Token.DANGER),
-        /** Phases of a failure for which the bar has no room. */
+        /** A failure without details: its phases have no room in the bar, or a worse one has cut them short. */
         EARLIER(Token.DANGER),
         /** The kinds from here on come from {@link Outages}. */
         SPLIT(Token.DANGER),
@@ -115,6 +118,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         List<StoryStep> steps = withoutReplicaFailures(story.get().steps(), timeline).stream()
                 .filter(step -> !isUnknownToSentinels(step, last))
                 .filter(step -> !isOvertakenByElection(step, story.get()))
+                .filter(step -> !isEarlierSwitch(step, timeline.snapshotAt(start - 1)))
                 .filter(step -> !isSdownOfEarlierLoss(step, timeline.snapshotAt(start - 1)))
                 .toList();
         // if the first step was left out, a replica had failed before the master did
@@ -129,7 +133,27 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                         ? new Phase(Kind.OFF_NOTICED, phase.fromMicros, phase.toMicros)
                         : phase)
                 .toList();
-        return ClientOutages.overlay(withUntoldRecovery(phases, timeline), interruptions);
+        return ClientOutages.overlay(withUntoldRecovery(withoutCutWaits(phases), timeline), interruptions);
+    }
+
+    /**
+     * Renames a phase that waits for the nodes to notice a fault, if a stuck failover follows it at once. Its length would claim that they had noticed by then. Leaves
+     * it out if both began together.
+     */
+    private static List<Phase> withoutCutWaits(List<Phase> phases) {
+        List<Phase> all = new ArrayList<>(phases);
+        for (int i = all.size() - 2; i > 0; i--) {
+            Phase wait = all.get(i);
+            if (all.get(i + 1).kind != Kind.STUCK || wait.kind != Kind.OFF && wait.kind != Kind.FAULT) {
+                continue;
+            }
+            all.set(
+                    i,
+                    wait.micros() < TOGETHER_MICROS
+                            ? new Phase(Kind.STUCK, wait.fromMicros, all.remove(i + 1).toMicros)
+                            : new Phase(Kind.EARLIER, wait.fromMicros, wait.toMicros));
+        }
+        return all;
     }
 
     /** Ends a stuck failover when all servers are well again. After SENTINEL RESET, the Sentinels publish no event for that. */
@@ -236,6 +260,16 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                         .filter(former ->
                                 !now.answers(former.id()) && now.sentinels().stillSendClientsTo(former.address()))
                         .isPresent();
+    }
+
+    /** Whether a Sentinel that was away learns of a master that was promoted before this failure. */
+    private static boolean isEarlierSwitch(StoryStep step, DeploymentSnapshot before) {
+        return step.news()
+                .filter(news -> news.event().equals("+switch-master"))
+                .flatMap(ParsedSentinelEvent::subject)
+                .flatMap(server -> before.topology().node(AddressId.of(server)))
+                .filter(ClusterNode::isMaster)
+                .isPresent();
     }
 
     /** Whether one Sentinel lacks a majority, while another one is elected at once. A new Sentinel does not count those that died before it came. */

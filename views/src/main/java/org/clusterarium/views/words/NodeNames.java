@@ -2,14 +2,17 @@ package org.clusterarium.views.words;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -125,6 +128,11 @@ public final class NodeNames {
             }
         }
         Map<NodeId, String> all = new LinkedHashMap<>(names);
+        for (NodeAddress sentinel : newSentinels(plan)) {
+            NodeId id = AddressId.of(sentinel);
+            lab.addSentinel(id);
+            lab.of(id).ifPresent(name -> all.put(id, name));
+        }
         lab.all().forEach((id, name) -> {
             // a server of the user that joins a lab keeps its address
             if (plan.node(id).filter(node -> !isAddress(node.host())).isPresent()) {
@@ -132,6 +140,23 @@ public final class NodeNames {
             }
         });
         return new NodeNames(all, snapshot);
+    }
+
+    /** The Sentinels that a plan adds on known hosts. */
+    public List<NodeAddress> newSentinels(Plan plan) {
+        return plan.steps().stream()
+                .flatMap(step ->
+                        step instanceof SentinelStep.Monitor monitor ? Stream.of(monitor.sentinel()) : Stream.empty())
+                .distinct()
+                .filter(address -> snapshot.hostAt(address).isPresent())
+                .filter(address -> snapshot.sentinels().all().stream()
+                        .noneMatch(known -> known.address().hostAndPort().equals(address.hostAndPort())))
+                .toList();
+    }
+
+    /** Whether the nodes have the names of a lab. */
+    public boolean hasLabNames() {
+        return !new LabNames(snapshot.hosts()).all().isEmpty();
     }
 
     /** What a node at this address would be called. */

@@ -23,6 +23,7 @@ import org.clusterarium.model.text.Records;
 import org.clusterarium.model.text.WireNames;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -32,11 +33,18 @@ public final class PlanWords {
     private final Messages texts;
     private final Quantities quantities;
     private final Function<NodeId, String> names;
+    private final Function<NodeAddress, String> addresses;
     private final ReasonWords reasons;
     private final FindingWords findings;
 
     /** @param names returns a node's display name */
     public PlanWords(Locale language, Function<NodeId, String> names) {
+        this(language, names, NodeAddress::hostAndPort);
+    }
+
+    /** @param addresses returns the display name of a Sentinel or server, which the steps of Sentinels know only by its address */
+    public PlanWords(Locale language, Function<NodeId, String> names, Function<NodeAddress, String> addresses) {
+        this.addresses = addresses;
         this.texts = Messages.of(PlanWords.class, "Plan", language);
         this.quantities = new Quantities(language);
         this.names = names;
@@ -119,7 +127,7 @@ public final class PlanWords {
             case PlanStep.Forget(var node, var by) -> of(node, by.size());
             case PlanStep.ImportKeys keys -> of(source(keys));
             case PlanStep.DropCopies copies -> of(copies.node());
-            case SentinelStep.Restart restart -> of(restart.name(), restart.sentinel());
+            case SentinelStep.Restart restart -> of(restart.name(), addresses.apply(restart.sentinel()));
             case SentinelStep.Prefer prefer ->
                 of(
                         prefer.name(),
@@ -129,6 +137,9 @@ public final class PlanWords {
             default ->
                 of(Records.parts(step).stream()
                         .sorted(Comparator.comparing(part -> !(part instanceof SlotSet)))
+                        .map(part -> step instanceof SentinelStep && part instanceof NodeAddress at
+                                ? addresses.apply(at)
+                                : part)
                         .toArray());
         };
     }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
@@ -161,5 +162,35 @@ class SeveralFaultsTest {
                 .isNotEmpty()
                 .noneMatch(step -> step.actor().equals(Optional.of(first)));
         assertThat(story).extracting(StoryStep::kind).doesNotContain(StoryKind.PROMOTED_EMPTY);
+    }
+
+    @Test
+    void aSentinelThatReturnsAndLearnsOfAnOldFailoverBeginsNoPromotion() {
+        start(LabOptions.SENTINELS, 7);
+        inject(new Fault.KillHost("host01"), 20);
+        assertThat(phases()).extracting(Phase::kind).contains(Phase.Kind.PROMOTED);
+        List<String> hosts = lab.timeline().snapshotAt(lab.nowMicros()).topology().masters().stream()
+                .flatMap(master -> lab.nodes().stream()
+                        .filter(node -> node.id().equals(master.id()) && node.state() == ProcessState.RUNNING))
+                .map(node -> node.host().name())
+                .toList();
+        inject(new Fault.KillHost(hosts.getFirst()), 15);
+        long repair = inject(new Fault.HealAll(), 30);
+
+        assertThat(phases().stream().filter(phase -> phase.fromMicros() >= repair))
+                .extracting(Phase::kind)
+                .containsExactly(Phase.Kind.SPLIT, Phase.Kind.BACK);
+        assertThat(storySince(repair)).extracting(StoryStep::kind).containsOnlyOnce(StoryKind.SPLIT_BRAIN);
+    }
+
+    @Test
+    void aFailureWithoutAMajorityIsNotSaidToBeNoticed() {
+        start(CLUSTER, 505);
+        inject(new Fault.KillHost("host02"), 1);
+        inject(new Fault.KillHost("host03"), 8);
+
+        assertThat(phases())
+                .extracting(Phase::kind)
+                .containsExactly(Phase.Kind.HEALTHY, Phase.Kind.EARLIER, Phase.Kind.STUCK);
     }
 }
