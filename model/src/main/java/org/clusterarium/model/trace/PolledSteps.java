@@ -80,7 +80,7 @@ final class PolledSteps {
     }
 
     private static boolean isLoss(StoryStep step) {
-        return step.kind() == StoryKind.SILENT || step.kind() == StoryKind.RESTARTED;
+        return step.kind() == StoryKind.SILENT || step.kind() == StoryKind.RESTARTED || step.kind() == StoryKind.FAULT;
     }
 
     /** When all replicas had their link to the master, after all nodes had answered again. Empty if that was not before the given end. */

@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -41,6 +43,10 @@ public final class SplitBrain {
 
     /** A split-brain story step, if both nodes are masters after the event. */
     static Optional<StoryStepBuilder> between(NodeId former, NodeId successor, TraceEvent event, Timeline timeline) {
+        if (event instanceof TraceEvent.Promoted && isKilled(former, timeline.snapshotAt(event.timeMicros()))) {
+            // it may boot before the last of these polls, and then has a step of its own
+            return Optional.empty();
+        }
         List<DeploymentSnapshot> polls =
                 timeline.snapshots(event.timeMicros(), event.timeMicros() + POLL_MICROS).stream()
                         .filter(then -> event instanceof TraceEvent.Promoted || then.answers(former))
@@ -88,6 +94,11 @@ public final class SplitBrain {
     static boolean isUnwatched(DeploymentSnapshot snapshot) {
         return !snapshot.topology().has(Capability.SHARDS)
                 && snapshot.sentinels().isEmpty();
+    }
+
+    private static boolean isKilled(NodeId node, DeploymentSnapshot snapshot) {
+        NodeStatus status = snapshot.nodes().get(node);
+        return status != null && status.process() == ProcessState.KILLED;
     }
 
     private static boolean areRivals(NodeId former, NodeId successor, DeploymentSnapshot snapshot) {

@@ -279,7 +279,8 @@ final class StoryBuilder {
 
     private void markAbsent(NodeId node, boolean killed) {
         boolean replica = !shardOf.getOrDefault(node, node).equals(node);
-        absent.hit(node, killed && replica);
+        // only cluster nodes report their sync; PolledSteps waits for that of the others
+        absent.hit(node, killed && replica && before.topology().has(Capability.BUS));
         trackShard(node);
     }
 

@@ -129,9 +129,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 keepsFirstStep && wasHealthy(timeline, start) && !ClientOutages.isAnyBefore(interruptions, start);
         Phase whole = new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros);
         List<Phase> phases = of(whole, steps).stream()
-                .map(phase -> phase.kind == Kind.OFF && isAllNoticed(timeline, phase.fromMicros, last)
-                        ? new Phase(Kind.OFF_NOTICED, phase.fromMicros, phase.toMicros)
-                        : phase)
+                .map(phase -> phase.unlessNoticed(timeline, last))
                 .toList();
         return ClientOutages.overlay(withUntoldRecovery(withoutCutWaits(phases), timeline), interruptions);
     }
@@ -183,14 +181,19 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                         .allMatch(node -> poll.answers(node.id()) && !isSuspected(node, poll));
     }
 
-    /** Whether the nodes that are off now were suspected already at an earlier moment, for example because they were cut off. */
-    private static boolean isAllNoticed(Timeline timeline, long micros, DeploymentSnapshot now) {
-        DeploymentSnapshot then = timeline.snapshotAt(micros - 1);
-        List<ClusterNode> off = then.topology().nodes().stream()
-                .filter(node -> Stream.ofNullable(now.nodes().get(node.id()))
-                        .anyMatch(status -> status.process() == ProcessState.KILLED))
+    /** Renames a wait for suspicion if the nodes that are off or paused now were suspected before it, for example because they were cut off. */
+    private Phase unlessNoticed(Timeline timeline, DeploymentSnapshot now) {
+        if (kind != Kind.OFF && kind != Kind.FAULT) {
+            return this;
+        }
+        DeploymentSnapshot then = timeline.snapshotAt(fromMicros - 1);
+        ProcessState stopped = kind == Kind.OFF ? ProcessState.KILLED : ProcessState.PAUSED;
+        List<ClusterNode> hit = then.topology().nodes().stream()
+                .filter(node ->
+                        Stream.ofNullable(now.nodes().get(node.id())).anyMatch(status -> status.process() == stopped))
                 .toList();
-        return !off.isEmpty() && off.stream().allMatch(node -> isSuspected(node, then));
+        boolean isNoticed = !hit.isEmpty() && hit.stream().allMatch(node -> isSuspected(node, then));
+        return isNoticed ? new Phase(kind == Kind.OFF ? Kind.OFF_NOTICED : Kind.EARLIER, fromMicros, toMicros) : this;
     }
 
     private static boolean isSuspected(ClusterNode node, DeploymentSnapshot then) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.check.SentinelFinding;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.health.HealthJudge;
@@ -21,6 +22,8 @@ import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.timeline.Phase;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A second fault or a repair comes while the first fault still has its effects. */
 class SeveralFaultsTest {
@@ -192,5 +195,42 @@ class SeveralFaultsTest {
         assertThat(phases())
                 .extracting(Phase::kind)
                 .containsExactly(Phase.Kind.HEALTHY, Phase.Kind.EARLIER, Phase.Kind.STUCK);
+    }
+
+    @Test
+    void aMasterThatBootsSoonAfterItWasReplacedMakesNoSplitBrainWhileItWasOff() {
+        start(new LabOptions(3, 3, 1, 7000, 5_000), 3);
+        inject(new Fault.KillHost("host01"), 1);
+        while (phases().getLast().kind() != Phase.Kind.PROMOTED) {
+            lab.runFor(SECOND);
+        }
+        inject(new Fault.BootHost("host01"), 10);
+
+        assertThat(phases())
+                .extracting(Phase::kind)
+                .doesNotContain(Phase.Kind.SPLIT)
+                .endsWith(Phase.Kind.BACK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"host01", "host02"})
+    void withSentinelsAllAreBackWhenTheReplicasHaveTheirLinks(String host) {
+        start(LabOptions.SENTINELS, 7);
+        // with more keys, the last second that the AOF misses counts as no loss
+        lab.runFor(20 * SECOND);
+        inject(new Fault.KillHost(host), 2);
+        long boot = inject(new Fault.BootHost(host), 10);
+
+        assertThat(storySince(boot))
+                .filteredOn(step -> step.kind() == StoryKind.ALL_RETURNED)
+                .singleElement()
+                .satisfies(step -> {
+                    DeploymentSnapshot poll = lab.timeline()
+                            .snapshots(step.timeMicros(), lab.nowMicros())
+                            .getFirst();
+                    assertThat(poll.topology().nodes())
+                            .filteredOn(ClusterNode::isReplica)
+                            .allMatch(replica -> poll.nodes().get(replica.id()).masterLinkUp());
+                });
     }
 }
