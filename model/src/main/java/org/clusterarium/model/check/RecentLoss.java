@@ -22,6 +22,10 @@ public final class RecentLoss {
                 .flatMap(story -> story.steps().stream())
                 .filter(step -> step.kind() == StoryKind.RETURNED_EMPTY || step.kind() == StoryKind.PROMOTED_EMPTY)
                 .filter(step -> nowMicros - step.timeMicros() <= RECENT_MICROS)
+                // a node that was removed since has no name and no files any more
+                .filter(step -> step.subject()
+                        .flatMap(timeline.snapshotAt(nowMicros).topology()::node)
+                        .isPresent())
                 .max(Comparator.comparingLong(step -> step.needed() - step.count()))
                 .map(step -> new ReplicationFinding.MasterLostKeys(
                         step.subject().orElseThrow(),

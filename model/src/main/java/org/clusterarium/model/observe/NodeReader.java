@@ -2,7 +2,6 @@ package org.clusterarium.model.observe;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -43,8 +42,16 @@ public final class NodeReader {
     private final WantedReplicas wanted;
     private final Map<NodeAddress, TroubleKind> troubles = new ConcurrentHashMap<>();
     private final KnownNodeLines lines = new KnownNodeLines();
-    /** The commands that this program had sent to each node at its last poll. */
-    private final Map<NodeAddress, OwnCommands> ownCommandsAtLastPoll = new ConcurrentHashMap<>();
+    private final Map<NodeAddress, RateBase> rateBases = new ConcurrentHashMap<>();
+
+    /**
+     * The poll from which the next rate of a node is measured.
+     *
+     * @param ours the commands that this program had sent to the node by then
+     * @param asked the commands of the polls since then
+     * @param rate as it was then
+     */
+    private record RateBase(long timeMicros, NodeInfo info, OwnCommands ours, int asked, double rate) {}
 
     /** Address lookups and error reporting, provided by the caller. */
     public interface Context {
@@ -227,16 +234,33 @@ public final class NodeReader {
     private double opsPerSecond(
             NodeAddress address, NodeInfo info, long now, Optional<NodeObservation> before, int asked) {
         OwnCommands ours = gateway.ownCommands(address);
-        OwnCommands earlier = Objects.requireNonNullElse(ownCommandsAtLastPoll.put(address, ours), ours);
-        if (before.isEmpty() || now <= before.get().timeMicros()) {
-            return info.master() ? info.opsPerSecond() : Double.NaN;
+        RateBase base = before.map(last -> rateBase(address, last, ours)).orElse(null);
+        if (base != null && now - base.timeMicros() < MIN_RATE_MICROS) {
+            // keep the base: during an operation, every poll can follow the last one this soon
+            rateBases.put(
+                    address,
+                    new RateBase(base.timeMicros(), base.info(), base.ours(), base.asked() + asked, base.rate()));
+            return base.rate();
         }
-        if (now - before.get().timeMicros() < MIN_RATE_MICROS) {
-            return before.get().opsPerSecond();
+        double rate = info.master() ? info.opsPerSecond() : Double.NaN;
+        if (base != null) {
+            NodeInfo last = base.info();
+            double commands = info.commandsProcessed()
+                    - last.commandsProcessed()
+                    - Math.max(base.asked() + asked, ours.since(base.ours()));
+            double byClients = info.master() ? commands : Math.min(commands, info.keysRead() - last.keysRead());
+            rate = Math.max(0, byClients * MICROS_PER_SECOND / (now - base.timeMicros()));
         }
-        NodeInfo last = before.get().info();
-        double commands = info.commandsProcessed() - last.commandsProcessed() - Math.max(asked, ours.since(earlier));
-        double byClients = info.master() ? commands : Math.min(commands, info.keysRead() - last.keysRead());
-        return Math.max(0, byClients * MICROS_PER_SECOND / (now - before.get().timeMicros()));
+        rateBases.put(address, new RateBase(now, info, ours, 0, rate));
+        return rate;
+    }
+
+    /** The last poll, or an earlier one if the polls since have followed it too soon for a rate. */
+    private RateBase rateBase(NodeAddress address, NodeObservation last, OwnCommands ours) {
+        RateBase kept = rateBases.get(address);
+        return kept != null && kept.asked() > 0
+                ? kept
+                : new RateBase(
+                        last.timeMicros(), last.info(), kept == null ? ours : kept.ours(), 0, last.opsPerSecond());
     }
 }

@@ -151,6 +151,7 @@ public enum PlanObstacle {
 
     // what an interrupted operation left
     HEIR_MISSING("node {0} does not answer, and no replica has replaced it"),
+    HEIR_NOT_READY("a replica has taken over, but the other nodes are not ready yet"),
     SLOTS_TAKEN("another node owns these slots now: {0}"),
     HALF_MOVED("the move of these slots from {1} to {2} is unfinished: {0}"),
     MAY_BE_HALF_MOVED("node {0} does not answer, and the move of these slots may be unfinished: {1}"),

@@ -130,7 +130,11 @@ final class StoryBuilder {
 
     /** Whether a replica's step comes after the story has ended: much later, or on the way to its removal. */
     private boolean isEpilogue(NodeId replica, long micros) {
-        return hasReportedAllReturned
+        return (hasReportedAllReturned
+                        || !steps.isEmpty()
+                                && !absent.isAwaited(replica)
+                                && splitBrainMasters.isEmpty()
+                                && covered >= coveredBefore)
                 && (micros - steps.getLast().timeMicros() > MAX_PAUSE_MICROS
                         || ProcessStory.isRemoved(replica, micros, MAX_PAUSE_MICROS, timeline));
     }

@@ -74,23 +74,39 @@ class LabRepairWindowTest {
             NodeId first = named(window, "A");
             NodeId other = named(window, "B");
             Operations operations = lab.operations().orElseThrow();
-            operations
-                    .inspection()
-                    .survey(Set.of())
-                    .thenCompose(seen -> operations.start(
-                            ReplicatePlanner.plan(seen.picture(), first, Optional.of(other)), OperationPace.FULL));
+            follow(window, operations, first, other);
+
+            NodeId swapped = named(window, "B2");
+            NodeId successor = named(window, "A2");
             Await.until(
-                    "A follows B",
+                    "the plan is done",
                     TIMEOUT_SECONDS,
-                    () -> window.get(() -> moment.snapshot().get().topology().follows(first, other)));
+                    () -> !operations.current().orElseThrow().state().isUnderWay());
+            follow(window, operations, swapped, successor);
 
             window.press("healAll");
 
             awaitMaster(window, "A");
+            assertThat(window.get(() -> moment.snapshot().get().topology().follows(swapped, other)))
+                    .isTrue();
             assertThat(window.get(() ->
                             moment.snapshot().get().topology().slotsOf(first).contains(0)))
                     .isTrue();
         }
+    }
+
+    /** Lets a replica follow a master, unless it has migrated there by itself. */
+    private static void follow(ConnectedWindow window, Operations operations, NodeId replica, NodeId master) {
+        operations
+                .inspection()
+                .survey(Set.of())
+                .thenCompose(seen -> operations.start(
+                        ReplicatePlanner.plan(seen.picture(), replica, Optional.of(master)), OperationPace.FULL));
+        Await.until(
+                "the replica follows",
+                TIMEOUT_SECONDS,
+                () -> window.get(() ->
+                        window.window().moment().snapshot().get().topology().follows(replica, master)));
     }
 
     private static NodeId named(ConnectedWindow window, String name) {

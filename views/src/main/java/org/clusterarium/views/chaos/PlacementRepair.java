@@ -24,6 +24,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.ReplicatePlanner;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.SplitBrain;
@@ -46,27 +47,30 @@ final class PlacementRepair {
         this.onFailure = onFailure;
     }
 
-    /** Whether a node that began as a master is a replica, and the repair would make it a master again. */
+    /** Whether the repair would make a node a master again, or return a replica to its shard. */
     static boolean isNeeded(DeploymentSnapshot snapshot) {
         return !displaced(snapshot).isEmpty() || !strays(snapshot).isEmpty();
     }
 
     /**
-     * Nodes that began as masters and follow another shard, each with the present master of its own shard. A master that boots during a move can end up so: it
-     * follows the node that took the last of its slots.
+     * Replicas that must return to the shard in which they began, each with the present master of that shard. A master that boots during a move can follow the node
+     * that took its slots, and another replica then migrates in exchange.
      */
     private static Map<NodeId, NodeId> strays(DeploymentSnapshot snapshot) {
         LabNames names = new LabNames(snapshot.hosts());
+        ClusterTopology topology = snapshot.topology();
         Map<NodeId, NodeId> homes = new LinkedHashMap<>();
-        for (ClusterNode node : snapshot.topology().nodes()) {
-            if (names.beganAsMaster(node.id())
-                    && node.masterId()
-                            .filter(master -> !names.beganInOneShard(node.id(), master))
-                            .isPresent()) {
-                snapshot.topology().owners().stream()
-                        .filter(owner -> names.beganInOneShard(node.id(), owner.id()))
+        for (ClusterNode node : topology.nodes()) {
+            NodeId master = node.masterId().orElse(null);
+            if (master != null && !names.beganInOneShard(node.id(), master)) {
+                boolean isSpare = topology.replicasOf(master).size() > 1;
+                topology.owners().stream()
+                        .map(ClusterNode::id)
+                        .filter(home -> names.beganInOneShard(node.id(), home))
+                        .filter(home -> names.beganAsMaster(node.id())
+                                || isSpare && topology.replicasOf(home).isEmpty())
                         .findFirst()
-                        .ifPresent(home -> homes.put(node.id(), home.id()));
+                        .ifPresent(home -> homes.put(node.id(), home));
             }
         }
         return homes;

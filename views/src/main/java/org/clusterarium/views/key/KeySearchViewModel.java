@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.key.KeySearch;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -157,5 +158,9 @@ public final class KeySearchViewModel {
         return isReal
                 ? node.hostAndPort()
                 : NodeNames.of(moment.snapshot().get()).ofHostAndPort(node.hostAndPort());
+    }
+
+    boolean hasSlots() {
+        return moment.snapshot().get().topology().has(Capability.SLOTS);
     }
 }

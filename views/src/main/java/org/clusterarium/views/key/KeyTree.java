@@ -89,6 +89,13 @@ final class KeyTree extends TreeTableView<KeyRow> {
         add("node", 170, node, Comparator.comparing(node));
     }
 
+    /** Shows or hides the column of slots, which only a cluster has. */
+    void showSlots(boolean areShown) {
+        getColumns().stream()
+                .filter(column -> column.getStyleClass().contains("key-column-slot"))
+                .forEach(column -> column.setVisible(areShown));
+    }
+
     private String type(KeyRow row) {
         return row.found().isEmpty()
                 ? words.keys(row.keys())

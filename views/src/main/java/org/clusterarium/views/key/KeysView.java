@@ -69,6 +69,7 @@ public final class KeysView extends StackPane {
     /** Called once per frame while the page is shown. */
     public void pulse() {
         search.begin();
+        tree.showSlots(search.hasSlots());
     }
 
     public void dispose() {

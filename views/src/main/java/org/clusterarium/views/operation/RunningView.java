@@ -235,7 +235,7 @@ final class RunningView extends VBox {
         boolean awaitsReplica = operation
                 .progress()
                 .awaited()
-                .filter(why -> why.what() == PlanObstacle.HEIR_MISSING)
+                .filter(why -> why.what() == PlanObstacle.HEIR_MISSING || why.what() == PlanObstacle.HEIR_NOT_READY)
                 .isPresent();
         String contentKey = host + "" + model.isHandOverUnsafe().getValue() + awaitsReplica + sentinel + reason
                 + interrupted + awaited + problem + keysLeft + isDone

@@ -1,5 +1,7 @@
 package org.clusterarium.views.scene;
 
+import java.util.stream.IntStream;
+
 /**
  * A quadratic curve between two points, in pixels.
  *
@@ -23,6 +25,14 @@ public record Curve(double fromX, double fromY, double controlX, double controlY
     /** @param t 0 at the start … 1 at the end */
     double yAt(double t) {
         return (1 - t) * (1 - t) * fromY + 2 * t * (1 - t) * controlY + t * t * toY;
+    }
+
+    /** Whether the curve comes within about this distance of a point, in pixels. */
+    boolean passes(double x, double y, double distance) {
+        int samples = (int) Math.ceil(4 * Math.hypot(toX - fromX, toY - fromY) / distance) + 1;
+        return IntStream.rangeClosed(0, samples)
+                .mapToDouble(i -> i / (double) samples)
+                .anyMatch(t -> Math.hypot(xAt(t) - x, yAt(t) - y) <= distance);
     }
 
     /** The whole curve moved to its right, so that the two directions of a link have a lane each. */

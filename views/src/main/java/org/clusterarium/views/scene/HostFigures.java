@@ -32,6 +32,7 @@ final class HostFigures {
 
     private static final double MIN_NAME_WIDTH = 44;
     private static final double ZIGZAG = 10;
+    private static final double CLEARANCE = 24;
 
     private final Moment moment;
     private final SceneWords words;
@@ -40,6 +41,7 @@ final class HostFigures {
     private final List<Figure> figures = new ArrayList<>();
     private final List<Figure.Text> labels = new ArrayList<>();
     private final List<Switch> switches = new ArrayList<>();
+    private final List<Curve> zigzags = new ArrayList<>();
     private boolean showsStopwatch;
 
     HostFigures(Moment moment, Layout layout, Focus focus, SceneWords words, Viewport viewport) {
@@ -66,6 +68,19 @@ final class HostFigures {
 
     List<Figure> figures() {
         return figures;
+    }
+
+    /**
+     * The marks of the cuts. They leave a gap for each link that works: the hosts on both sides of a host that is cut off still reach each other.
+     *
+     * @param working the lines of the links that work
+     */
+    List<Figure> cuts(List<Curve> working) {
+        return zigzags.stream()
+                .filter(piece ->
+                        working.stream().noneMatch(link -> link.passes(piece.xAt(0.5), piece.yAt(0.5), CLEARANCE)))
+                .<Figure>map(piece -> new Figure.Stroke(piece, Style.line(Ink.of(Token.DANGER), 2), false))
+                .toList();
     }
 
     List<Figure.Text> labels() {
@@ -187,7 +202,8 @@ final class HostFigures {
         if (isCut && gap.width() > 0) {
             zigzag(gap);
         }
-        if (gap.width() >= Columns.GAP - 1) {
+        // a partition has only two sides, so a second cut would join hosts that the first has parted
+        if (gap.width() >= Columns.GAP - 1 && (isCut || cut.isEmpty())) {
             add(
                     isCut ? Switch.Kind.CONNECT : Switch.Kind.CUT,
                     names.get(right - 1),
@@ -214,8 +230,7 @@ final class HostFigures {
     private void zigzag(Box gap) {
         double side = gap.width() / 5;
         for (double y = gap.top(); y + ZIGZAG <= gap.bottom() - (hasButtons ? BUTTON + ZIGZAG : 0); y += ZIGZAG) {
-            Curve piece = Curve.bowed(gap.middleX() - side, y, gap.middleX() + side, y + ZIGZAG, 0);
-            figures.add(new Figure.Stroke(piece, Style.line(Ink.of(Token.DANGER), 2), false));
+            zigzags.add(Curve.bowed(gap.middleX() - side, y, gap.middleX() + side, y + ZIGZAG, 0));
             side = -side;
         }
     }

@@ -29,6 +29,7 @@ final class LinkFigures {
     private final Layout layout;
     private final Routes routes;
     private final List<Figure> figures = new ArrayList<>();
+    private final List<Curve> working = new ArrayList<>();
 
     LinkFigures(Moment moment, RecentEvents events, Map<NodeId, Actor> actors, Layout layout, Routes routes) {
         this.moment = moment;
@@ -59,6 +60,11 @@ final class LinkFigures {
         return figures;
     }
 
+    /** The arrows of replication that {@link #draw} has drawn as healthy. */
+    List<Curve> working() {
+        return working;
+    }
+
     private void arrow(Actor master, ClusterNode replica) {
         NodeStatus status = moment.snapshot().nodes().get(replica.id());
         boolean works = !master.isDown()
@@ -69,7 +75,11 @@ final class LinkFigures {
         between(master.id(), replica.id(), (from, to) -> {
             Style line =
                     Style.line(new Ink(master.colour(), works ? 1 : 0.4), Math.clamp(from.radius() / 10, 1.5, 3.5));
-            return new Figure.Stroke(routes.arrow(from, to), works ? line : line.dashed(2), true);
+            Curve route = routes.arrow(from, to);
+            if (works) {
+                working.add(route);
+            }
+            return new Figure.Stroke(route, works ? line : line.dashed(2), true);
         });
     }
 

@@ -75,12 +75,15 @@ public final class LiveScene {
                 layout.labelAreas(),
                 new Box(area.left(), area.top(), area.width(), area.height() - layout.footerHeight()));
 
+        LinkFigures links = new LinkFigures(moment, events, actors, layout, routes);
+        List<Figure> lines = links.draw(focus);
         figures.addAll(hosts.figures());
+        figures.addAll(hosts.cuts(links.working()));
         bar.ifPresent(shown -> {
             drawRibbons(new Ribbons(shown, layout), focus);
             figures.addAll(new BarFigures(shown, words).draw(actors.values(), servers.refusals(), moment, focus));
         });
-        figures.addAll(new LinkFigures(moment, events, actors, layout, routes).draw(focus));
+        figures.addAll(lines);
         layout.spots()
                 .forEach(spot -> actor(spot.id()).ifPresent(actor -> figures.addAll(nodes.draw(actor, spot, focus))));
         labels.addAll(hosts.labels());

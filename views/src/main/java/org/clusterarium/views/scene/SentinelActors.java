@@ -88,6 +88,7 @@ final class SentinelActors {
     /** The Sentinels that a plan adds on known hosts. */
     List<Actor> newcomers(Plan plan) {
         return words.names().newSentinels(plan).stream()
+                .filter(address -> moment.snapshot().hostAt(address).isPresent())
                 .map(address -> new Actor(
                         AddressId.of(address),
                         words.names().after(plan).ofAddress(address),

@@ -8,12 +8,11 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Hint;
-import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.shell.DeploymentPage.Place;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The tabs in the top bar. A tab without a page for the current deployment is hidden. */
+/** The tabs in the top bar. A tab without a page for the current deployment is disabled, and its hint says why. */
 final class TabBar extends HBox {
     private static final List<String> ICONS = List.of(
             "mdi2g-graph-outline", "mdi2s-speedometer", "mdi2d-database-outline", "mdi2h-history", "mdi2t-tune");
@@ -37,8 +36,10 @@ final class TabBar extends HBox {
             tabs.put(place, tab);
         }
         getChildren().setAll(tabs.values());
+        // a disabled tab passes the mouse on to the bar
+        Hint.explain(this, texts.get("place.needsServers"));
         updates = navigation.follow(() -> tabs.forEach((place, tab) -> {
-            Parts.show(tab, !navigation.pages(place).isEmpty());
+            tab.setDisable(navigation.pages(place).isEmpty());
             tab.setSelected(navigation.tab().get() == place);
         }));
     }

@@ -8,7 +8,7 @@ import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.views.theme.Token;
 
 /**
- * The latest periods in which the verdict on real servers was an outage. The story knows only some causes of an outage, and the verdict knows all. So the bar draws
+ * The latest periods in which the verdict on real servers or a lab was an outage. The story knows only some causes of an outage, and the verdict knows all. So the bar draws
  * these periods where it would otherwise look healthy.
  */
 final class JudgedOutage {

@@ -75,13 +75,12 @@ public final class TimelineViewModel {
     }
 
     /**
-     * Notes the verdict on the moment shown. Only that on the present of real servers counts: a lab has a client that sees its outages.
+     * Notes the verdict on the moment shown. Only that on the present counts, and not in a simulation, whose clock can outrun the verdict.
      *
      * @param outageSinceMicros the start of an outage that is known already, for example from before this deployment was shown
      */
     public void noteVerdict(HealthState state, Optional<Long> outageSinceMicros) {
-        if (moment.live().get()
-                && moment.deployment().get().flatMap(Deployment::remote).isPresent()) {
+        if (moment.live().get() && moment.clock().isEmpty() && !moment.isRecording()) {
             DeploymentSnapshot now = moment.snapshot().get();
             judgedOutage.note(
                     now.timeMicros(),

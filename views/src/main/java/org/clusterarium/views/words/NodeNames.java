@@ -142,13 +142,12 @@ public final class NodeNames {
         return new NodeNames(all, snapshot);
     }
 
-    /** The Sentinels that a plan adds on known hosts. */
+    /** The Sentinels that a plan adds. */
     public List<NodeAddress> newSentinels(Plan plan) {
         return plan.steps().stream()
                 .flatMap(step ->
                         step instanceof SentinelStep.Monitor monitor ? Stream.of(monitor.sentinel()) : Stream.empty())
                 .distinct()
-                .filter(address -> snapshot.hostAt(address).isPresent())
                 .filter(address -> snapshot.sentinels().all().stream()
                         .noneMatch(known -> known.address().hostAndPort().equals(address.hostAndPort())))
                 .toList();

@@ -120,10 +120,10 @@ class ChaosViewModelTest {
 
         moment.seek(SampleDeployment.KILL + 3_000_000);
         assertThat(chaos.report().get().outages())
-                .containsExactly(new ChaosReport.Stopwatch("Slots 5461–10922 down for 3.0 s so far", true));
+                .containsExactly(new ChaosReport.Stopwatch("No writes to slots 5461–10922 for 3.0 s so far", true));
         moment.seek(SampleDeployment.BOOT);
         assertThat(chaos.report().get().outages())
-                .containsExactly(new ChaosReport.Stopwatch("Slots 5461–10922 down for 5.88 s", false));
+                .containsExactly(new ChaosReport.Stopwatch("No writes to slots 5461–10922 for 5.88 s", false));
     }
 
     @Test
@@ -146,8 +146,8 @@ class ChaosViewModelTest {
 
         assertThat(chaos.report().get().outages())
                 .containsExactly(
-                        new ChaosReport.Stopwatch("Slots 100–199 down for 6.0 s so far", true),
-                        new ChaosReport.Stopwatch("Slots 0–99 down for 1.00 s", false));
+                        new ChaosReport.Stopwatch("No writes to slots 100–199 for 6.0 s so far", true),
+                        new ChaosReport.Stopwatch("No writes to slots 0–99 for 1.00 s", false));
     }
 
     @Test

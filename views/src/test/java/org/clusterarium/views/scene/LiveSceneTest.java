@@ -10,9 +10,12 @@ import static org.clusterarium.views.SampleDeployment.PROMOTION;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ServiceFinding;
@@ -209,6 +212,25 @@ class LiveSceneTest {
                 .containsExactly("host01");
         assertThat(solidArrows(whole)).isEqualTo(3);
         assertThat(solidArrows(apart)).isEqualTo(1);
+        assertThat(apart.switches()).noneMatch(one -> one.kind() == Switch.Kind.CUT);
+    }
+
+    @Test
+    void theArrowThatPassesAHostThatIsCutOffTouchesNoCut() {
+        LiveScene scene = of(
+                picture.moment().snapshot().get(), new LastingFaults(List.of(new Fault.Partition(List.of("host02")))));
+        Map<Boolean, List<Curve>> byArrow = scene.figures().stream()
+                .flatMap(figure ->
+                        figure instanceof Figure.Stroke line && line.style().dash() == 0
+                                ? Stream.of(line)
+                                : Stream.empty())
+                .collect(Collectors.partitioningBy(
+                        Figure.Stroke::hasHead, Collectors.mapping(Figure.Stroke::curve, Collectors.toList())));
+
+        assertThat(byArrow.get(true)).hasSize(1);
+        assertThat(byArrow.get(false))
+                .isNotEmpty()
+                .noneMatch(piece -> byArrow.get(true).getFirst().passes(piece.fromX(), piece.fromY(), 10));
     }
 
     private static long solidArrows(LiveScene scene) {

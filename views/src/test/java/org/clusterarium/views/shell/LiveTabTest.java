@@ -310,14 +310,16 @@ class LiveTabTest {
     }
 
     @Test
-    void aTabWithoutPagesIsHidden() {
+    void aTabWithoutPagesIsDisabled() {
         open(1280, 720, Locale.ENGLISH, new SampleRemote(ConnectionLabel.NONE).offering(port));
         press("#tab-data");
 
         act(() -> window.watch(SampleSimulation.at(SampleDeployment.END)));
 
-        assertThat(Stream.of("#tab-data", "#tab-configuration", "#console-toggle"))
-                .noneMatch(this::isShown);
+        assertThat(Stream.of("#tab-data", "#tab-configuration"))
+                .allMatch(
+                        id -> isShown(id) && FxStage.onFx(() -> view.lookup(id).isDisabled()));
+        assertThat(isShown("#console-toggle")).isFalse();
         assertThat(isShown(".headline")).isTrue();
     }
 

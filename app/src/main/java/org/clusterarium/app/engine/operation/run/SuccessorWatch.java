@@ -32,7 +32,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param steps the steps as they were carried out, by number
  * @param now the cluster before the failure
  * @param isStopWanted whether a stop was requested
- * @param listener receives which node is waited for, and empty at the end
+ * @param listener receives what is waited for, and empty at the end
  */
 record SuccessorWatch(
         ClusterGateway gateway,
@@ -69,7 +69,8 @@ record SuccessorWatch(
                 if (awaited.isEmpty() && RecoveryAdvisor.advise(state, views).canResume()) {
                     return Optional.of(views);
                 }
-                awaited.ifPresent(master -> listener.accept(Optional.of(Reason.of(PlanObstacle.HEIR_MISSING, master))));
+                listener.accept(Optional.of(awaited.map(master -> Reason.of(PlanObstacle.HEIR_MISSING, master))
+                        .orElseGet(() -> Reason.of(PlanObstacle.HEIR_NOT_READY))));
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             }
             return Optional.empty();

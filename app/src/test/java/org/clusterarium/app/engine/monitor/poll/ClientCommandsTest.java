@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.monitor.poll;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.Collections;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestServer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -57,6 +59,23 @@ class ClientCommandsTest {
                     .isGreaterThanOrEqualTo(WRITES);
             assertThat(read(reader, replica, Optional.of(replicaBefore)).opsPerSecond())
                     .isEqualTo(READS);
+        }
+    }
+
+    @Test
+    void pollsInQuickSuccessionStillGiveARate() {
+        try (RedisProcess master = RedisProcess.start(TestServer.REDIS_7);
+                ServerGateway watcher = gateway();
+                ServerGateway client = gateway()) {
+            NodeReader reader = new NodeReader(watcher, clock::get, new NoContext());
+            NodeObservation last = read(reader, master, Optional.empty());
+            for (int poll = 0; poll < 4; poll++) {
+                send(client, master, WRITES, NodeCommand.of("SET", "key", "value"));
+                clock.addAndGet(50_000);
+                last = read(reader, master, Optional.of(last));
+            }
+
+            assertThat(last.opsPerSecond()).isCloseTo(WRITES * 20, withinPercentage(5));
         }
     }
 
