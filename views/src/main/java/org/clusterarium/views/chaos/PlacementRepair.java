@@ -49,7 +49,12 @@ final class PlacementRepair {
 
     /** Whether the repair would make a node a master again, or return a replica to its shard. */
     static boolean isNeeded(DeploymentSnapshot snapshot) {
-        return !displaced(snapshot).isEmpty() || !strays(snapshot).isEmpty();
+        LabNames names = new LabNames(snapshot.hosts());
+        // the Sentinels have replaced such a master, and will make it a replica
+        boolean isReplaced = snapshot.topology().masters().stream()
+                .anyMatch(master ->
+                        names.beganAsMaster(master.id()) && snapshot.sentinels().haveReplaced(master));
+        return isReplaced || !displaced(snapshot).isEmpty() || !strays(snapshot).isEmpty();
     }
 
     /**

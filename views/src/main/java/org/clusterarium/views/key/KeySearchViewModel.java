@@ -19,21 +19,30 @@ public final class KeySearchViewModel {
     /** The most keys that a search lists; with more a person looks for a better pattern. */
     static final int MAX = 1_000;
 
+    private static final KeySearch FIRST_KEYS =
+            new KeySearch("*", OptionalInt.empty(), 0, MAX, KeySearch.GENTLE_RATE, true);
+
+    /** A page that was not drawn for this long was hidden. */
+    private static final long AWAY_MICROS = 3_000_000;
+
     private final MomentViewModel moment;
     private final Executor windowThread;
     private final ReadOnlyObjectWrapper<Optional<State>> state = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final KeyEdits edits = new KeyEdits();
     private final KeyDetailsViewModel chosen;
     private volatile Optional<Progress> current = Optional.empty();
+    private long shownMicros;
 
     /**
      * The state of a search.
      *
+     * @param startMicros when it began, on the deployment's clock
      * @param seen roughly how many of all keys were scanned
      * @param failure why a server was not searched
      */
     public record State(
             KeySearch search,
+            long startMicros,
             List<KeySearch.Match> found,
             long seen,
             long all,
@@ -73,11 +82,27 @@ public final class KeySearchViewModel {
                 pattern.isBlank() ? "*" : pattern.strip(), OptionalInt.empty(), 0, MAX, KeySearch.GENTLE_RATE, true));
     }
 
-    /** Lists the first keys, unless this deployment was searched already. Called while the page is shown. */
+    /**
+     * Lists the first keys, unless this deployment was searched already. Lists them anew when the user returns to the page. Called while the page is shown.
+     *
+     * <p>A search for a pattern is never repeated, because it can scan all keys.
+     */
     void begin() {
-        if (current.isEmpty() && !moment.snapshot().get().topology().masters().isEmpty()) {
-            find("");
+        long now = nowMicros();
+        boolean isOutdated = now - shownMicros > AWAY_MICROS
+                && chosen.shown().get().isEmpty()
+                && state.get()
+                        .filter(last -> !last.isRunning() && last.search().equals(FIRST_KEYS))
+                        .isPresent();
+        shownMicros = now;
+        if ((current.isEmpty() || isOutdated)
+                && !moment.snapshot().get().topology().masters().isEmpty()) {
+            search(FIRST_KEYS);
         }
+    }
+
+    private long nowMicros() {
+        return moment.deployment().get().map(Deployment::nowMicros).orElse(0L);
     }
 
     /** Shows the keys of a slot, the largest first. */
@@ -104,6 +129,7 @@ public final class KeySearchViewModel {
 
     private final class Progress implements KeySearch.Listener {
         private final KeySearch search;
+        private final long startMicros = nowMicros();
         private final List<KeySearch.Match> found = new ArrayList<>();
         private long seen;
         private long all;
@@ -133,7 +159,8 @@ public final class KeySearchViewModel {
 
         private synchronized void publish(boolean isRunning, Optional<Throwable> failure) {
             boolean needsScheduling = pendingState.isEmpty();
-            pendingState = Optional.of(new State(search, List.copyOf(found), seen, all, isRunning, isStopped, failure));
+            pendingState = Optional.of(
+                    new State(search, startMicros, List.copyOf(found), seen, all, isRunning, isStopped, failure));
             if (needsScheduling) {
                 windowThread.execute(this::show);
             }

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import javafx.application.Platform;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.TreeItem;
@@ -47,6 +48,7 @@ final class KeyTree extends TreeTableView<KeyRow> {
     private final Set<String> unfolded = new HashSet<>();
     private long allBytes;
     private boolean isRenewing;
+    private boolean needsIndent;
 
     /** @param onChoose gets the key that the user has chosen */
     KeyTree(Locale language, Function<NodeAddress, String> nodeNames, Consumer<KeyId> onChoose) {
@@ -137,6 +139,17 @@ final class KeyTree extends TreeTableView<KeyRow> {
         sort();
         before.flatMap(name -> find(getRoot(), row -> row.name().equals(name))).ifPresent(getSelectionModel()::select);
         isRenewing = false;
+        needsIndent = true;
+    }
+
+    /** Lays the rows out once more after new keys. JavaFX indents a row by the widest arrow that it has measured before that row. */
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        if (needsIndent) {
+            needsIndent = false;
+            Platform.runLater(this::refresh);
+        }
     }
 
     /** Corrects the row of a key, which the user may have changed since the search. */

@@ -1,5 +1,9 @@
 package org.clusterarium.views.key;
 
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,6 +32,7 @@ public final class KeysView extends StackPane {
     private final KeyDetailsViewModel key;
     private final Messages texts;
     private final KeyWords words;
+    private final DateTimeFormatter clock;
     private final KeyTree tree;
     private final PageView page;
     private final KeyDetailsView details;
@@ -42,6 +47,7 @@ public final class KeysView extends StackPane {
         this.key = search.chosen();
         texts = Messages.of(KeyDetailsView.class, "Key", language);
         words = new KeyWords(language);
+        clock = DateTimeFormatter.ofPattern("HH:mm:ss", language).withZone(ZoneId.systemDefault());
         tree = new KeyTree(language, search::nameOf, chosen -> key.open(chosen.name(), chosen.database()));
         page = new PageView(tree, language);
         details = new KeyDetailsView(key, language);
@@ -139,7 +145,13 @@ public final class KeysView extends StackPane {
         InvestigationWords.Summary summary =
                 words.found(now.search(), now.found().size(), now.seen(), now.all(), !now.isStopped());
         page.setHeadline(
-                summary.answer(), now.isRunning() ? texts.get("searching", summary.detail()) : summary.detail());
+                summary.answer(),
+                now.isRunning()
+                        ? texts.get("searching", summary.detail())
+                        : texts.get(
+                                "searched",
+                                summary.detail(),
+                                clock.format(Instant.EPOCH.plus(now.startMicros(), ChronoUnit.MICROS))));
         page.note(now.failure().map(words::problem).stream().toList());
         // a long search reports progress many times a second without finding anything new
         if (!now.found().equals(listed)) {

@@ -129,14 +129,16 @@ final class HostFigures {
     }
 
     private Phrase state(HostStatus host) {
-        if (host.state() == ProcessState.KILLED || host.state() == ProcessState.PAUSED) {
+        List<Fault.Lasting> faults = moment.faults().of(host.host().name());
+        // nodes stop by themselves on a full disk, and a boot does not help
+        boolean isDiskFull = faults.stream().anyMatch(Fault.FullDisk.class::isInstance);
+        if (host.state() == ProcessState.KILLED && !isDiskFull || host.state() == ProcessState.PAUSED) {
             showsStopwatch = true;
             String time = words.age(moment.nowMicros() - host.sinceMicros());
             return host.state() == ProcessState.KILLED
                     ? words.phrase(Token.DANGER, "host.off", time)
                     : words.phrase(Token.WARN, "host.paused", time);
         }
-        List<Fault.Lasting> faults = moment.faults().of(host.host().name());
         if (faults.isEmpty()) {
             return Phrase.NONE;
         }

@@ -88,6 +88,12 @@ final class LinkFigures {
         for (MasterReport master : sentinel.masters()) {
             Style line = events.downState(sentinel, master.instance()) == InstanceReport.DownState.UP
                     ? Style.line(Ink.of(Token.LINE_STRONG), 1.2)
+                            .dashed(
+                                    moment.isCut(
+                                                    sentinel.address(),
+                                                    master.instance().address())
+                                            ? 2
+                                            : 0)
                     : Style.line(Ink.of(Token.DANGER), 1.4).dashed(2);
             between(
                     sentinel.key(),

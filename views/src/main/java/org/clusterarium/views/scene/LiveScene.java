@@ -68,7 +68,7 @@ public final class LiveScene {
         Box area = area(focus, viewport);
         layout = new Arrangement(moment, actors, events).in(area, focus);
         hosts = new HostFigures(moment, layout, focus, words, viewport);
-        NodeFigures nodes = new NodeFigures(words);
+        NodeFigures nodes = new NodeFigures(words, layout.grouping());
         layout.byId().values().forEach(spot -> caption(spot, nodes));
         routes = new Routes(
                 layout,

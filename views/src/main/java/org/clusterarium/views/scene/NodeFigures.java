@@ -19,10 +19,13 @@ final class NodeFigures {
     private static final List<Face> LARGEST_FIRST = List.of(Face.LARGE, Face.TITLE, Face.BOLD);
     private static final double MIN_LARGE_RADIUS = 26;
     private static final double MIN_DASHED_RADIUS = 11;
+    private static final double MIN_RING_NAME_RADIUS = 14;
 
     private final SceneWords words;
+    private final boolean isByShard;
 
-    NodeFigures(SceneWords words) {
+    NodeFigures(SceneWords words, Layout.Grouping grouping) {
+        isByShard = grouping == Layout.Grouping.SHARDS;
         this.words = words;
     }
 
@@ -82,10 +85,15 @@ final class NodeFigures {
 
     private Optional<Figure.Text> name(Actor actor, Spot spot) {
         Token ink = actor.isDown() ? Token.MUTED : actor.kind() == Actor.Kind.MASTER ? Token.ON_COLOUR : Token.TEXT;
-        Box room = Box.around(spot.x(), spot.y(), 1.55 * spot.radius(), 1.55 * spot.radius());
+        boolean isSmall = spot.radius() < MIN_RING_NAME_RADIUS;
+        boolean isRing = actor.kind() == Actor.Kind.REPLICA;
+        Box room =
+                Box.around(spot.x(), spot.y(), (isSmall && !isRing ? 1.9 : 1.55) * spot.radius(), 1.55 * spot.radius());
+        // so many nodes stand in a column for each shard, which tells the letters of a replica's name
+        String mark = isSmall && isRing && isByShard ? actor.mark().replaceFirst("^[A-Z]+(?=[0-9])", "") : actor.mark();
         return LARGEST_FIRST.stream()
                 .filter(face -> face != Face.LARGE || spot.radius() >= MIN_LARGE_RADIUS)
-                .flatMap(face -> words.fit(Phrase.of(ink, actor.mark()), face, room, 0.5).stream())
+                .flatMap(face -> words.fit(Phrase.of(ink, mark), face, room, 0.5).stream())
                 .findFirst();
     }
 

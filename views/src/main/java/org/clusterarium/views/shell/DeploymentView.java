@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
@@ -31,6 +32,8 @@ import org.clusterarium.views.words.Messages;
 final class DeploymentView extends StackPane {
     /** The drawer's share of the height. */
     private static final double DRAWER_SHARE = 0.5;
+
+    private static final double LAB_DRAWER_SHARE = 0.35;
 
     private final WindowViewModel window;
     private final Navigation navigation;
@@ -140,7 +143,6 @@ final class DeploymentView extends StackPane {
         SectionsView view = new SectionsView(Place.DRAWER, context);
         view.getStyleClass().addAll("panel", "drawer");
         view.showHead(false);
-        view.maxHeightProperty().bind(heightProperty().multiply(DRAWER_SHARE));
         StackPane.setAlignment(view, Pos.BOTTOM_CENTER);
         view.addEventHandler(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ESCAPE) {
@@ -167,8 +169,18 @@ final class DeploymentView extends StackPane {
     private void arrange() {
         boolean hasHeadlineAndTimeline = isLive() && !window.presenting().get();
         Parts.show(headline, hasHeadlineAndTimeline);
-        Parts.show(timeline, hasHeadlineAndTimeline);
-        room.setMinSizeEnabled(hasHeadlineAndTimeline);
+        boolean hasDrawer =
+                navigation.console().get() && !navigation.pages(Place.DRAWER).isEmpty();
+        // in a lab, commands travel through the picture, so the drawer must not cover it
+        boolean isAboveDrawer = hasDrawer
+                && isLive()
+                && window.moment().deployment().get().flatMap(Deployment::lab).isPresent();
+        Parts.show(timeline, hasHeadlineAndTimeline && !isAboveDrawer);
+        room.setMinSizeEnabled(hasHeadlineAndTimeline && !isAboveDrawer);
+        drawer.maxHeightProperty().bind(heightProperty().multiply(isAboveDrawer ? LAB_DRAWER_SHARE : DRAWER_SHARE));
+        room.paddingProperty()
+                .bind(drawer.heightProperty()
+                        .map(height -> new Insets(0, 0, isAboveDrawer ? height.doubleValue() : 0, 0)));
         Node shown = isLive() ? picture : tab();
         if (!body.getChildren().contains(shown)) {
             body.getChildren().setAll(shown);
@@ -176,7 +188,7 @@ final class DeploymentView extends StackPane {
         if (!isLive()) {
             tab().update();
         }
-        if (!navigation.console().get() || navigation.pages(Place.DRAWER).isEmpty()) {
+        if (!hasDrawer) {
             getChildren().remove(drawer);
         } else if (!getChildren().contains(drawer)) {
             drawer.update();

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -34,12 +33,10 @@ import org.clusterarium.views.theme.Token;
  */
 public record Phase(Kind kind, long fromMicros, long toMicros) {
     /** The first polls can lack the answers of some masters. */
-    private static final long FIRST_POLLS_MICROS = 3_000_000;
+    static final long FIRST_POLLS_MICROS = 3_000_000;
 
     /** The processes of one host stop within this time. */
     private static final long TOGETHER_MICROS = 100_000;
-
-    private static final Set<StoryKind> FAILURES = Set.of(StoryKind.SILENT, StoryKind.PFAIL, StoryKind.FAIL_AGREED);
 
     /** The kinds of phases. Those from {@link #OFF} to {@link #PROMOTED} are declared in the order of a failover. */
     public enum Kind {
@@ -62,6 +59,8 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         FORGOTTEN(Token.LINE_STRONG),
         /** Nodes are switched off that the others had given up already. */
         OFF_NOTICED(Token.WARN),
+        /** A fault that stops no node and cuts no link, so that the nodes may never notice it. */
+        IMPAIRED(Token.WARN),
         RESTARTED(Token.WARN),
         EMPTIED(Token.DANGER),
         BACK(Token.OK),
@@ -115,12 +114,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                             .orElseGet(() -> ClientOutages.withoutIncident(interruptions, begin, endMicros));
         }
         long start = story.get().startMicros();
-        List<StoryStep> steps = withoutReplicaFailures(story.get().steps(), timeline).stream()
-                .filter(step -> !isUnknownToSentinels(step, last))
-                .filter(step -> !isOvertakenByElection(step, story.get()))
-                .filter(step -> !isEarlierSwitch(step, timeline.snapshotAt(start - 1)))
-                .filter(step -> !isSdownOfEarlierLoss(step, timeline.snapshotAt(start - 1)))
-                .toList();
+        List<StoryStep> steps = PhaseSteps.of(story.get(), timeline, last);
         // if the first step was left out, a replica had failed before the master did
         boolean keepsFirstStep = steps.stream()
                 .limit(1)
@@ -129,7 +123,9 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 keepsFirstStep && wasHealthy(timeline, start) && !ClientOutages.isAnyBefore(interruptions, start);
         Phase whole = new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros);
         List<Phase> phases = of(whole, steps).stream()
-                .map(phase -> phase.unlessNoticed(timeline, last))
+                .map(phase -> phase.kind == Kind.FAULT && steps.stream().noneMatch(PhaseSteps::takesAway)
+                        ? new Phase(Kind.IMPAIRED, phase.fromMicros, phase.toMicros)
+                        : phase.unlessNoticed(timeline, last))
                 .toList();
         return ClientOutages.overlay(withUntoldRecovery(withoutCutWaits(phases), timeline), interruptions);
     }
@@ -234,62 +230,6 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                             kept.remove(oldest + 1).toMicros));
         }
         return kept;
-    }
-
-    /** Leaves out what happens to replicas and Sentinels if a master fails, too. The phases and their durations are then those of the master. */
-    private static List<StoryStep> withoutReplicaFailures(List<StoryStep> steps, Timeline timeline) {
-        Predicate<StoryStep> isOfReplica = step -> step.subject()
-                .filter(node -> isReplicaOrSentinel(node, timeline.snapshotAt(step.timeMicros() - 1)))
-                .isPresent();
-        Predicate<StoryStep> isFailure = step -> FAILURES.contains(step.kind());
-        Predicate<StoryStep> isFailureOfReplica = isFailure.and(isOfReplica);
-        boolean hasMasterFailed = steps.stream().anyMatch(isFailure.and(isOfReplica.negate()));
-        return steps.stream()
-                .filter(step -> !isFailureOfReplica.test(step)
-                        || !hasMasterFailed && !isAnyMasterOff(timeline.snapshotAt(step.timeMicros())))
-                .toList();
-    }
-
-    private static boolean isReplicaOrSentinel(NodeId node, DeploymentSnapshot then) {
-        return then.topology().node(node).filter(ClusterNode::isReplica).isPresent()
-                || then.sentinels().byKey(node).isPresent();
-    }
-
-    /** Whether a step promotes a replica while Sentinels still send clients to the former master, as after REPLICAOF NO ONE by hand. */
-    private static boolean isUnknownToSentinels(StoryStep step, DeploymentSnapshot now) {
-        return step.kind() == StoryKind.PROMOTED
-                && step.subject()
-                        .flatMap(now.topology()::node)
-                        .filter(former ->
-                                !now.answers(former.id()) && now.sentinels().stillSendClientsTo(former.address()))
-                        .isPresent();
-    }
-
-    /** Whether a Sentinel that was away learns of a master that was promoted before this failure. */
-    private static boolean isEarlierSwitch(StoryStep step, DeploymentSnapshot before) {
-        return step.news()
-                .filter(news -> news.event().equals("+switch-master"))
-                .flatMap(ParsedSentinelEvent::subject)
-                .flatMap(server -> before.topology().node(AddressId.of(server)))
-                .filter(ClusterNode::isMaster)
-                .isPresent();
-    }
-
-    /** Whether one Sentinel lacks a majority, while another one is elected at once. A new Sentinel does not count those that died before it came. */
-    private static boolean isOvertakenByElection(StoryStep step, FailoverStory story) {
-        return step.kind() == StoryKind.TOO_FEW_SENTINELS
-                && story.steps().stream()
-                        .filter(other -> Math.abs(other.timeMicros() - step.timeMicros()) <= FIRST_POLLS_MICROS)
-                        .flatMap(other -> other.news().stream())
-                        .anyMatch(news -> news.event().equals("+elected-leader"));
-    }
-
-    /** Whether a lab knows that a master is off, which the other nodes may not have noticed yet. */
-    private static boolean isAnyMasterOff(DeploymentSnapshot snapshot) {
-        return snapshot.topology().owners().stream()
-                .map(master -> snapshot.nodes().get(master.id()))
-                .anyMatch(status -> status != null
-                        && (status.process() == ProcessState.KILLED || status.process() == ProcessState.PAUSED));
     }
 
     /** Whether nothing had gone wrong before an incident, in all the time that the bar shows. */
@@ -397,7 +337,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         return isLoss(step) && node.map(lost::add).orElse(true);
     }
 
-    private static Optional<NodeId> lostNode(StoryStep step) {
+    static Optional<NodeId> lostNode(StoryStep step) {
         return step.subject()
                 .or(() -> step.news().flatMap(ParsedSentinelEvent::subject).map(AddressId::of));
     }
@@ -419,18 +359,8 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 .isPresent();
     }
 
-    /** Whether Sentinels report a replica that was off before this failure. They do so again for a former master, some seconds after they have replaced it. */
-    private static boolean isSdownOfEarlierLoss(StoryStep step, DeploymentSnapshot before) {
-        return isAboutReplica(step)
-                && step.news().filter(news -> news.event().equals("+sdown")).isPresent()
-                && lostNode(step)
-                        .map(before.nodes()::get)
-                        .filter(status -> status.process() == ProcessState.KILLED)
-                        .isPresent();
-    }
-
     /** Whether a step is about a replica. After a promotion, Sentinels call the former master a replica too. */
-    private static boolean isAboutReplica(StoryStep step) {
+    static boolean isAboutReplica(StoryStep step) {
         return step.news().filter(news -> news.type().equals("slave")).isPresent();
     }
 

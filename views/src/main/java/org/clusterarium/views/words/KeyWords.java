@@ -154,9 +154,18 @@ public final class KeyWords {
                         found,
                         search.pattern(),
                         search.slot().orElse(0))
-                : texts.get("found.most", quantities.count(found));
+                : texts.get(
+                        search.pattern().equals("*") && search.slot().isEmpty() && all > found
+                                ? "found.first"
+                                : "found.most",
+                        quantities.count(found));
+        // clients add keys after the servers have counted them
+        long scanned = Math.max(seen, found);
         return new InvestigationWords.Summary(
                 answer,
-                texts.get(isComplete ? "found.seen" : "found.stopped", quantities.count(seen), quantities.count(all)));
+                texts.get(
+                        isComplete ? "found.seen" : "found.stopped",
+                        quantities.count(scanned),
+                        quantities.count(Math.max(all, scanned))));
     }
 }

@@ -233,4 +233,12 @@ class SeveralFaultsTest {
                             .allMatch(replica -> poll.nodes().get(replica.id()).masterLinkUp());
                 });
     }
+
+    @Test
+    void aFaultThatStopsNoNodeIsNoFailureThatWaitsToBeNoticed() {
+        start(CLUSTER, 505);
+        inject(new Fault.SlowLine("host01", 1_000, 2_000, 0), 8);
+
+        assertThat(phases()).extracting(Phase::kind).containsExactly(Phase.Kind.HEALTHY, Phase.Kind.IMPAIRED);
+    }
 }
