@@ -63,6 +63,15 @@ public sealed interface ServiceFinding extends Finding {
         }
     }
 
+    /** Outside a cluster: a lab knows that all its servers are off or paused. Real servers are only known to be silent. */
+    @Judgement(area = Area.SERVICE, state = HealthState.OUTAGE, remedy = Remedy.DECIDE)
+    @WireName("AllStopped")
+    record AllStopped(List<NodeId> servers) implements ServiceFinding {
+        public AllStopped {
+            servers = List.copyOf(servers);
+        }
+    }
+
     /** An operation of this program on the deployment was begun and has not ended. It is under way if it runs now, and otherwise was interrupted. */
     @Judgement(area = Area.SERVICE, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("OperationUnfinished")

@@ -52,13 +52,16 @@ public final class SnapshotCheck {
         } else {
             check.addMissingOrRivalMasters();
             check.addDeadWatchedMasters();
+            check.addAllStopped();
         }
         return List.copyOf(check.findings);
     }
 
-    /** Whether there are servers but none replies, so that all data is stale. */
+    /** Whether there are servers but none replies, so that all data is stale. False if a lab knows that all are off or paused: that is an outage. */
     public static boolean isSilent(DeploymentSnapshot snapshot) {
-        return !snapshot.nodes().isEmpty() && snapshot.nodes().values().stream().noneMatch(NodeStatus::reachable);
+        Collection<NodeStatus> nodes = snapshot.nodes().values();
+        return nodes.stream().noneMatch(NodeStatus::reachable)
+                && !nodes.stream().allMatch(SnapshotCheck::isStopped);
     }
 
     /** Reports each server that does not answer: as failed if there is evidence, otherwise only as not asked. */
@@ -89,10 +92,21 @@ public final class SnapshotCheck {
         }
     }
 
+    private void addAllStopped() {
+        if (!topology.nodes().isEmpty() && topology.nodes().stream().allMatch(this::isKilledOrPaused)) {
+            findings.add(new ServiceFinding.AllStopped(
+                    topology.nodes().stream().map(ClusterNode::id).toList()));
+        }
+    }
+
     /** Whether the node's process is known to be killed or paused, which is only the case in a lab. */
     private boolean isKilledOrPaused(ClusterNode node) {
         NodeStatus status = now.nodes().get(node.id());
-        return status != null && (status.process() == ProcessState.KILLED || status.process() == ProcessState.PAUSED);
+        return status != null && isStopped(status);
+    }
+
+    private static boolean isStopped(NodeStatus status) {
+        return status.process() == ProcessState.KILLED || status.process() == ProcessState.PAUSED;
     }
 
     /** Outside a cluster: the servers, or else Sentinels, that have also lost a server that does not reply to us. Cluster nodes report this with flags. */

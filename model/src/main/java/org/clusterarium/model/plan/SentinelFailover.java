@@ -1,6 +1,7 @@
 package org.clusterarium.model.plan;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ final class SentinelFailover {
         this.former = former;
         this.group = group;
         this.sentinels = watching.reports().opinions(name).stream()
+                // a Sentinel in TILT mode accepts a failover, but does not carry it out for up to 30 seconds
+                .sorted(Comparator.comparing(opinion -> opinion.sentinel().inTilt()))
                 .map(opinion -> opinion.sentinel().address())
                 .toList();
     }

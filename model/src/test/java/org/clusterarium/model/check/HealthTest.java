@@ -22,7 +22,7 @@ class HealthTest {
     private static final Map<HealthState, String> STATES = Map.of(
             HealthState.OUTAGE,
             """
-            AclRefusesReads AclRefusesWrites AddressShared ClientsPaused ClientsRefused LabClientRefused ClusterDown KeysHidden KeysStranded MasterSilent MemoryFull MigrationTargetLost NoMajority NoMaster NoRedirects SentinelsDisagree
+            AclRefusesReads AclRefusesWrites AddressShared AllStopped ClientsPaused ClientsRefused LabClientRefused ClusterDown KeysHidden KeysStranded MasterSilent MemoryFull MigrationTargetLost NoMajority NoMaster NoRedirects SentinelsDisagree
             SlotsClaimedTwice SlotsOfFailedOwner SlotsOfLostOwner SlotsWithoutOwner SplitMasters TooFewReplicas
             ReplicaEmptied HostnamesMissing NameUsedTwice RefusesCommands WatchedMasterDown WatchedMasterIsReplica WritesDenied
             """,

@@ -225,6 +225,14 @@ class SnapshotCheckTest {
         assertThat(SnapshotCheck.isSilent(DeploymentSnapshot.EMPTY)).isFalse();
     }
 
+    @Test
+    void aLabWhoseServersAreAllKilledIsInAnOutage() {
+        DeploymentSnapshot dead = snapshot(PAIR, Set.of(M1, R1), ProcessState.KILLED);
+
+        assertThat(SnapshotCheck.isSilent(dead)).isFalse();
+        assertThat(check(dead)).contains(new ServiceFinding.AllStopped(List.of(M1, R1)));
+    }
+
     private static List<Finding> check(DeploymentSnapshot now) {
         return SnapshotCheck.check(now, ClusterObservation.of(now));
     }

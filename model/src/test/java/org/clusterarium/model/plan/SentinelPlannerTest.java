@@ -261,4 +261,14 @@ class SentinelPlannerTest {
                 .allMatch(step ->
                         step instanceof SentinelStep.Set set && set.sentinel().equals(ALL.get(2)));
     }
+
+    @Test
+    void aFailoverIsAskedLastOfASentinelInTiltMode() {
+        Plan plan = SentinelPlanner.failOver(picture(new Sentinels(3).inTilt(1)), NAME, Optional.empty());
+
+        assertThat(plan.steps())
+                .filteredOn(SentinelStep.FailOver.class::isInstance)
+                .flatExtracting(step -> ((SentinelStep.FailOver) step).sentinels())
+                .containsExactly(Sentinels.sentinel(2), Sentinels.sentinel(3), Sentinels.sentinel(1));
+    }
 }

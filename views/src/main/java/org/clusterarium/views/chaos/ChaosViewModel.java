@@ -28,6 +28,9 @@ public final class ChaosViewModel {
 
     private static final long COARSE_TICK_MICROS = 500_000;
 
+    /** A single refused write, for example when the client changes its master, is no outage. */
+    private static final long MIN_OUTAGE_MICROS = 10_000;
+
     /** Forces the next update of the report. */
     private static final long NO_TICK = -1;
 
@@ -163,6 +166,7 @@ public final class ChaosViewModel {
         Optional<FailoverStory> story = moment.timeline().flatMap(timeline -> FailoverStory.whole(timeline, now));
         ProbeReport probe = snapshot.probe();
         List<ChaosReport.Stopwatch> outages = probe.interruptions().stream()
+                .filter(outage -> outage.toMicros().isEmpty() || outage.micros(now) >= MIN_OUTAGE_MICROS)
                 .filter(outage ->
                         story.isEmpty() || stillMatters(outage, story.get().startMicros()))
                 .sorted(Comparator.comparingLong((ProbeReport.Interruption outage) -> outage.micros(now))

@@ -52,6 +52,7 @@ final class LabRepairs {
                     MembershipFinding.MasterSilent _,
                     MembershipFinding.NotAsked _,
                     MembershipFinding.NoMajority _,
+                    ServiceFinding.AllStopped _,
                     SentinelFinding.MasterDown _,
                     SentinelFinding.ReplicaDown _ -> revive(FindingSubjects.nodes(finding));
             default -> Optional.empty();

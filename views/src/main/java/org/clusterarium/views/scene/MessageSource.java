@@ -18,7 +18,7 @@ import org.clusterarium.model.trace.TraceEvent.BusTraffic;
 
 /** Selects from the timeline the messages that are in flight at a moment. */
 public final class MessageSource {
-    /** More messages than this are drawn as the intensity of links. */
+    /** Of more messages than this, only a share of the pings and pongs is drawn. A move of slots causes thousands. */
     private static final int MAX_PARTICLES = 500;
     /** With more nodes than this, only the messages of one node are shown. */
     private static final int MANY_NODES = 12;
@@ -56,13 +56,13 @@ public final class MessageSource {
                 // a lab runs our own Sentinels, so their events tell what they send
                 .map(message -> motion.scene().moment().isLab() ? message.certain() : message)
                 .toList();
-        if (options.asFlows() || sent.size() > MAX_PARTICLES) {
+        if (options.asFlows()) {
             addFlows(motion, sent, now);
             sentinelMessages.stream()
                     .filter(message -> !message.kind().isGossip())
                     .forEach(message -> motion.addMessage(message.at(0.5)));
         } else {
-            sequenceVotes(particles(sent, motion.scene().moment(), now, messageMicros))
+            sequenceVotes(particles(thinned(sent), motion.scene().moment(), now, messageMicros))
                     .forEach(motion::addMessage);
             sentinelMessages.forEach(motion::addMessage);
         }
@@ -76,6 +76,19 @@ public final class MessageSource {
         return pointed.or(motion.scene()::featuredNode)
                 .map(node -> nodeTraffic.until(timeline, node, messageMicros))
                 .orElse(List.of());
+    }
+
+    /** Keeps every second, fourth … ping and pong until they are few enough. The choice depends only on the message, so a dot stays from frame to frame. */
+    private static List<BusTraffic> thinned(List<BusTraffic> sent) {
+        int every = Integer.highestOneBit(Math.max(1, 2 * sent.size() / MAX_PARTICLES));
+        return sent.stream()
+                .filter(message -> !MessageKind.of(message.type()).isGossip()
+                        || Math.floorMod(
+                                        Long.hashCode(message.timeMicros())
+                                                + message.to().hashCode(),
+                                        every)
+                                == 0)
+                .toList();
     }
 
     private static List<Particle> particles(List<BusTraffic> sent, Moment shown, long now, long messageMicros) {

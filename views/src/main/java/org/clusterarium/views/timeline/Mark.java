@@ -3,9 +3,12 @@ package org.clusterarium.views.timeline;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 
@@ -78,6 +81,25 @@ public record Mark(long timeMicros, MarkKind kind, NodeId lane, Optional<NodeId>
                         it.replica(),
                         Optional.of(it.master()),
                         it.durationMicros()));
+            case TraceEvent.SentinelPublished it -> published(it);
+            default -> Optional.empty();
+        };
+    }
+
+    /** What a Sentinel says of a server that is down, and its vote. */
+    private static Optional<Mark> published(TraceEvent.SentinelPublished event) {
+        ParsedSentinelEvent news = ParsedSentinelEvent.of(event.event(), event.text());
+        Optional<NodeId> server =
+                news.subject().filter(any -> !news.type().equals("sentinel")).map(AddressId::of);
+        Optional<NodeId> candidate =
+                Optional.of(event.text().split(" ")[0]).filter(NodeId::isValid).map(NodeId::new);
+        BiFunction<MarkKind, Optional<NodeId>, Optional<Mark>> mark =
+                (kind, other) -> other.map(known -> new Mark(event.timeMicros(), kind, event.sentinel(), other, 0));
+        return switch (event.event()) {
+            case "+sdown" -> mark.apply(MarkKind.SDOWN, server);
+            case "-sdown" -> mark.apply(MarkKind.CLEARED, server);
+            case "+odown" -> mark.apply(MarkKind.ODOWN, server);
+            case "+vote-for-leader" -> mark.apply(MarkKind.VOTE, candidate);
             default -> Optional.empty();
         };
     }

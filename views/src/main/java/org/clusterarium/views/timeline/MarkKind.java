@@ -10,6 +10,8 @@ public enum MarkKind {
     SILENT(Token.DANGER, Shape.CROSS),
     PFAIL(Token.WARN, Shape.DIAMOND),
     FAIL(Token.MESSAGE_FAIL, Shape.DIAMOND),
+    SDOWN(Token.WARN, Shape.DIAMOND),
+    ODOWN(Token.MESSAGE_FAIL, Shape.DIAMOND),
     CLEARED(Token.OK, Shape.DOT),
     ELECTION(Token.MESSAGE_AUTH_REQUEST, Shape.RING),
     VOTE(Token.MESSAGE_AUTH_ACK, Shape.SQUARE),

@@ -7,6 +7,7 @@ import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
@@ -15,7 +16,7 @@ import org.clusterarium.views.words.Quantities;
  * The status line of a lab's client: its acknowledged, refused and lost writes. Needs no UI toolkit.
  *
  * @param wordings from the longest to the shortest
- * @param hasLost whether acknowledged writes are known to be gone
+ * @param hasLost whether acknowledged writes are known to be gone, or go to a master that was replaced
  */
 public record ClientLine(List<String> wordings, boolean hasLost) {
 
@@ -46,27 +47,44 @@ public record ClientLine(List<String> wordings, boolean hasLost) {
         String lostInFull = lost.orElse(0) > 0
                 ? texts.get("client.lost.some", lost.getAsLong())
                 : hasLossCount ? lostBrief : texts.get("client.lost.unknown");
-        String whole = counts + " · " + lostInFull;
+        boolean isDoomed =
+                target(snapshot).filter(node -> isReplaced(node, snapshot)).isPresent();
+        String whole = counts + " · " + (isDoomed ? texts.get("client.lost.doomed") : lostInFull);
         return Optional.of(new ClientLine(
                 List.of(
-                        target(snapshot, texts) + whole,
+                        target(snapshot)
+                                        .map(node -> texts.get(
+                                                        "client.target",
+                                                        NodeNames.of(snapshot).of(node.id())) + " · ")
+                                        .orElse("")
+                                + whole,
                         whole,
                         counts + " · " + lostBrief,
                         roundedCounts + " · " + lostBrief,
                         lostBrief,
                         ""),
-                hasLost));
+                hasLost || isDoomed));
     }
 
-    /** Names the server that receives the writes, if there are no slots and thus no ribbon to show it; otherwise "". */
-    private static String target(DeploymentSnapshot snapshot, Messages texts) {
+    /** The server that receives the writes, if there are no slots and thus no ribbon to show it. */
+    private static Optional<ClusterNode> target(DeploymentSnapshot snapshot) {
         List<ProbeReport.Target> targets = snapshot.probe().targets();
         return snapshot.topology().nodes().stream()
                 .filter(node -> targets.size() == 1 && !snapshot.topology().has(Capability.SLOTS))
                 .filter(node ->
                         node.address().hostAndPort().equals(targets.getFirst().address()))
-                .map(node -> texts.get("client.target", NodeNames.of(snapshot).of(node.id())) + " · ")
-                .findFirst()
-                .orElse("");
+                .findFirst();
+    }
+
+    /** Whether a master accepts writes, although the latest failover of the Sentinels has made it a replica. */
+    private static boolean isReplaced(ClusterNode node, DeploymentSnapshot snapshot) {
+        return node.isMaster()
+                && snapshot.acceptsWrites(node.id())
+                && snapshot.sentinels()
+                        .nameOf(node.address())
+                        .filter(name -> !snapshot.sentinels().isSwitching(name))
+                        .flatMap(snapshot.sentinels()::leading)
+                        .flatMap(opinion -> opinion.master().replica(node.address()))
+                        .isPresent();
     }
 }

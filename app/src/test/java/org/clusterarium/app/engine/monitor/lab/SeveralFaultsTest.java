@@ -3,6 +3,7 @@ package org.clusterarium.app.engine.monitor.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.clusterarium.model.check.SentinelFinding;
@@ -20,7 +21,11 @@ import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.views.timeline.Mark;
+import org.clusterarium.views.timeline.MarkKind;
 import org.clusterarium.views.timeline.Phase;
+import org.clusterarium.views.topology.ClientLine;
+import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -240,5 +245,19 @@ class SeveralFaultsTest {
         inject(new Fault.SlowLine("host01", 1_000, 2_000, 0), 8);
 
         assertThat(phases()).extracting(Phase::kind).containsExactly(Phase.Kind.HEALTHY, Phase.Kind.IMPAIRED);
+    }
+
+    @Test
+    void theEventsOfSentinelsAreMarkedAndWritesToAReplacedMasterAreSaidToBeLost() {
+        start(LabOptions.SENTINELS, 18);
+        long cut = inject(new Fault.Partition(List.of("host01")), 15);
+
+        assertThat(Mark.of(lab.timeline().events(cut, lab.nowMicros())))
+                .extracting(Mark::kind)
+                .containsSubsequence(MarkKind.SDOWN, MarkKind.ODOWN, MarkKind.VOTE, MarkKind.PROMOTED);
+        Messages texts = Messages.of(ClientLine.class, "Topology", Locale.ENGLISH);
+        ClientLine line = ClientLine.of(lab.timeline().snapshotAt(lab.nowMicros()), true, 0, texts)
+                .orElseThrow();
+        assertThat(line.wordings().getFirst()).startsWith("writes to A · ").endsWith("the latest ones will be lost");
     }
 }
