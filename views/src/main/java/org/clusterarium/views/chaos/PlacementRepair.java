@@ -67,7 +67,8 @@ final class PlacementRepair {
         Map<NodeId, NodeId> homes = new LinkedHashMap<>();
         for (ClusterNode node : topology.nodes()) {
             NodeId master = node.masterId().orElse(null);
-            if (master != null && !names.beganInOneShard(node.id(), master)) {
+            // real servers have no names, and can be thousands
+            if (master != null && names.of(node.id()).isPresent() && !names.beganInOneShard(node.id(), master)) {
                 boolean isSpare = topology.replicasOf(master).size() > 1;
                 topology.owners().stream()
                         .map(ClusterNode::id)
