@@ -319,8 +319,8 @@ public final class MembershipCheck {
     /** Whether any node reports its link to the master as down. One is enough: nodes reconnect ten times per second and report "connected" while they try. */
     private static boolean isDisconnected(NodeId master, ClusterObservation observation) {
         return observation.views().stream()
-                .flatMap(view -> view.topology().nodes().stream())
-                .anyMatch(node -> node.id().equals(master) && !node.linkConnected());
+                .flatMap(view -> view.topology().node(master).stream())
+                .anyMatch(node -> !node.linkConnected());
     }
 
     private static long maxLinkDownSeconds(List<NodeId> replicas, ClusterObservation observation) {
