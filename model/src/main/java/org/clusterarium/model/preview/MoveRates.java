@@ -19,7 +19,7 @@ public record MoveRates(
         boolean isMeasured) {
     public static final MoveRates DEFAULT = new MoveRates(60_000, 100e6, 0.2, Double.POSITIVE_INFINITY, false);
 
-    /** The best rates of Java nodes in a window with its probe at work: their slots are not relayed, so each takes a MIGRATE of its own. */
+    /** An optimistic guess at the rates of Java nodes in a window with its probe at work: their slots are not relayed, so each takes a MIGRATE of its own. */
     private static final MoveRates LAB = new MoveRates(60_000, 100e6, 1, Double.POSITIVE_INFINITY, false);
 
     /**

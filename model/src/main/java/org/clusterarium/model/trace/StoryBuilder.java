@@ -130,11 +130,9 @@ final class StoryBuilder {
 
     /** Whether a replica's step comes after the story has ended: much later, or on the way to its removal. */
     private boolean isEpilogue(NodeId replica, long micros) {
-        return (hasReportedAllReturned
-                        || !steps.isEmpty()
-                                && !absent.isAwaited(replica)
-                                && splitBrainMasters.isEmpty()
-                                && covered >= coveredBefore)
+        boolean isCalm = !steps.isEmpty() && splitBrainMasters.isEmpty() && covered >= coveredBefore;
+        boolean hasEnded = hasReportedAllReturned || isCalm && !absent.isAwaited(replica);
+        return hasEnded
                 && (micros - steps.getLast().timeMicros() > MAX_PAUSE_MICROS
                         || ProcessStory.isRemoved(replica, micros, MAX_PAUSE_MICROS, timeline));
     }

@@ -78,7 +78,7 @@ public final class ChaosViewModel {
         return weather.getReadOnlyProperty();
     }
 
-    /** Whether a node that began as a master is a replica now. {@link #canHeal()} changes with it. */
+    /** Whether a repair would restore a first master, or return a replica to its shard. {@link #canHeal()} changes with it. */
     public ReadOnlyBooleanProperty displaced() {
         return isDisplaced.getReadOnlyProperty();
     }
