@@ -9,11 +9,19 @@ import java.util.List;
 
 /** Reads the components of any record and creates records, by reflection. */
 public final class Records {
+    /** The JDK makes new accessors for each request, which costs far more than calling them. */
+    private static final ClassValue<RecordComponent[]> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+            return type.getRecordComponents();
+        }
+    };
+
     private Records() {}
 
     /** The components of a record, in order. */
     public static List<Object> parts(Object record) {
-        return Arrays.stream(record.getClass().getRecordComponents())
+        return Arrays.stream(COMPONENTS.get(record.getClass()))
                 .map(part -> part(part, record))
                 .toList();
     }

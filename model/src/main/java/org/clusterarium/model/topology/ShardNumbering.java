@@ -1,12 +1,12 @@
 package org.clusterarium.model.topology;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Numbers of shards, from 0, by which views colour and name them. A shard keeps its number when its master is replaced by a replica, when
@@ -46,13 +46,14 @@ public final class ShardNumbering {
                 .toList();
         Map<NodeId, Integer> next = new TreeMap<>();
         successors(owners).forEach((number, successor) -> next.put(successor.id(), number));
-        TreeSet<Integer> taken = new TreeSet<>(next.values());
+        BitSet taken = new BitSet();
+        next.values().forEach(taken::set);
         for (ClusterNode owner : owners) {
             if (!next.containsKey(owner.id())) {
                 // outside a cluster, the old master and its successor share the number while both are masters
                 boolean isRival = !topology.has(Capability.SLOTS) && of(owner.id()) != NONE;
-                int number = isRival ? of(owner.id()) : lowestFree(taken);
-                taken.add(number);
+                int number = isRival ? of(owner.id()) : taken.nextClearBit(0);
+                taken.set(number);
                 next.put(owner.id(), number);
             }
         }
@@ -91,25 +92,17 @@ public final class ShardNumbering {
     }
 
     /** Replicas take the number of their master; masters without slots keep the one they had while its shard lives. */
-    private void numberOtherNodes(ClusterTopology topology, Map<NodeId, Integer> next, TreeSet<Integer> taken) {
+    private void numberOtherNodes(ClusterTopology topology, Map<NodeId, Integer> next, BitSet taken) {
         List<ClusterNode> others = new ArrayList<>(topology.nodes());
         others.removeIf(node -> next.containsKey(node.id()));
         for (ClusterNode node : others) {
             int number = node.masterId()
                     .map(master -> next.getOrDefault(master, of(master)))
                     .orElse(of(node.id()));
-            if (taken.contains(number)) {
+            if (number != NONE && taken.get(number)) {
                 next.put(node.id(), number);
             }
         }
-    }
-
-    private static int lowestFree(TreeSet<Integer> taken) {
-        int number = 0;
-        while (taken.contains(number)) {
-            number++;
-        }
-        return number;
     }
 
     @Override

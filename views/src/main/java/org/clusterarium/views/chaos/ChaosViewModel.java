@@ -16,6 +16,7 @@ import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.LastingFaults;
+import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 
 /** The chaos panel: what can be broken and healed now, and what the latest fault led to. */
@@ -115,12 +116,13 @@ public final class ChaosViewModel {
     }
 
     private void updateHosts(DeploymentSnapshot snapshot) {
-        // update the obstacle before the hosts: it keeps the view from making cards for a thousand hosts outside a lab
         updateObstacle();
         LastingFaults faults = HostControl.faults(moment);
         weather.set(faults.weather());
-        isDisplaced.set(PlacementRepair.isNeeded(snapshot));
-        hosts.set(HostControl.of(snapshot, faults));
+        // real servers have no controls, and may be a thousand
+        boolean isRemote = moment.deployment().get().flatMap(Deployment::remote).isPresent();
+        isDisplaced.set(!isRemote && PlacementRepair.isNeeded(snapshot));
+        hosts.set(isRemote ? List.of() : HostControl.of(snapshot, faults));
         if (!isCoarse()) {
             reportedTick = NO_TICK;
             updateReport();

@@ -121,11 +121,15 @@ public final class DoctorViewModel {
         if (now == lastHealthState && verdict.equals(health.verdict().get())) {
             return;
         }
+        boolean isSameReport = now.diagnosis() == lastHealthState.diagnosis()
+                && verdict.equals(health.verdict().get());
         lastHealthState = now;
         verdict = health.verdict().get();
         NodeNames names = NodeNames.of(moment.snapshot().get());
         state.set(new State(
-                now.diagnosis().flatMap(made -> verdict.map(one -> writer.write(made, one, names))),
+                isSameReport
+                        ? state.get().report()
+                        : now.diagnosis().flatMap(made -> verdict.map(one -> writer.write(made, one, names))),
                 now.isExamining(),
                 now.failure(),
                 verdict.filter(HealthVerdict::isOperating).isPresent()));

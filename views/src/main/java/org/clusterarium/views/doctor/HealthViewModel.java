@@ -245,7 +245,7 @@ public final class HealthViewModel {
     }
 
     private boolean isJudgementDue(DeploymentSnapshot now) {
-        int nodes = now.views().size();
+        int nodes = size(now);
         long minIntervalMicros = nodes > MANY_NODES ? (long) nodes * nodes : 0;
         if (judgedSnapshot.isEmpty()) {
             return true;
@@ -259,6 +259,11 @@ public final class HealthViewModel {
                         && before.sentinels().isAlike(now.sentinels())
                         && !hasEvents(before, now);
         return sinceJudgedMicros >= (isSame ? Math.max(METRICS_INTERVAL_MICROS, minIntervalMicros) : minIntervalMicros);
+    }
+
+    /** The number of members. Those that do not answer count too, because the checks look at each of them. */
+    private static int size(DeploymentSnapshot now) {
+        return Math.max(now.views().size(), now.topology().nodes().size());
     }
 
     /** Whether events lie between two snapshots. Faults and Sentinel events change the verdict even if the servers' replies do not change. */
@@ -278,7 +283,7 @@ public final class HealthViewModel {
                     .judge()
                     .checks(now, shown, moment.live().get(), slowNodes());
             backgroundCheck.cancel();
-            isChecking = now.views().size() > MANY_NODES;
+            isChecking = size(now) > MANY_NODES;
             if (isChecking) {
                 // on failure the checks run again on the window's thread, which reports the error
                 backgroundCheck.await(

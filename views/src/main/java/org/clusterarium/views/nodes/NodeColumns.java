@@ -122,14 +122,14 @@ final class NodeColumns {
             urgent.clear();
         }
         for (Column column : columns) {
-            for (NodeRow row : rows) {
-                String text = column.text().apply(row);
-                if (text.length() > longest.getOrDefault(column, "").length()) {
-                    longest.put(column, text);
-                }
-                if (column.standsOut().test(row)) {
-                    urgent.add(column);
-                }
+            rows.stream()
+                    .map(column.text())
+                    .max(Comparator.comparingInt(String::length))
+                    .filter(text ->
+                            text.length() > longest.getOrDefault(column, "").length())
+                    .ifPresent(text -> longest.put(column, text));
+            if (rows.stream().anyMatch(column.standsOut())) {
+                urgent.add(column);
             }
         }
     }

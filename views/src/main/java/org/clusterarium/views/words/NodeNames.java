@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -32,6 +33,9 @@ public final class NodeNames {
 
     private static final Pattern IPV4 = Pattern.compile("[0-9]+(\\.[0-9]+){3}");
 
+    /** A dozen views name the nodes of the same snapshot in one frame. */
+    private static final AtomicReference<NodeNames> LATEST = new AtomicReference<>();
+
     private final Map<NodeId, String> names;
     private final Optional<String> onlyHost;
     private final DeploymentSnapshot snapshot;
@@ -44,6 +48,15 @@ public final class NodeNames {
 
     /** Names of all nodes of a snapshot. */
     public static NodeNames of(DeploymentSnapshot snapshot) {
+        NodeNames known = LATEST.get();
+        if (known == null || known.snapshot != snapshot) {
+            known = read(snapshot);
+            LATEST.set(known);
+        }
+        return known;
+    }
+
+    private static NodeNames read(DeploymentSnapshot snapshot) {
         Map<NodeId, ClusterNode> nodes = snapshot.topology().byId();
         Map<NodeId, String> names = new LinkedHashMap<>();
         Optional<String> onlyHost = onlyHost(snapshot);

@@ -5,7 +5,10 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -44,6 +47,7 @@ public final class ConnectionStateViewModel {
     private final DateTimeFormatter clock;
     private final ReadOnlyObjectWrapper<State> state;
     private final Subscription updates;
+    private final Map<Trouble, String> staleLines = new HashMap<>();
 
     /** @param zone the time zone for times of day */
     public ConnectionStateViewModel(MomentViewModel moment, Messages texts, ZoneId zone) {
@@ -113,18 +117,25 @@ public final class ConnectionStateViewModel {
         if (!connection.permissionsKnown()) {
             lacks.add(texts.get("missing.unknown"));
         }
+        List<Trouble> troubled = connection.troubles();
         List<String> rights = missing.stream().map(Permission::command).toList();
         return new State(
                 texts.get(
-                        !connection.troubles().isEmpty()
-                                ? "state.troubled"
-                                : rights.isEmpty() ? "state.fine" : "state.lacking",
+                        !troubled.isEmpty() ? "state.troubled" : rights.isEmpty() ? "state.fine" : "state.lacking",
                         connection.settings().name(),
-                        connection.troubles().size()),
+                        troubled.size()),
                 facts,
-                connection.troubles().stream().map(this::stale).toList(),
+                staleLines(troubled),
                 lacks,
                 rights.isEmpty() ? Optional.empty() : Optional.of(AclRights.grant(user, rights, true)));
+    }
+
+    /** Keeps the lines of troubles that last, because a thousand silent members would be worded again for each poll. */
+    private List<String> staleLines(List<Trouble> troubled) {
+        staleLines.keySet().retainAll(new HashSet<>(troubled));
+        return troubled.stream()
+                .map(trouble -> staleLines.computeIfAbsent(trouble, this::stale))
+                .toList();
     }
 
     private String stale(Trouble trouble) {
