@@ -422,7 +422,10 @@ final class StoryBuilder {
             steps.removeIf(step ->
                     step.kind() == StoryKind.NO_REPLICA && step.subject().equals(Optional.of(event.formerMaster())));
         }
-        absent.replaced(event.formerMaster());
+        if (!hasReportedAllReturned) {
+            // after all nodes are back, a master that hands over stays where it is
+            absent.replaced(event.formerMaster());
+        }
         NodeId shard = shardOf.getOrDefault(event.formerMaster(), event.formerMaster());
         successorByShard.put(shard, Optional.of(event.node()));
         if (addedKeys.add(List.of(StoryKind.PROMOTED, event.node(), event.epoch()))) {

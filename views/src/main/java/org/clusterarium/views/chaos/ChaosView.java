@@ -11,6 +11,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -26,6 +27,7 @@ import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.words.FaultWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
+import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The chaos panel: switches of hosts, nodes and the network. */
 public final class ChaosView extends VBox {
@@ -38,6 +40,8 @@ public final class ChaosView extends VBox {
     private final Button heal;
     private final StackPane healBox;
     private final HBox head;
+    private final VBox switches;
+    private final ToggleButton expander = new ToggleButton();
     private final Label obstacleLine = new Label();
     private final Button fork = new Button();
     private final ActiveFaultsView activeFaults;
@@ -73,11 +77,13 @@ public final class ChaosView extends VBox {
         Label title = Parts.label(messages.get("hosts"), "panel-title");
         Region gap = new Region();
         HBox.setHgrow(gap, Priority.ALWAYS);
-        head = new HBox(title, gap, healBox);
+        head = new HBox(expander(), title, gap, healBox);
         head.getStyleClass().add("chaos-head");
 
         // parts that appear and disappear go below the buttons, so that the buttons do not move
-        getChildren().setAll(head, cards, weather, groups, activeFaults, obstacleLine, fork);
+        switches = new VBox(cards, weather, groups);
+        switches.spacingProperty().bind(spacingProperty());
+        getChildren().setAll(head, switches, activeFaults, obstacleLine, fork);
         // where there is too little room, the panel is scrolled instead of cut off
         setMinHeight(USE_PREF_SIZE);
         updates = Subscription.combine(
@@ -86,6 +92,26 @@ public final class ChaosView extends VBox {
                 viewModel.displaced().subscribe(value -> showHosts()),
                 viewModel.weather().subscribe(value -> showHosts()),
                 viewModel.weather().subscribe(weather::show));
+    }
+
+    private ToggleButton expander() {
+        expander.setId("chaos-expander");
+        expander.getStyleClass().addAll("flat", "icon-button", "expander");
+        expander.setGraphic(new FontIcon("mdi2c-chevron-right"));
+        expander.setAccessibleText(messages.get("hosts.expand"));
+        Hint.explain(expander, messages.get("hosts.expand"));
+        expander.setSelected(true);
+        expander.selectedProperty().subscribe((before, isOpen) -> Parts.show(switches, isOpen));
+        Parts.show(expander, false);
+        return expander;
+    }
+
+    /** While the panel is crowded, it folds the switches of hosts and network behind a button. The repair and the active faults stay in sight. */
+    public void setCrowded(boolean isCrowded) {
+        if (isCrowded != expander.isVisible()) {
+            Parts.show(expander, isCrowded);
+            expander.setSelected(!isCrowded);
+        }
     }
 
     /** Sets the action that forks a simulation at the moment shown, so that faults can be injected there. */
@@ -119,8 +145,8 @@ public final class ChaosView extends VBox {
             hosts.forEach(host -> made.add(new HostControlCard(host, viewModel.lab(), messages)));
             cards.getChildren().setAll(made);
             // remove the old child before the cards are wrapped, so that the other children keep their indexes
-            getChildren().remove(1);
-            getChildren().add(1, made.size() > MAX_CARDS ? scrolled(cards) : cards);
+            switches.getChildren().removeFirst();
+            switches.getChildren().addFirst(made.size() > MAX_CARDS ? scrolled(cards) : cards);
         }
         for (int i = 0; i < hosts.size(); i++) {
             ((HostControlCard) cards.getChildren().get(i)).show(hosts.get(i), obstacle);

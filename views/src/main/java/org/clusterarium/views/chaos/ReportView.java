@@ -1,6 +1,7 @@
 package org.clusterarium.views.chaos;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -45,12 +46,13 @@ public final class ReportView extends VBox {
     private final VBox outages = new VBox();
     private final List<Label> stopwatches =
             Stream.generate(ReportView::stopwatch).limit(OUTAGES_SHOWN).toList();
+    private final Label pinned = stopwatch();
     private final Label more = new Label();
     private final VBox card = new VBox();
     private final Label causeLine = new Label();
     private ChaosReport shown = ChaosReport.NONE;
 
-    private double shownHeight;
+    private double shownOverflow;
 
     /** @param placeholder the text shown while there is no story */
     public ReportView(MomentViewModel moment, Messages messages, String placeholder) {
@@ -93,17 +95,20 @@ public final class ReportView extends VBox {
         causeLine.setMinHeight(USE_PREF_SIZE);
         causeLine.setId("writes-cause");
         card.getChildren().setAll(outages, causeLine);
-        getChildren().setAll(head, none, scroll);
+        pinned.setId("writes-running");
+        pinned.pseudoClassStateChanged(RUNNING, true);
+        Parts.show(pinned, false);
+        getChildren().setAll(head, none, pinned, scroll);
     }
 
-    /** Scrolls to the end of a story that has grown. This must follow the scroll pane's layout, which restores the previous position. */
+    /** Scrolls to the end of a story that has grown, or lost room. This must follow the scroll pane's layout, which restores the previous position. */
     @Override
     protected void layoutChildren() {
         super.layoutChildren();
         scroll.layout();
-        if (story.getHeight() + nextLine.getHeight() != shownHeight) {
-            shownHeight = story.getHeight() + nextLine.getHeight();
-            double seen = scroll.getViewportBounds().getHeight();
+        double seen = scroll.getViewportBounds().getHeight();
+        if (story.getHeight() + nextLine.getHeight() - seen != shownOverflow) {
+            shownOverflow = story.getHeight() + nextLine.getHeight() - seen;
             double hidden = scroll.getContent().getLayoutBounds().getHeight() - seen;
             scroll.setVvalue(hidden <= 0 ? 0 : Math.clamp(1 - later.getHeight() / hidden, 0, 1));
         }
@@ -133,11 +138,13 @@ public final class ReportView extends VBox {
                         && report.outages().isEmpty()
                         && report.later().isEmpty()
                         && report.next().isEmpty());
-        Parts.show(card, !report.outages().isEmpty());
-
         causeLine.setText(report.cause());
         Parts.show(causeLine, !report.cause().isEmpty());
         showOutages(report.outages());
+        Parts.show(
+                card,
+                !report.outages().isEmpty()
+                        && (causeLine.isVisible() || !outages.getChildren().isEmpty()));
     }
 
     /** Updates only the lines that changed: a large cluster has hundreds, and styling them all takes many frames. */
@@ -184,10 +191,17 @@ public final class ReportView extends VBox {
         int running = (int) list.stream().filter(ChaosReport.Stopwatch::running).count();
         int shownCount = Math.min(list.size(), Math.clamp(running, 1, OUTAGES_SHOWN));
         int skipped = list.size() - shownCount;
-        List<Label> lines = new ArrayList<>(stopwatches.subList(0, shownCount));
-        for (int i = 0; i < shownCount; i++) {
-            lines.get(i).setText(list.get(i).text());
-            lines.get(i).pseudoClassStateChanged(RUNNING, list.get(i).running());
+        List<ChaosReport.Stopwatch> rest = new ArrayList<>(list.stream()
+                .sorted(Comparator.comparing(one -> !one.running()))
+                .limit(shownCount)
+                .toList());
+        // the longest outage that lasts must not scroll away with the story
+        Parts.show(pinned, running > 0);
+        pinned.setText(running > 0 ? rest.removeFirst().text() : "");
+        List<Label> lines = new ArrayList<>(stopwatches.subList(0, rest.size()));
+        for (int i = 0; i < rest.size(); i++) {
+            lines.get(i).setText(rest.get(i).text());
+            lines.get(i).pseudoClassStateChanged(RUNNING, rest.get(i).running());
         }
         if (skipped > 0) {
             more.setText(messages.get("outage.more", skipped));

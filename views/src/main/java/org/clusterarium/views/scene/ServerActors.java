@@ -309,6 +309,13 @@ final class ServerActors {
             // servers that only follow each other can be up to date, but take no write
             return words.phrase(Token.DANGER, Refusal.READ_ONLY.key() + ".note");
         }
+        if (node.masterId()
+                .flatMap(topology::node)
+                .filter(master -> moment.isCut(master.address(), node.address()))
+                .isPresent()) {
+            // the replica reports its link as up until repl-timeout has passed
+            return words.phrase(Token.WARN, "note.cutFromMaster");
+        }
         return status(node).map(this::replicationLinkNote).orElse(Phrase.NONE);
     }
 

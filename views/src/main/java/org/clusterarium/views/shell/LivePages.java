@@ -1,12 +1,14 @@
 package org.clusterarium.views.shell;
 
 import java.time.ZoneId;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.chaos.ChaosView;
 import org.clusterarium.views.chaos.ChaosViewModel;
 import org.clusterarium.views.chaos.ReportView;
+import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.SteadyScroll;
@@ -26,9 +28,12 @@ import org.clusterarium.views.words.Messages;
 
 /** Makes the pages of the tab Live: those of the column, and the tables. */
 final class LivePages {
+    /** A shorter page would leave the story fewer than ten lines below the whole chaos panel; in em. */
+    private static final double MIN_HEIGHT_FOR_BOTH = 30;
+
     private LivePages() {}
 
-    /** The chaos panel above the story. Where both do not fit, the panel is scrolled. */
+    /** The chaos panel above the story. Where both do not fit, the panel folds its switches. */
     static Content chaos(Context context) {
         WindowViewModel window = context.window();
         Messages texts = context.texts(ChaosView.class, "Chaos");
@@ -39,14 +44,15 @@ final class LivePages {
         ReportView story = new ReportView(window.moment(), texts, texts.get("story.none"));
         story.setPrefHeight(0);
         VBox.setVgrow(story, Priority.ALWAYS);
+        ScrollPane page = DeploymentPages.scrolling(Parts.column("state-column", faults, story));
+        Runnable share = () -> panel.setCrowded(
+                !model.report().get().story().isEmpty() && page.getHeight() < MIN_HEIGHT_FOR_BOTH * window.em());
         Subscription updates = Subscription.combine(
                 model.report().subscribe(story::show),
+                Changes.follow(share, model.report(), page.heightProperty()),
                 window.navigation().chaos().subscribe(isOpen -> Parts.show(faults, isOpen)),
                 panel::dispose);
-        return new Content(
-                DeploymentPages.scrolling(Parts.column("state-column", faults, story)),
-                elapsed -> {},
-                updates::unsubscribe);
+        return new Content(page, elapsed -> {}, updates::unsubscribe);
     }
 
     static Content state(Context context) {

@@ -369,6 +369,10 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         if (phases.getLast().kind == Kind.STUCK) {
             return isRecovery(kind);
         }
+        if (phases.getLast().kind == Kind.BACK && kind.isFailoverPhase() && kind.compareTo(Kind.WAITING) >= 0) {
+            // an election without a failure is planned, such as that of a repair which restores the first masters
+            return false;
+        }
         return phases.stream().map(Phase::kind).noneMatch(earlier -> switch (kind) {
             case FAULT, SILENT -> earlier.isFailoverPhase();
             // other phases end by steps of their own

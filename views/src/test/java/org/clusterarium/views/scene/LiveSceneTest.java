@@ -212,6 +212,9 @@ class LiveSceneTest {
                 .containsExactly("host01");
         assertThat(solidArrows(whole)).isEqualTo(3);
         assertThat(solidArrows(apart)).isEqualTo(1);
+        assertThat(apart.actors())
+                .filteredOn(actor -> actor.note().text().equals("cut off from its master"))
+                .hasSize(2);
         assertThat(apart.switches()).noneMatch(one -> one.kind() == Switch.Kind.CUT);
     }
 

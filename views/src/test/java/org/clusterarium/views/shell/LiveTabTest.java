@@ -206,6 +206,29 @@ class LiveTabTest {
     }
 
     @Test
+    void besideAFailedPlanTheStoryKeepsItsRoomAndTheSwitchesAreOneClickAway() {
+        SampleDeployment lab = new SampleDeployment(SampleDeployment.START);
+        open(1280, 720, Locale.ENGLISH, lab.offering(port));
+        act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381));
+        act(() -> window.operations().apply());
+        act(() -> port.happens(
+                new OperationEvent.Begun(0), new OperationEvent.Failed(0, Reason.of(PlanObstacle.SAID, "BUSYKEY"))));
+        assertThat(isShown("#kill-host03")).isTrue();
+
+        act(() -> {
+            lab.setNow(SampleDeployment.FAIL);
+            view.renderFrame(SampleDeployment.FAIL - SampleDeployment.START);
+        });
+        FxStage.picture(stage, "live-crowded");
+
+        assertThat(place(".story-scroll").getHeight()).isGreaterThan(160);
+        assertThat(isShown("#writes-running")).isTrue();
+        assertThat(isShown("#heal-all")).isTrue();
+        press("#chaos-expander");
+        assertThat(isShown("#kill-host03")).isTrue();
+    }
+
+    @Test
     void aLineOfTheStoryLeadsToItsMomentAndOneClickReplaysTheFailover() {
         openLab(1440, 900);
 

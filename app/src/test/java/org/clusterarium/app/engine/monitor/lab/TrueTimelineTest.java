@@ -12,6 +12,10 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.StoryKind;
+import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.fault.ChaosPlan;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -19,6 +23,7 @@ import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.timeline.Phase;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -69,6 +74,31 @@ class TrueTimelineTest {
         assertThat(samples.getLast().phases().getLast().kind().looksWell())
                 .as("at the end: %s", samples.getLast().phases())
                 .isTrue();
+    }
+
+    @Test
+    void aPlannedFailoverAfterAllAreBackIsNoPartOfTheFailure() {
+        VirtualLab lab = VirtualLab.form(new VirtualLab.Options("test", new LabOptions(3, 3, 1, 7000, 2_000), 1));
+        lab.runFor(10_000_000);
+        List.of("host01", "host02", "host03").forEach(host -> lab.inject(new Fault.KillHost(host)));
+        lab.runFor(10_000_000);
+        lab.inject(new Fault.HealAll());
+        lab.runFor(15_000_000);
+        ClusterNode replica = lab.latest().topology().nodes().stream()
+                .filter(ClusterNode::isReplica)
+                .findFirst()
+                .orElseThrow();
+
+        lab.gateway().send(replica.address(), NodeCommand.of("CLUSTER", "FAILOVER"));
+        lab.runFor(10_000_000);
+
+        assertThat(FailoverStory.whole(lab.timeline(), lab.nowMicros())
+                        .orElseThrow()
+                        .steps())
+                .extracting(StoryStep::kind)
+                .containsSubsequence(StoryKind.ALL_RETURNED, StoryKind.PROMOTED)
+                .doesNotContain(StoryKind.RETURNED_AS_REPLICA);
+        assertThat(Phase.of(lab.timeline(), lab.nowMicros()).getLast().kind()).isEqualTo(Phase.Kind.BACK);
     }
 
     private static void assertPromotedAtAPromotion(VirtualLab lab, Sample sample) {
