@@ -28,9 +28,7 @@ public final class Completeness {
     }
 
     private static boolean isKilled(ClusterNode node, DeploymentSnapshot snapshot) {
-        NodeStatus status = snapshot.nodes().get(node.id());
-        return status != null
-                && status.process() == ProcessState.KILLED
+        return snapshot.process(node.id()) == ProcessState.KILLED
                 && !snapshot.topology().isServing(node);
     }
 

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -100,8 +99,7 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<ShardOutcome> sh
                     .filter(NodeStatus::reachable)
                     .toList();
             boolean isLost = !replicas.isEmpty() && replicas.stream().noneMatch(NodeStatus::masterLinkUp);
-            boolean hasEnded = status.process() == ProcessState.KILLED || status.process() == ProcessState.PAUSED;
-            if (hasEnded || isLost || node.has(NodeFlag.FAIL) || node.has(NodeFlag.PFAIL)) {
+            if (status.process().isHalted() || isLost || node.has(NodeFlag.FAIL) || node.has(NodeFlag.PFAIL)) {
                 dead.add(node.id());
             }
         }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.clusterarium.model.check.LossForecast.ShardOutcome;
 import org.clusterarium.model.check.Situation.Split.Writes;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -150,8 +149,7 @@ final class SituationReader {
             return new Situation.Scheduled(List.of(master), agreeingVoters(master), forecast.votes(), candidate, rest);
         }
         // a lab's candidate counts a vote when it arrives; logs show only that it was given
-        boolean counts = Stream.ofNullable(shown.nodes().get(candidate))
-                .anyMatch(status -> status.process() != ProcessState.UNKNOWN);
+        boolean counts = shown.process(candidate) != ProcessState.UNKNOWN;
         Set<NodeId> voted = steps.stream()
                 .filter(step -> !counts || step.needed() > 0)
                 .filter(step -> step.kind() == StoryKind.VOTE

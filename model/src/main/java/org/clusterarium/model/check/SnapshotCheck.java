@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
-import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -61,7 +60,7 @@ public final class SnapshotCheck {
     public static boolean isSilent(DeploymentSnapshot snapshot) {
         Collection<NodeStatus> nodes = snapshot.nodes().values();
         return nodes.stream().noneMatch(NodeStatus::reachable)
-                && !nodes.stream().allMatch(SnapshotCheck::isStopped);
+                && !nodes.stream().allMatch(status -> status.process().isHalted());
     }
 
     /** Reports each server that does not answer: as failed if there is evidence, otherwise only as not asked. */
@@ -79,7 +78,7 @@ public final class SnapshotCheck {
                 continue;
             }
             List<NodeId> witnesses = witnesses(node);
-            boolean isDown = isKilledOrPaused(node) || !witnesses.isEmpty();
+            boolean isDown = now.process(node.id()).isHalted() || !witnesses.isEmpty();
             if (isDown && !alreadyReported.contains(node.id())) {
                 findings.remove(new MembershipFinding.NotAsked(node.id()));
                 findings.add(new MembershipFinding.NodeFailed(node.id(), witnesses));
@@ -93,20 +92,12 @@ public final class SnapshotCheck {
     }
 
     private void addAllStopped() {
-        if (!topology.nodes().isEmpty() && topology.nodes().stream().allMatch(this::isKilledOrPaused)) {
+        if (!topology.nodes().isEmpty()
+                && topology.nodes().stream()
+                        .allMatch(node -> now.process(node.id()).isHalted())) {
             findings.add(new ServiceFinding.AllStopped(
                     topology.nodes().stream().map(ClusterNode::id).toList()));
         }
-    }
-
-    /** Whether the node's process is known to be killed or paused, which is only the case in a lab. */
-    private boolean isKilledOrPaused(ClusterNode node) {
-        NodeStatus status = now.nodes().get(node.id());
-        return status != null && isStopped(status);
-    }
-
-    private static boolean isStopped(NodeStatus status) {
-        return status.process() == ProcessState.KILLED || status.process() == ProcessState.PAUSED;
     }
 
     /** Outside a cluster: the servers, or else Sentinels, that have also lost a server that does not reply to us. Cluster nodes report this with flags. */

@@ -73,6 +73,12 @@ public record DeploymentSnapshot(
         this(timeMicros, topology, hosts, nodes, health, probe, Map.of());
     }
 
+    /** The state of a node's process; {@link ProcessState#UNKNOWN} also for a node that this snapshot does not know. */
+    public ProcessState process(NodeId node) {
+        NodeStatus status = nodes.get(node);
+        return status == null ? ProcessState.UNKNOWN : status.process();
+    }
+
     /** Whether the node answered when it was asked last. */
     public boolean answers(NodeId node) {
         NodeStatus status = nodes.get(node);

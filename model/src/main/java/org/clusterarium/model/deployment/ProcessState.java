@@ -8,5 +8,10 @@ public enum ProcessState {
     /** Alive but not scheduled (as after SIGSTOP): sockets stay open, nothing is answered. */
     PAUSED,
     /** A remote node of which only reachability is known. */
-    UNKNOWN
+    UNKNOWN;
+
+    /** Whether the process is known to be killed or paused, which only a lab or a simulation can know. */
+    public boolean isHalted() {
+        return this == KILLED || this == PAUSED;
+    }
 }

@@ -107,8 +107,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     private static boolean isBroken(Timeline timeline, long micros) {
         return timeline.snapshotAt(micros).nodes().values().stream()
-                        .anyMatch(
-                                node -> node.process() == ProcessState.KILLED || node.process() == ProcessState.PAUSED)
+                        .anyMatch(node -> node.process().isHalted())
                 || !LastingFaults.at(timeline, micros).cutOff().isEmpty();
     }
 

@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
-import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.NodeId;
 
@@ -93,9 +92,7 @@ final class ProcessStory {
 
     /** Whether a process that runs now was killed before, and not only paused. */
     static boolean isStart(TraceEvent.ProcessChanged running, Timeline timeline) {
-        NodeStatus before =
-                timeline.snapshotAt(running.timeMicros() - 1).nodes().get(running.node());
-        return before != null && before.process() == ProcessState.KILLED;
+        return timeline.snapshotAt(running.timeMicros() - 1).process(running.node()) == ProcessState.KILLED;
     }
 
     /**

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -43,7 +42,8 @@ public final class SplitBrain {
 
     /** A split-brain story step, if both nodes are masters after the event. */
     static Optional<StoryStepBuilder> between(NodeId former, NodeId successor, TraceEvent event, Timeline timeline) {
-        if (event instanceof TraceEvent.Promoted && isKilled(former, timeline.snapshotAt(event.timeMicros()))) {
+        if (event instanceof TraceEvent.Promoted
+                && timeline.snapshotAt(event.timeMicros()).process(former) == ProcessState.KILLED) {
             // it may boot before the last of these polls, and then has a step of its own
             return Optional.empty();
         }
@@ -94,11 +94,6 @@ public final class SplitBrain {
     static boolean isUnwatched(DeploymentSnapshot snapshot) {
         return !snapshot.topology().has(Capability.SHARDS)
                 && snapshot.sentinels().isEmpty();
-    }
-
-    private static boolean isKilled(NodeId node, DeploymentSnapshot snapshot) {
-        NodeStatus status = snapshot.nodes().get(node);
-        return status != null && status.process() == ProcessState.KILLED;
     }
 
     private static boolean areRivals(NodeId former, NodeId successor, DeploymentSnapshot snapshot) {

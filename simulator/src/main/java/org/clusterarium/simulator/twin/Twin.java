@@ -137,8 +137,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
 
     private static Member member(
             ClusterNode node, Set<NodeId> known, String host, NodeAddress address, DeploymentSnapshot shown) {
-        NodeStatus status = shown.nodes().get(node.id());
-        boolean isDown = node.has(NodeFlag.FAIL) || status != null && status.process() == ProcessState.KILLED;
+        boolean isDown = node.has(NodeFlag.FAIL) || shown.process(node.id()) == ProcessState.KILLED;
         return new Member(
                 node.id(),
                 node.masterId().filter(known::contains).orElse(node.id()),

@@ -6,7 +6,6 @@ import java.util.Set;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
-import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.lesson.FaultLines;
 import org.clusterarium.model.topology.NodeId;
@@ -62,9 +61,7 @@ public record HostControl(
             HostStatus host, DeploymentSnapshot snapshot, NodeNames names, LastingFaults faults) {
         List<NodeControl> nodes = new ArrayList<>();
         for (NodeId id : host.nodes()) {
-            NodeStatus status = snapshot.nodes().get(id);
-            ProcessState process = status == null ? ProcessState.UNKNOWN : status.process();
-            nodes.add(new NodeControl(id, names.of(id), process));
+            nodes.add(new NodeControl(id, names.of(id), snapshot.process(id)));
         }
         return new HostControl(
                 host.host().name(),

@@ -29,6 +29,7 @@ import org.clusterarium.views.words.FindingSubjects;
 import org.clusterarium.views.words.FindingWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
+import org.clusterarium.views.words.Quantities;
 import org.clusterarium.views.words.TroubleWords;
 
 /** The state of a deployment in a word, and its reason in one line. */
@@ -43,7 +44,7 @@ public final class HealthWords {
     /** @param zone the time zone for times of day */
     public HealthWords(Locale language, ZoneId zone) {
         texts = Messages.of(HealthWords.class, "Doctor", language);
-        clock = DateTimeFormatter.ofPattern("HH:mm:ss", language).withZone(zone);
+        clock = Quantities.timeOfDay(zone);
         minute = DateTimeFormatter.ofPattern("HH:mm", language).withZone(zone);
     }
 

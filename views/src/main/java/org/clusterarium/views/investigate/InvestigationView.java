@@ -35,6 +35,7 @@ import org.clusterarium.views.page.ResultTable;
 import org.clusterarium.views.page.Segments;
 import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.Quantities;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /** A page with the result of querying all nodes: a summary, a table that can be sorted, filtered and saved, and details of the chosen row. */
@@ -82,7 +83,7 @@ public final class InvestigationView extends StackPane {
         this.viewModel = viewModel;
         words = new InvestigationWords(language);
         texts = Messages.of(InvestigationView.class, "Investigate", language);
-        clock = DateTimeFormatter.ofPattern("HH:mm:ss", language).withZone(ZoneId.systemDefault());
+        clock = Quantities.timeOfDay(ZoneId.systemDefault());
         table = new ResultTable(words);
         dots = new DotChart(language, this::reveal);
         dots.setId("result-dots");

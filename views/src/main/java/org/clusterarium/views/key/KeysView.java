@@ -25,6 +25,7 @@ import org.clusterarium.views.page.PageView;
 import org.clusterarium.views.words.InvestigationWords;
 import org.clusterarium.views.words.KeyWords;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.Quantities;
 
 /** The page on which users find keys by name, and browse them by prefix; the chosen key is described at the right. */
 public final class KeysView extends StackPane {
@@ -47,7 +48,7 @@ public final class KeysView extends StackPane {
         this.key = search.chosen();
         texts = Messages.of(KeyDetailsView.class, "Key", language);
         words = new KeyWords(language);
-        clock = DateTimeFormatter.ofPattern("HH:mm:ss", language).withZone(ZoneId.systemDefault());
+        clock = Quantities.timeOfDay(ZoneId.systemDefault());
         tree = new KeyTree(language, search::nameOf, chosen -> key.open(chosen.name(), chosen.database()));
         page = new PageView(tree, language);
         details = new KeyDetailsView(key, language);

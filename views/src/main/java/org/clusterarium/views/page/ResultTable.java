@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -34,6 +33,7 @@ import org.clusterarium.views.control.Clip;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.ScreenReaderText;
 import org.clusterarium.views.words.InvestigationWords;
+import org.clusterarium.views.words.Quantities;
 import org.jspecify.annotations.Nullable;
 
 /** Results that the user can sort by every column. Rows keep their place while the pointer is over them. Ctrl+C copies the chosen one. */
@@ -45,8 +45,7 @@ public final class ResultTable extends TableView<List<Object>> {
     private static final List<String> WITH_BARS =
             List.of("p99", "totalMicros", "micros", "rate", "frequency", "memoryBytes");
 
-    private static final DateTimeFormatter TIME_OF_DAY =
-            DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
+    private static final DateTimeFormatter TIME_OF_DAY = Quantities.timeOfDay(ZoneId.systemDefault());
     private static final long DAY_SECONDS = 86_400;
     private static final double PADDING_EM = 1.8;
     /** The width of a bar including its gap, as in Page.css. */

@@ -120,9 +120,7 @@ final class ServerActors {
 
     private boolean isDown(ClusterNode node) {
         return status(node)
-                .map(known -> !known.reachable()
-                        || known.process() == ProcessState.KILLED
-                        || known.process() == ProcessState.PAUSED)
+                .map(known -> !known.reachable() || known.process().isHalted())
                 .orElse(node.has(NodeFlag.FAIL));
     }
 

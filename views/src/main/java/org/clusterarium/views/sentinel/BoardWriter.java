@@ -20,6 +20,7 @@ import org.clusterarium.views.sentinel.SentinelBoard.Cell;
 import org.clusterarium.views.sentinel.SentinelBoard.MasterCard;
 import org.clusterarium.views.sentinel.SentinelBoard.Row;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.Quantities;
 
 /** Builds the cards of the Sentinel page: for each master, the reports of all Sentinels side by side. */
 final class BoardWriter {
@@ -52,7 +53,7 @@ final class BoardWriter {
     BoardWriter(Messages texts, ZoneId zone, Function<NodeAddress, String> names) {
         this.names = names;
         this.texts = texts;
-        this.clock = DateTimeFormatter.ofPattern("HH:mm:ss", texts.locale()).withZone(zone);
+        this.clock = Quantities.timeOfDay(zone);
         this.words = new OutlookWords(texts.locale());
     }
 

@@ -14,6 +14,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.shell.TopBarViewModel.MomentKind;
 import org.clusterarium.views.shell.TopBarViewModel.Pills;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.Quantities;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /** A button that shows the playback state and the displayed time. In a replay it returns to live; otherwise it pauses and resumes. */
@@ -29,7 +30,7 @@ final class MomentButton extends Button {
         this.moment = moment;
         this.texts = texts;
         viewModel = new TopBarViewModel(moment);
-        clock = DateTimeFormatter.ofPattern("HH:mm:ss", texts.locale()).withZone(ZoneId.systemDefault());
+        clock = Quantities.timeOfDay(ZoneId.systemDefault());
         dayAndClock = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", texts.locale())
                 .withZone(ZoneId.systemDefault());
         setId("moment-pill");

@@ -185,8 +185,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         DeploymentSnapshot then = timeline.snapshotAt(fromMicros - 1);
         ProcessState stopped = kind == Kind.OFF ? ProcessState.KILLED : ProcessState.PAUSED;
         List<ClusterNode> hit = then.topology().nodes().stream()
-                .filter(node ->
-                        Stream.ofNullable(now.nodes().get(node.id())).anyMatch(status -> status.process() == stopped))
+                .filter(node -> now.process(node.id()) == stopped)
                 .toList();
         boolean isNoticed = !hit.isEmpty() && hit.stream().allMatch(node -> isSuspected(node, then));
         return isNoticed ? new Phase(kind == Kind.OFF ? Kind.OFF_NOTICED : Kind.EARLIER, fromMicros, toMicros) : this;

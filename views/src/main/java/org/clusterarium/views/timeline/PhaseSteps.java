@@ -84,9 +84,7 @@ final class PhaseSteps {
     /** Whether a lab knows that a master is off, which the other nodes may not have noticed yet. */
     private static boolean isAnyMasterOff(DeploymentSnapshot snapshot) {
         return snapshot.topology().owners().stream()
-                .map(master -> snapshot.nodes().get(master.id()))
-                .anyMatch(status -> status != null
-                        && (status.process() == ProcessState.KILLED || status.process() == ProcessState.PAUSED));
+                .anyMatch(master -> snapshot.process(master.id()).isHalted());
     }
 
     /** Whether Sentinels report a replica that was off before this failure. They do so again for a former master, some seconds after they have replaced it. */
@@ -94,8 +92,7 @@ final class PhaseSteps {
         return Phase.isAboutReplica(step)
                 && step.news().filter(news -> news.event().equals("+sdown")).isPresent()
                 && Phase.lostNode(step)
-                        .map(before.nodes()::get)
-                        .filter(status -> status.process() == ProcessState.KILLED)
+                        .filter(node -> before.process(node) == ProcessState.KILLED)
                         .isPresent();
     }
 

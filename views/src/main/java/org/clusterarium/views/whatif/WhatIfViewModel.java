@@ -20,7 +20,6 @@ import org.clusterarium.model.check.ProviderCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
-import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.Capability;
@@ -278,8 +277,7 @@ public final class WhatIfViewModel {
     private Set<NodeId> dead() {
         Set<NodeId> dead = new TreeSet<>();
         for (ClusterNode node : snapshot.topology().nodes()) {
-            NodeStatus status = snapshot.nodes().get(node.id());
-            if (!node.isUsable() || status != null && status.process() == ProcessState.KILLED) {
+            if (!node.isUsable() || snapshot.process(node.id()) == ProcessState.KILLED) {
                 dead.add(node.id());
             }
         }

@@ -1,6 +1,8 @@
 package org.clusterarium.views.words;
 
 import java.text.NumberFormat;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.clusterarium.model.preview.MoveRates.Estimate;
 
@@ -131,5 +133,10 @@ public final class Quantities {
         }
         double minutes = seconds / 60;
         return minutes < 119.5 ? Math.round(minutes) + " min" : Math.round(minutes / 60) + " h";
+    }
+
+    /** Formats a time of day to the second, such as {@code 18:39:07}, in every language. */
+    public static DateTimeFormatter timeOfDay(ZoneId zone) {
+        return DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(zone);
     }
 }

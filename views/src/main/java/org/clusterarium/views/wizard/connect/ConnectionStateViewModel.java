@@ -25,6 +25,7 @@ import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.Quantities;
 import org.clusterarium.views.words.TroubleWords;
 
 /** The state of the shown deployment's connection: which nodes do not reply and since when, and which ACL permissions the user lacks. */
@@ -54,7 +55,7 @@ public final class ConnectionStateViewModel {
         this.moment = moment;
         this.texts = texts;
         troubles = new TroubleWords(texts.locale());
-        clock = DateTimeFormatter.ofPattern("HH:mm:ss", texts.locale()).withZone(zone);
+        clock = Quantities.timeOfDay(zone);
         state = new ReadOnlyObjectWrapper<>(current());
         updates = Changes.follow(this::update, moment.snapshot(), moment.deployment());
     }
