@@ -43,6 +43,9 @@ public final class StatusLog {
     private long firstMicros = Long.MAX_VALUE;
     private boolean mayBeOlder;
 
+    /** Whether the risk that an operation hides may be older than its known start. */
+    private boolean hiddenRiskMayBeOlder;
+
     /** Since when there was a risk, if an operation hides it. */
     private OptionalLong riskBeforeMaintenance = OptionalLong.empty();
 
@@ -123,9 +126,13 @@ public final class StatusLog {
             now.nodes().keySet().stream().filter(now::answers).forEach(answeredNodes::add);
         }
         if (!state.equals(Optional.of(next))) {
+            boolean resumesOldRisk =
+                    next == HealthState.AT_RISK && riskBeforeMaintenance.isPresent() && hiddenRiskMayBeOlder;
+            hiddenRiskMayBeOlder = mayBeOlder;
             enter(next, now.timeMicros());
             // polls see at once that a server has stopped
             mayBeOlder = lastKnown.isEmpty()
+                    || resumesOldRisk
                     || isFoundLate(verdict.health())
                     || next == HealthState.OUTAGE
                             && now.timeMicros() - firstMicros <= FIRST_CHECKS_MICROS

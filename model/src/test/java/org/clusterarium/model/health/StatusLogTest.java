@@ -193,6 +193,7 @@ class StatusLogTest {
         since(1, HealthState.AT_RISK);
         since(20, HealthState.MAINTENANCE);
         assertThat(since(90, HealthState.AT_RISK)).isEqualTo(1);
+        assertThat(last.mayBeOlder()).as("it was there when watching began").isTrue();
     }
 
     @Test

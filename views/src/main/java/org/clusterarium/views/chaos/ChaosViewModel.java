@@ -121,7 +121,7 @@ public final class ChaosViewModel {
         weather.set(faults.weather());
         // real servers have no controls, and may be a thousand
         boolean isRemote = moment.deployment().get().flatMap(Deployment::remote).isPresent();
-        isDisplaced.set(!isRemote && PlacementRepair.isNeeded(snapshot));
+        isDisplaced.set(!isRemote && PlacementRepair.isNeeded(snapshot, moment.timeline()));
         hosts.set(isRemote ? List.of() : HostControl.of(snapshot, faults));
         if (!isCoarse()) {
             reportedTick = NO_TICK;

@@ -105,11 +105,12 @@ public final class MomentView extends Label {
 
     /** Whether the sentence takes over the headline. A step, key event or lesson result does so for a while; then the deployment's health returns. */
     private boolean takesHeadline(MomentSentence displayed, long nowMicros) {
-        if (!displayed.now().equals(shownText)) {
+        boolean isSpecial = isNews || !displayed.now().equals(sentence.now());
+        // a look at the past must not make an old answer new again
+        if (!displayed.now().equals(shownText) && (isSpecial || nowMicros >= shownSinceMicros)) {
             shownText = displayed.now();
             shownSinceMicros = nowMicros;
         }
-        boolean isSpecial = isNews || !displayed.now().equals(sentence.now());
         return headlineText.isPresent() && isSpecial && Math.abs(nowMicros - shownSinceMicros) < HEADLINE_MICROS;
     }
 

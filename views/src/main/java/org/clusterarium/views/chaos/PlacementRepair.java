@@ -28,6 +28,7 @@ import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.SplitBrain;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.moment.MomentViewModel;
 
@@ -48,26 +49,38 @@ final class PlacementRepair {
     }
 
     /** Whether the repair would make a node a master again, or return a replica to its shard. */
-    static boolean isNeeded(DeploymentSnapshot snapshot) {
-        LabNames names = new LabNames(snapshot.hosts());
+    static boolean isNeeded(DeploymentSnapshot snapshot, Optional<Timeline> past) {
+        LabNames names = firstRoles(snapshot, past);
         // the Sentinels have replaced such a master, and will make it a replica
         boolean isReplaced = snapshot.topology().masters().stream()
                 .anyMatch(master ->
                         names.beganAsMaster(master.id()) && snapshot.sentinels().haveReplaced(master));
-        return isReplaced || !displaced(snapshot).isEmpty() || !strays(snapshot).isEmpty();
+        return isReplaced
+                || !displaced(snapshot, names).isEmpty()
+                || !strays(snapshot, names).isEmpty();
+    }
+
+    /** The names that tell how the nodes began. A simulated copy shows addresses, so its nodes are named by the roles in its oldest snapshot. */
+    private static LabNames firstRoles(DeploymentSnapshot now, Optional<Timeline> past) {
+        LabNames names = new LabNames(now.hosts());
+        if (now.hosts().stream().allMatch(host -> host.names().isEmpty()) && past.isPresent()) {
+            ClusterTopology first =
+                    past.get().snapshotAt(past.get().startMicros()).topology();
+            first.masters().stream().filter(first::isServing).forEach(master -> names.addMaster(master.id()));
+            first.nodes().forEach(node -> node.masterId().ifPresent(master -> names.addReplica(node.id(), master)));
+        }
+        return names;
     }
 
     /**
      * Replicas that must return to the shard in which they began, each with the present master of that shard. A master that boots during a move can follow the node
      * that took its slots, and another replica then migrates in exchange.
      */
-    private static Map<NodeId, NodeId> strays(DeploymentSnapshot snapshot) {
-        LabNames names = new LabNames(snapshot.hosts());
+    private static Map<NodeId, NodeId> strays(DeploymentSnapshot snapshot, LabNames names) {
         ClusterTopology topology = snapshot.topology();
         Map<NodeId, NodeId> homes = new LinkedHashMap<>();
         for (ClusterNode node : topology.nodes()) {
             NodeId master = node.masterId().orElse(null);
-            // real servers have no names, and can be thousands
             if (master != null && names.of(node.id()).isPresent() && !names.beganInOneShard(node.id(), master)) {
                 boolean isSpare = topology.replicasOf(master).size() > 1;
                 topology.owners().stream()
@@ -83,8 +96,7 @@ final class PlacementRepair {
     }
 
     /** Replicas that began as masters, and whose master did not; at most one of each shard. */
-    private static List<NodeId> displaced(DeploymentSnapshot snapshot) {
-        LabNames names = new LabNames(snapshot.hosts());
+    private static List<NodeId> displaced(DeploymentSnapshot snapshot, LabNames names) {
         Map<NodeId, NodeId> byMaster = new LinkedHashMap<>();
         for (ClusterNode node : snapshot.topology().nodes()) {
             node.masterId()
@@ -118,7 +130,7 @@ final class PlacementRepair {
             // without a cluster or Sentinels, nothing else tells the old master that it was replaced
             redirect(operations, split.get().formerMaster(), split.get().node());
         } else if (isSettled(now)) {
-            strays(now).entrySet().stream()
+            strays(now, firstRoles(now, moment.timeline())).entrySet().stream()
                     .findFirst()
                     .ifPresentOrElse(
                             stray -> redirect(operations, stray.getKey(), stray.getValue()),
@@ -133,7 +145,7 @@ final class PlacementRepair {
     }
 
     private void failBack(Operations operations, DeploymentSnapshot now) {
-        List<NodeId> successors = displaced(now);
+        List<NodeId> successors = displaced(now, firstRoles(now, moment.timeline()));
         if (successors.stream().allMatch(successor -> sentinelsWouldPromote(now, successor))) {
             cancel();
             if (!successors.isEmpty()) {

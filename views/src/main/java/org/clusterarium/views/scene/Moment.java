@@ -127,6 +127,15 @@ public record Moment(
                 .toList();
     }
 
+    /** The moves under way, each with only the range whose keys move now. Slots move in ascending order. */
+    List<SlotMove> flowing() {
+        return moving.stream()
+                .flatMap(move -> move.slots().ranges().stream()
+                        .limit(1)
+                        .map(range -> new SlotMove(move.source(), move.target(), SlotSet.of(range))))
+                .toList();
+    }
+
     /** Whether a network partition lies between the hosts of these two addresses. */
     boolean isCut(NodeAddress one, NodeAddress other) {
         return isCutOff(one) != isCutOff(other);

@@ -131,7 +131,7 @@ public final class Motion {
     /** Lets keys run down the ribbons of the slots that move. */
     public void addMigratingKeys() {
         for (SlotMove move :
-                scene.moment().moving().stream().limit(MAX_FLOWING_MOVES).toList()) {
+                scene.moment().flowing().stream().limit(MAX_FLOWING_MOVES).toList()) {
             Token colour = scene.actor(move.source()).map(Actor::colour).orElse(Token.TEXT);
             List<Figure> key = List.of(new Rect(
                     Box.around(0, 0, 9, 9), 2, Style.line(Ink.of(Token.TEXT), 1).on(Ink.of(colour))));

@@ -165,6 +165,8 @@ final class MasterFollower {
     void handle(Input input) {
         if (input instanceof Input.MasterLinkConnected connected) {
             if (connected.link() == link && state instanceof ConnectingState) {
+                // an attempt to connect can wait behind a cut for seconds, which is no part of the sync
+                syncStartMicros = node.nowMicros();
                 state = new HandshakeState(this);
             }
         } else if (input instanceof Input.MasterLinkReceived received) {
@@ -181,7 +183,6 @@ final class MasterFollower {
             return;
         }
         lastAttemptMillis = nowMillis();
-        syncStartMicros = node.nowMicros();
         linksOpened++;
         link = linksOpened;
         log(LogLevel.NOTICE, "Connecting to MASTER " + host + ":" + port);
