@@ -105,6 +105,11 @@ public final class ChaosViewModel {
                         .anyMatch(HostControl.NodeControl::canResume);
     }
 
+    /** Whether a story is told that has not ended: its fault is not repaired yet, or it is being replayed. */
+    public boolean isStoryOpen() {
+        return !report.get().later().isEmpty() || !report.get().story().isEmpty() && canHeal();
+    }
+
     /** Whether the moment shown is the past of a simulation, which can take another course from there. */
     boolean canFork() {
         return obstacle.get().equals(Optional.of(LabControl.Obstacle.NOT_LIVE))

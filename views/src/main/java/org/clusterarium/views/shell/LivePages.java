@@ -45,11 +45,11 @@ final class LivePages {
         story.setPrefHeight(0);
         VBox.setVgrow(story, Priority.ALWAYS);
         ScrollPane page = DeploymentPages.scrolling(Parts.column("state-column", faults, story));
-        Runnable share = () -> panel.setCrowded(
-                !model.report().get().story().isEmpty() && page.getHeight() < MIN_HEIGHT_FOR_BOTH * window.em());
+        Runnable share =
+                () -> panel.setCrowded(model.isStoryOpen() && page.getHeight() < MIN_HEIGHT_FOR_BOTH * window.em());
         Subscription updates = Subscription.combine(
                 model.report().subscribe(story::show),
-                Changes.follow(share, model.report(), page.heightProperty()),
+                Changes.follow(share, model.report(), model.hosts(), model.displaced(), page.heightProperty()),
                 window.navigation().chaos().subscribe(isOpen -> Parts.show(faults, isOpen)),
                 panel::dispose);
         return new Content(page, elapsed -> {}, updates::unsubscribe);

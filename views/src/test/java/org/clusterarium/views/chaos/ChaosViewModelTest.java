@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.recording.Recording;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -57,6 +58,16 @@ class ChaosViewModelTest {
                         tuple("host02", false, new Fault.Partition(List.of("host01", "host02"))),
                         tuple("host03", false, new Fault.Partition(List.of("host01", "host03"))));
         assertThat(chaos.canHeal()).isTrue();
+    }
+
+    @Test
+    void mastersWithoutNamesAreDisplacedSinceTheOldestSnapshot() {
+        moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.END)));
+        assertThat(new LabNames(moment.snapshot().get().hosts()).all()).isEmpty();
+        assertThat(chaos.displaced().get()).isTrue();
+
+        moment.seek(SampleDeployment.START);
+        assertThat(chaos.displaced().get()).isFalse();
     }
 
     @Test

@@ -236,6 +236,29 @@ class LiveSceneTest {
                 .noneMatch(piece -> byArrow.get(true).getFirst().passes(piece.fromX(), piece.fromY(), 10));
     }
 
+    @Test
+    void keysFlowFromTheRangeThatMovesNowAndNotFromTheLargest() {
+        SlotSet next = SlotSet.of(new SlotRange(10, 19));
+        SlotMove move = new SlotMove(
+                SampleDeployment.HOST01_6381,
+                SampleDeployment.HOST02_6381,
+                next.plus(SlotSet.of(new SlotRange(3_000, 5_000))));
+        Moment moment = new Moment(
+                picture.moment().snapshot().get(),
+                SampleDeployment.START,
+                List.of(),
+                LastingFaults.NONE,
+                picture.moment().shards(),
+                Set.of(),
+                true,
+                List.of(),
+                OptionalLong.empty(),
+                List.of(move),
+                Optional.empty());
+
+        assertThat(moment.flowing()).extracting(SlotMove::slots).containsExactly(next);
+    }
+
     private static long solidArrows(LiveScene scene) {
         return scene.figures().stream()
                 .filter(figure -> figure instanceof Figure.Stroke line
