@@ -121,7 +121,7 @@ public final class DoctorViewModel {
         if (now == lastHealthState && verdict.equals(health.verdict().get())) {
             return;
         }
-        boolean isSameReport = now.diagnosis() == lastHealthState.diagnosis()
+        boolean isSameReport = now.diagnosis().equals(lastHealthState.diagnosis())
                 && verdict.equals(health.verdict().get());
         lastHealthState = now;
         verdict = health.verdict().get();
