@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.watch.NewLab;
 
 /**
  * Where the hosts and nodes of a lab live. Every host has a loopback address of its own (127.0.0.11, .12, …) and the same ports; where
@@ -25,8 +26,10 @@ import org.clusterarium.model.topology.NodeAddress;
 public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candidate> sentinels) {
     private static final int FIRST_HOST_NUMBER = 11;
     private static final String SHARED_ADDRESS = "127.0.0.1";
-    private static final int LOWEST_FREE_BASE = 20_000;
-    private static final int HIGHEST_FREE_BASE = 32_000;
+    private static final int LOWEST_FREE_BASE = 10_000;
+    /** Linux gives the ports from here on to outgoing connections. Any connection could take such a port while its node starts or is dead. */
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
+
     private static final int ATTEMPTS = 200;
 
     public LabAddresses {
@@ -64,15 +67,18 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
 
     private static LabAddresses onFreePorts(LabOptions options, Set<Integer> reserved) throws LabStartException {
         boolean ownAddresses = hasOwnAddresses(options);
+        int span = Collections.max(at(options, LOWEST_FREE_BASE, ownAddresses).ports()) - LOWEST_FREE_BASE;
+        // leave room for the nodes that the user adds
+        int highestBase = FIRST_EPHEMERAL_PORT - span - NewLab.MAX_NODES;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            int base = ThreadLocalRandom.current().nextInt(LOWEST_FREE_BASE, HIGHEST_FREE_BASE);
+            int base = ThreadLocalRandom.current().nextInt(LOWEST_FREE_BASE, highestBase);
             LabAddresses addresses = at(options, base, ownAddresses);
             if (Collections.disjoint(addresses.ports(), reserved)
                     && addresses.firstInUse().isEmpty()) {
                 return addresses;
             }
         }
-        throw new LabStartException("No free ports were found between " + LOWEST_FREE_BASE + " and " + HIGHEST_FREE_BASE
+        throw new LabStartException("No free ports were found between " + LOWEST_FREE_BASE + " and " + highestBase
                 + "; choose a base port yourself (--base-port)");
     }
 

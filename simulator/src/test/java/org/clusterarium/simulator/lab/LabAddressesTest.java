@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +28,18 @@ class LabAddressesTest {
         assertThat(shared.nodes()).hasSize(FIVE_HOSTS.nodes());
         assertThat(shared.hosts()).hasSize(5);
         assertThat(shared.nodes().stream().map(Candidate::host).distinct()).hasSize(5);
+    }
+
+    @Test
+    void freePortsStayBelowThoseOfOutgoingConnections() throws LabStartException {
+        for (LabOptions options : List.of(LabOptions.DEFAULT, LabOptions.SENTINELS)) {
+            for (int draw = 0; draw < 20; draw++) {
+                LabAddresses chosen = LabAddresses.choose(options.onFreePorts());
+                assertThat(Stream.concat(chosen.nodes().stream(), chosen.sentinels().stream())
+                                .flatMapToInt(node -> LabPorts.of(node.address())))
+                        .allMatch(port -> port < 32_768);
+            }
+        }
     }
 
     /** On macOS and Windows, binding such a port may succeed. */
