@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.MasterReport.MonitorSettings;
@@ -51,7 +52,7 @@ class InventedNamesTest {
     void norInServersThatSentinelsWatch() {
         ReplicationTwin twin = new ReplicationTwin(
                 List.of(HOST),
-                List.of(new ReplicationTwin.Server("billing-db", AT, AT, false, Map.of())),
+                List.of(new ReplicationTwin.Server("billing-db", AT, AT, false, Map.of(), Optional.empty())),
                 List.of(),
                 List.of(new ReplicationTwin.Monitor(
                         "payments", AT, 1, new MonitorSettings(1, 5_000, 60_000, 1), List.of())),

@@ -61,7 +61,7 @@ final class RealLabWatch implements AutoCloseable {
                         answers -> NodeObservation.inGroups(
                                 lens.assembleWithout(MemberViews.withoutRemoved(answers), List.of()), told())),
                 RealServerLab::nowMicros,
-                () -> new Surroundings(List.of(), Map.of(), List.of(), false, probe.report()));
+                () -> new Surroundings(List.of(), Map.of(), List.of(), Optional.empty(), probe.report()));
         session.watchedBy(this::told);
         WriteCheck check = new WriteCheck(probe::verify);
         session.onSnapshot(snapshot -> check.startIfDue(snapshot, lab.timeline()));

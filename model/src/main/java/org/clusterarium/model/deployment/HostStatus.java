@@ -17,7 +17,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param sinceMicros when that state began
  * @param nodes in port order
  * @param listeners addresses of its servers and Sentinels, if other hosts of a lab have the same IP address; otherwise empty
- * @param names of its servers and Sentinels, as {@link LabNames} gives them; empty for real servers and their simulated copies
+ * @param names of its servers and Sentinels, as {@link LabNames} gives them; empty for real servers and the simulated copies of those
  */
 public record HostStatus(
         Host host,

@@ -62,6 +62,13 @@ public final class LabNames {
         add(node, 1, number -> SENTINEL + number);
     }
 
+    /** Gives a node the name that its original has, unless it has a name or that one is taken. */
+    public void keep(NodeId node, String name) {
+        if (!names.containsKey(node) && taken.add(name)) {
+            names.put(node, name);
+        }
+    }
+
     /** Carries a name over to a node's new id. Outside a cluster the id is the address, so it changes when the server moves. */
     public void moved(NodeId former, NodeId now) {
         of(former).ifPresent(name -> names.putIfAbsent(now, name));

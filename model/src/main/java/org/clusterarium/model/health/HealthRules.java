@@ -33,11 +33,14 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology.Voters;
 import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.topology.InstanceReport;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.SplitBrain;
 import org.clusterarium.model.trace.Timeline;
@@ -247,10 +250,33 @@ public final class HealthRules {
                 .isPresent();
     }
 
+    /** Whether the Sentinels hold the master to be down, and one of its replicas answers as a master. */
+    private static boolean hasPromoted(SentinelFinding.MasterDown down, DeploymentSnapshot now) {
+        return now.sentinels().opinions(down.master()).stream()
+                .map(SentinelReports.Opinion::master)
+                .filter(master -> master.instance().state() != InstanceReport.DownState.UP)
+                .flatMap(master -> master.servers().stream())
+                .map(AddressId::of)
+                .filter(server -> !server.equals(down.server()) && now.answers(server))
+                .anyMatch(server -> now.topology()
+                        .node(server)
+                        .filter(ClusterNode::isMaster)
+                        .isPresent());
+    }
+
     private static Finding correctedByPolls(Finding finding, HealthEvidence.Polled polled, List<NodeView> views) {
         return switch (finding) {
             case MembershipFinding.NodeFailed down
             when hasJustReturned(down.node(), polled) -> new MembershipFinding.StillFlagged(down.node());
+            // The polls can see the promotion before the Sentinels report it.
+            case SentinelFinding.MasterDown down
+            when down.hindrance() == FailoverOutlook.Obstacle.NONE && hasPromoted(down, polled.now()) ->
+                new SentinelFinding.MasterDown(
+                        down.master(),
+                        down.server(),
+                        FailoverOutlook.Obstacle.UNDER_WAY,
+                        down.successors(),
+                        down.downAfterMillis());
             // Name no reporters, because a single topology does not show them.
             case MembershipFinding.NodeFailed down
             when polled.hasSingleView() -> new MembershipFinding.NodeFailed(down.node(), List.of());

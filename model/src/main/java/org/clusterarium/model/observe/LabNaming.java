@@ -22,10 +22,11 @@ final class LabNaming {
     /** The names of the processes on each host; none where nodes keep their addresses. */
     static Map<Host, Map<NodeId, String>> next(List<HostStatus> before, ClusterTopology topology, Surroundings around) {
         Map<Host, Map<NodeId, String>> byHost = new HashMap<>();
-        if (!around.isNamed()) {
+        if (around.firstNames().isEmpty()) {
             return byHost;
         }
         LabNames names = new LabNames(before);
+        around.firstNames().get().forEach(names::keep);
         if (!topology.has(Capability.BUS)) {
             before.forEach(host -> followMove(host, around, names));
         }

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProbeReport;
@@ -17,12 +18,18 @@ import org.clusterarium.model.topology.NodeId;
  * @param hosts the machines of a lab, in order; empty for remote clusters, whose hosts follow from their addresses
  * @param processes every node a lab has started
  * @param sentinels those of the processes that are Sentinels, in the order in which they were added
- * @param isNamed whether the nodes get {@link LabNames}; copies of real servers keep their addresses
+ * @param firstNames the {@link LabNames} with which the nodes begin, as the copies of a lab's nodes do; empty if nodes keep their addresses, as real
+ *     servers and their copies do
  * @param probe what the probe workload saw
  */
 public record Surroundings(
-        List<Host> hosts, Map<NodeId, LabNode> processes, List<NodeId> sentinels, boolean isNamed, ProbeReport probe) {
-    public static final Surroundings REMOTE = new Surroundings(List.of(), Map.of(), List.of(), false, ProbeReport.NONE);
+        List<Host> hosts,
+        Map<NodeId, LabNode> processes,
+        List<NodeId> sentinels,
+        Optional<Map<NodeId, String>> firstNames,
+        ProbeReport probe) {
+    public static final Surroundings REMOTE =
+            new Surroundings(List.of(), Map.of(), List.of(), Optional.empty(), ProbeReport.NONE);
 
     public Surroundings {
         hosts = List.copyOf(hosts);
@@ -32,11 +39,15 @@ public record Surroundings(
 
     /** The surroundings of a lab with these servers and Sentinels. */
     public static Surroundings ofLab(
-            List<Host> hosts, List<LabNode> servers, List<LabNode> sentinels, boolean isNamed, ProbeReport probe) {
+            List<Host> hosts,
+            List<LabNode> servers,
+            List<LabNode> sentinels,
+            Optional<Map<NodeId, String>> firstNames,
+            ProbeReport probe) {
         Map<NodeId, LabNode> byId = new LinkedHashMap<>();
         servers.forEach(process -> byId.put(process.id(), process));
         sentinels.forEach(process -> byId.put(process.id(), process));
-        return new Surroundings(hosts, byId, sentinels.stream().map(LabNode::id).toList(), isNamed, probe);
+        return new Surroundings(hosts, byId, sentinels.stream().map(LabNode::id).toList(), firstNames, probe);
     }
 
     /** Whether the hosts of a lab differ by their ports only, as on macOS. */

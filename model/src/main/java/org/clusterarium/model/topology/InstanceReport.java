@@ -45,6 +45,11 @@ public record InstanceReport(
         return state() != DownState.UP || flags.contains("disconnected") && okMillis > GRACE_MILLIS;
     }
 
+    /** The time that the Sentinel compares with {@code down-after-milliseconds} ({@code sentinel.c}, sentinelCheckSubjectivelyDown); 0 while it misses no reply. */
+    public long missedMillis() {
+        return pendingMillis == 0 && flags.contains("disconnected") ? okMillis : pendingMillis;
+    }
+
     /** Whether a ping has waited for its reply for much longer than a working server needs. */
     public boolean isOverdue() {
         return pendingMillis > OVERDUE_MILLIS;

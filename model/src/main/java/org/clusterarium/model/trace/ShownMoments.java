@@ -1,9 +1,11 @@
 package org.clusterarium.model.trace;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.SentinelReports;
 
 /** Finds the moment at which the picture shows an event. Nodes are drawn as the last poll saw them, so the picture is still healthy at the moment of a kill. */
@@ -36,6 +38,33 @@ public final class ShownMoments {
         return missesStop(timeline.snapshotAt(micros), eventsAt(timeline, micros))
                 ? nextPoll(timeline, micros, MAX_UNNOTICED_MICROS).orElse(micros)
                 : micros;
+    }
+
+    /** Returns the moment itself, unless a node returns or changes its role at it and is still drawn as before. Then it returns the time of the poll that shows it. */
+    public static long afterChanges(Timeline timeline, long micros) {
+        List<TraceEvent> events = eventsAt(timeline, micros);
+        return missesChange(timeline.snapshotAt(micros), events)
+                ? timeline.snapshots(micros, micros + NEXT_POLL_MICROS).stream()
+                        .filter(poll -> !missesChange(poll, events))
+                        .mapToLong(DeploymentSnapshot::timeMicros)
+                        .findFirst()
+                        .orElse(micros)
+                : micros;
+    }
+
+    private static boolean missesChange(DeploymentSnapshot poll, List<TraceEvent> events) {
+        return events.stream().anyMatch(event -> switch (event) {
+            case TraceEvent.ProcessChanged it ->
+                it.state() == ProcessState.RUNNING && poll.process(it.node()).isHalted();
+            case TraceEvent.Promoted it ->
+                poll.topology().node(it.node()).filter(ClusterNode::isReplica).isPresent();
+            case TraceEvent.BecameReplica it ->
+                poll.topology()
+                        .node(it.node())
+                        .filter(node -> !node.masterId().equals(Optional.of(it.master())))
+                        .isPresent();
+            default -> false;
+        });
     }
 
     private static List<TraceEvent> eventsAt(Timeline timeline, long micros) {

@@ -274,6 +274,19 @@ class ChangeDetectorTest {
     }
 
     @Test
+    void aNewRoleIsShownAtTheFirstPollThatHasIt() {
+        String promoted = WELL.replace("slave " + MASTER.value(), "master -");
+        RecordedTimeline timeline = new RecordedTimeline();
+        timeline.append(at(1_000_000, true, WELL));
+        timeline.append(new TraceEvent.Promoted(2_000_000, REPLICA, MASTER, 1));
+        timeline.append(at(2_005_000, true, WELL));
+        timeline.append(at(2_200_000, true, promoted));
+
+        assertThat(ShownMoments.afterChanges(timeline, 2_000_000)).isEqualTo(2_200_000);
+        assertThat(ShownMoments.afterChanges(timeline, 1_500_000)).isEqualTo(1_500_000);
+    }
+
+    @Test
     void aMasterThatLeavesALoopOfReplicasHasReplacedNoOtherServer() {
         ClusterTopology pair = new ClusterTopology(
                 Shape.REPLICATION, ClusterNodesParser.parse(WELL).nodes());

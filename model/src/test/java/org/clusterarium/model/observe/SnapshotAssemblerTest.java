@@ -3,7 +3,9 @@ package org.clusterarium.model.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
@@ -74,7 +76,11 @@ class SnapshotAssemblerTest {
     @Test
     void theLastAnswerOfAPausedMasterCoversNoSlots() {
         Surroundings paused = Surroundings.ofLab(
-                HOSTS, List.of(process(A, 0, 7000, ProcessState.PAUSED, 1_500)), List.of(), true, ProbeReport.NONE);
+                HOSTS,
+                List.of(process(A, 0, 7000, ProcessState.PAUSED, 1_500)),
+                List.of(),
+                Optional.of(Map.of()),
+                ProbeReport.NONE);
         List<NodeObservation> answered = List.of(
                 observation("127.0.0.11", 7000, view(WHOLE, A), 3, true, 100),
                 observation("127.0.0.12", 7000, view(WHOLE, B), 3, true, 100));
@@ -336,7 +342,7 @@ class SnapshotAssemblerTest {
                         process(C, 2, 7000, ProcessState.RUNNING, 10),
                         process(R, 1, 7001, ProcessState.RUNNING, 10)),
                 List.of(),
-                true,
+                Optional.of(Map.of()),
                 ProbeReport.NONE);
     }
 

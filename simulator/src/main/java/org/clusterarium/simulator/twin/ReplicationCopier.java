@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.AddressId;
@@ -34,6 +35,7 @@ final class ReplicationCopier {
     private final DeploymentSnapshot snapshot;
     private final Map<NodeId, Map<String, String>> configuration;
     private final SentinelReports reports;
+    private final LabNames names;
     /** The ports of each host, by the host's name. */
     private final Map<String, HostPorts> portsByHost = new LinkedHashMap<>();
     /** Where the copies are, by the addresses of the originals. */
@@ -43,6 +45,7 @@ final class ReplicationCopier {
         this.snapshot = snapshot;
         this.configuration = configuration;
         this.reports = snapshot.sentinels();
+        this.names = new LabNames(snapshot.hosts());
     }
 
     /** A server of the original deployment. */
@@ -62,7 +65,8 @@ final class ReplicationCopier {
             Host host = TwinAddresses.hostAt(snapshot, sentinel.address());
             NodeAddress copy = portsOf(host).next(sentinel.address().port(), ports);
             copies.put(sentinel.address().hostAndPort(), copy);
-            sentinels.add(new ReplicationTwin.Sentinel(host.name(), copy, sentinel.key(), !isAlive(sentinel)));
+            sentinels.add(new ReplicationTwin.Sentinel(
+                    host.name(), copy, sentinel.key(), !isAlive(sentinel), names.of(sentinel.key())));
         }
         List<ReplicationTwin.Monitor> monitors =
                 reports.masterNames().stream().map(this::monitor).toList();
@@ -130,7 +134,8 @@ final class ReplicationCopier {
                         all.stream().filter(other -> other.id().equals(id)).findFirst())
                 .map(other -> copyOf(other.address()))
                 .orElse(copy);
-        return new ReplicationTwin.Server(one.host().name(), copy, master, isDown(one), settings(one));
+        return new ReplicationTwin.Server(
+                one.host().name(), copy, master, isDown(one), settings(one), names.of(one.id()));
     }
 
     private NodeAddress copyOf(NodeAddress original) {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;
@@ -42,9 +43,15 @@ public record ReplicationTwin(
      * @param master its master; itself if it has none
      * @param isDown whether it was dead, and is not started
      * @param settings by the names of their directives
+     * @param name as {@link LabNames} gave it to the original; empty for a real server
      */
     public record Server(
-            String host, NodeAddress address, NodeAddress master, boolean isDown, Map<String, String> settings) {
+            String host,
+            NodeAddress address,
+            NodeAddress master,
+            boolean isDown,
+            Map<String, String> settings,
+            @RecordCodec.Added Optional<String> name) {
         public Server {
             settings = Collections.unmodifiableMap(new TreeMap<>(settings));
         }
@@ -58,8 +65,14 @@ public record ReplicationTwin(
      * A Sentinel of the copy.
      *
      * @param isDown whether it was dead, and is not started; the others still count it when they vote
+     * @param name as for a server
      */
-    public record Sentinel(String host, NodeAddress address, NodeId id, boolean isDown) {}
+    public record Sentinel(
+            String host,
+            NodeAddress address,
+            NodeId id,
+            boolean isDown,
+            @RecordCodec.Added Optional<String> name) {}
 
     /**
      * A master that is watched.
@@ -210,7 +223,8 @@ public record ReplicationTwin(
                 Candidate place = HostPorts.forReplica(hosts, taken, nodes(others, List.of()));
                 all.set(
                         all.indexOf(one),
-                        new Server(place.host(), place.address(), one.master(), one.isDown(), one.settings()));
+                        new Server(
+                                place.host(), place.address(), one.master(), one.isDown(), one.settings(), one.name()));
             }
         }
         require(!all.equals(servers), HostPorts.SPREAD_ALREADY);
@@ -220,7 +234,7 @@ public record ReplicationTwin(
     private Server newReplica(Server master, List<Server> all) {
         // the Sentinels are left out, because they have ports of their own
         Candidate place = HostPorts.forReplica(hosts, hostsOf(master.address(), all), nodes(all, List.of()));
-        return new Server(place.host(), place.address(), master.address(), false, master.settings());
+        return new Server(place.host(), place.address(), master.address(), false, master.settings(), Optional.empty());
     }
 
     private static Set<String> hostsOf(NodeAddress master, List<Server> among) {

@@ -14,9 +14,11 @@ import java.util.stream.Collectors;
 import org.clusterarium.embeddednode.config.ServerVersion;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -50,6 +52,7 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
      * @param host by name
      * @param configEpoch of a master, 0 of a replica
      * @param isDown whether it was dead, and is not started
+     * @param name as {@link LabNames} gave it to the original; empty for a real server
      */
     public record Member(
             NodeId id,
@@ -58,9 +61,22 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
             NodeAddress address,
             long configEpoch,
             boolean isDown,
-            List<SlotRange> slots) {
+            List<SlotRange> slots,
+            @RecordCodec.Added Optional<String> name) {
         public Member {
             slots = List.copyOf(slots);
+        }
+
+        /** Creates a node without a name. */
+        public Member(
+                NodeId id,
+                NodeId master,
+                String host,
+                NodeAddress address,
+                long configEpoch,
+                boolean isDown,
+                List<SlotRange> slots) {
+            this(id, master, host, address, configEpoch, isDown, slots, Optional.empty());
         }
 
         public boolean isMaster() {
@@ -145,7 +161,8 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                 address,
                 node.isMaster() ? node.configEpoch() : 0,
                 isDown,
-                node.slots().ranges());
+                node.slots().ranges(),
+                new LabNames(shown.hosts()).of(node.id()));
     }
 
     /** The label of the supported server version that is closest to the first version that a node reports. */
@@ -199,7 +216,15 @@ public record Twin(List<Host> hosts, List<Member> members, String answerAs, Map<
                 Candidate place = placeForReplica(taken, others);
                 all.set(
                         all.indexOf(one),
-                        new Member(one.id(), one.master(), place.host(), place.address(), 0, one.isDown(), List.of()));
+                        new Member(
+                                one.id(),
+                                one.master(),
+                                place.host(),
+                                place.address(),
+                                0,
+                                one.isDown(),
+                                List.of(),
+                                one.name()));
             }
         }
         require(!all.equals(members), HostPorts.SPREAD_ALREADY);

@@ -1,5 +1,6 @@
 package org.clusterarium.simulator.virtual;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.simulator.lab.SentinelFiles;
 import org.clusterarium.simulator.twin.ReplicationTwin;
@@ -114,6 +116,15 @@ record CopiedServers(ReplicationTwin twin) implements ServerGroups {
                 .filter(Server::isDown)
                 .map(CopiedServers::node)
                 .toList();
+    }
+
+    @Override
+    public Map<NodeId, String> copiedNames() {
+        Map<NodeId, String> names = new HashMap<>();
+        twin.servers()
+                .forEach(server -> server.name().ifPresent(name -> names.put(AddressId.of(server.address()), name)));
+        twin.sentinels().forEach(sentinel -> sentinel.name().ifPresent(name -> names.put(sentinel.id(), name)));
+        return names;
     }
 
     private static ClusterNode node(Server server) {

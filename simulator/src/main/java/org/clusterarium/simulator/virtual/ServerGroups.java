@@ -1,11 +1,13 @@
 package org.clusterarium.simulator.virtual;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 
 /** Masters with replicas and the Sentinels that watch them, if there are any: where they are, and with which files they start. */
 interface ServerGroups {
@@ -43,4 +45,9 @@ interface ServerGroups {
     record Condition(NodeAddress of, String section, Predicate<String> isMet) {}
 
     List<Condition> conditions();
+
+    /** See {@link VirtualSetup#copiedNames}. */
+    default Map<NodeId, String> copiedNames() {
+        return Map.of();
+    }
 }

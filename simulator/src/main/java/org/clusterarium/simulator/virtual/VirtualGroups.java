@@ -3,6 +3,7 @@ package org.clusterarium.simulator.virtual;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -68,6 +69,11 @@ final class VirtualGroups implements VirtualSetup {
     @Override
     public List<ClusterNode> dead() {
         return groups.dead();
+    }
+
+    @Override
+    public Map<NodeId, String> copiedNames() {
+        return groups.copiedNames();
     }
 
     @Override

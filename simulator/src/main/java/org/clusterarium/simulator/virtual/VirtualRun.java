@@ -162,9 +162,10 @@ public final class VirtualRun {
         return setup;
     }
 
-    /** Whether it simulates real servers. */
-    boolean isCopy() {
-        return !(scenario.stage() instanceof Scenario.NewDeployment);
+    /** The names with which the nodes begin; empty if it simulates real servers, which keep their addresses. */
+    Optional<Map<NodeId, String>> firstNames() {
+        return Optional.of(setup.copiedNames())
+                .filter(names -> !names.isEmpty() || scenario.stage() instanceof Scenario.NewDeployment);
     }
 
     VirtualProbe probe() {

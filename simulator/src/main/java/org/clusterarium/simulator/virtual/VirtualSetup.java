@@ -1,6 +1,7 @@
 package org.clusterarium.simulator.virtual;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +58,11 @@ interface VirtualSetup {
     /** The servers that are dead from the beginning and that no other server reports. In a cluster, the other nodes report them. */
     default List<ClusterNode> dead() {
         return List.of();
+    }
+
+    /** The names that the copies of a lab's nodes keep, by the ids of the copies. */
+    default Map<NodeId, String> copiedNames() {
+        return Map.of();
     }
 
     /** The commands by which a process gets a setting. */

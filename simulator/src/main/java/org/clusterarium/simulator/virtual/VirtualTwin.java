@@ -66,6 +66,13 @@ final class VirtualTwin implements VirtualSetup {
     }
 
     @Override
+    public Map<NodeId, String> copiedNames() {
+        Map<NodeId, String> names = new HashMap<>();
+        twin.members().forEach(member -> member.name().ifPresent(name -> names.put(member.id(), name)));
+        return names;
+    }
+
+    @Override
     public void prepare(SimulatedNode node) {
         member(node).ifPresent(member -> node.prepare(twin.nodesConf(member)));
     }

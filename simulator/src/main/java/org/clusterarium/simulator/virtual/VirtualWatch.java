@@ -205,7 +205,7 @@ final class VirtualWatch {
                 run.hosts(),
                 describeServers(),
                 describeSentinels(),
-                !run.isCopy(),
+                run.firstNames(),
                 run.probe().report());
     }
 

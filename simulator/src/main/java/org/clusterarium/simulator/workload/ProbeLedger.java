@@ -33,16 +33,22 @@ public final class ProbeLedger {
     /** The report drops a node from its targets when its last acknowledgement is this much older than the newest one. */
     private static final long TARGET_EXPIRY_MICROS = 1_200_000;
 
+    /** A failed write makes the probe ask for the routes again. It has the answer within this time. */
+    private static final long FRESH_ROUTES_MICROS = 1_000_000;
+
     private static final class TrackedOutage {
         final String node;
-        final SlotSet slots;
+        SlotSet slots;
         final long fromMicros;
+        final long noticedMicros;
         OptionalLong toMicros = OptionalLong.empty();
+        boolean hasFreshRoutes;
 
-        TrackedOutage(String node, SlotSet slots, long fromMicros) {
+        TrackedOutage(String node, SlotSet slots, long fromMicros, long noticedMicros) {
             this.node = node;
             this.slots = slots;
             this.fromMicros = fromMicros;
+            this.noticedMicros = noticedMicros;
         }
     }
 
@@ -113,7 +119,7 @@ public final class ProbeLedger {
      * write sent before its slot's last outage ended starts no new outage.
      *
      * @param sentMicros when the write was sent
-     * @param routed the slots now routed to the same node; evaluated only when an outage begins
+     * @param routed the slots now routed to the same node; evaluated when an outage begins, and once more a second later
      */
     public synchronized void refused(
             int slot, String node, long sentMicros, Supplier<SlotSet> routed, long timeMicros) {
@@ -121,7 +127,14 @@ public final class ProbeLedger {
             return;
         }
         refused++;
-        if (openOutageBySlot[slot] != null || sentMicros < outageEndMicros[slot]) {
+        TrackedOutage open = openOutageBySlot[slot];
+        if (open != null
+                && open.node.equals(node)
+                && !open.hasFreshRoutes
+                && sentMicros - open.noticedMicros > FRESH_ROUTES_MICROS) {
+            addMovedSlots(open, routed.get());
+        }
+        if (open != null || sentMicros < outageEndMicros[slot]) {
             return;
         }
         BitSet affected = routed.get().toBits();
@@ -134,7 +147,7 @@ public final class ProbeLedger {
         if (lastAcceptor != null && !hasMovedUnnoticed(slot, node)) {
             from = Math.max(from, lastAckMicros.getOrDefault(lastAcceptor, 0L));
         }
-        TrackedOutage outage = new TrackedOutage(node, SlotSet.ofBits(affected), from);
+        TrackedOutage outage = new TrackedOutage(node, SlotSet.ofBits(affected), from, timeMicros);
         outage.slots.stream().forEach(out -> openOutageBySlot[out] = outage);
         outages.add(outage);
         disturbances++;
@@ -142,6 +155,17 @@ public final class ProbeLedger {
         if (outages.size() > MAX_OUTAGES) {
             outages.removeFirst();
         }
+    }
+
+    /** Adds the slots that had moved to the node just before it failed. The routes did not have them when the outage began. */
+    private void addMovedSlots(TrackedOutage outage, SlotSet routed) {
+        outage.hasFreshRoutes = true;
+        List<Integer> moved = routed.minus(outage.slots).stream()
+                .filter(slot -> openOutageBySlot[slot] == null && hasMovedUnnoticed(slot, outage.node))
+                .boxed()
+                .toList();
+        moved.forEach(slot -> openOutageBySlot[slot] = outage);
+        outage.slots = outage.slots.plus(SlotSet.ofSlots(moved));
     }
 
     /** Whether a slot belongs to a node that is out already, and no write has reached it since. It had moved there before, and the probe has learned of that only now. */

@@ -45,6 +45,18 @@ class ProbeLedgerTest {
     }
 
     @Test
+    void anOutageGetsTheSlotsThatMovedToTheNodeJustBeforeItFailed() {
+        SlotRange withMoved = new SlotRange(0, 5481);
+        ledger.acknowledged(1, 10, 0, MASTER, 1_000);
+        refuse(3, 5_000);
+
+        ledger.refused(4, MASTER, 1_100_000, () -> SlotSet.of(withMoved), 1_100_000);
+
+        assertThat(ledger.report().outages())
+                .containsExactly(new ProbeReport.Outage(withMoved, 1_000, OptionalLong.empty()));
+    }
+
+    @Test
     void itKnowsWhereTheWritesGoAndWhoTakesThem() {
         ledger.acknowledged(1, 10, 0, MASTER, 1_000);
         assertThat(ledger.report().targets()).containsExactly(new ProbeReport.Target(MASTER, true));

@@ -16,6 +16,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.inspector.InspectorViewModel.Field;
 import org.clusterarium.views.inspector.InspectorViewModel.Section;
 import org.clusterarium.views.words.Messages;
@@ -69,6 +70,28 @@ final class FieldWriter {
                 .filter(open -> open.slot() == slot)
                 .forEach(open -> fields.add(field(open, names)));
         return new Section(messages.get("slot.title", Integer.toString(slot)), List.copyOf(fields));
+    }
+
+    Section describe(SlotSet selected, DeploymentSnapshot snapshot) {
+        NodeNames names = NodeNames.of(snapshot);
+        List<String> owners = new ArrayList<>();
+        for (ClusterNode master : snapshot.topology().masters()) {
+            int owned = selected.size() - selected.minus(master.slots()).size();
+            if (owned > 0) {
+                owners.add(names.of(master.id()) + " (" + quantities.count(owned) + ")");
+            }
+        }
+        return new Section(
+                messages.get("slot.title.many", quantities.count(selected.size())),
+                List.of(
+                        field("selectedSlots", ranges(selected)),
+                        field(
+                                "slotOwners",
+                                owners.isEmpty() ? messages.get("slot.noOwner") : String.join(", ", owners))));
+    }
+
+    private static String ranges(SlotSet slots) {
+        return slots.ranges().stream().map(SlotRange::toString).collect(Collectors.joining(", "));
     }
 
     private void addIdentity(List<Field> fields, ClusterNode node) {
@@ -128,11 +151,10 @@ final class FieldWriter {
 
     private void addSlots(List<Field> fields, ClusterNode node, NodeNames names) {
         if (!node.slots().isEmpty()) {
-            String ranges =
-                    node.slots().ranges().stream().map(SlotRange::toString).collect(Collectors.joining(", "));
+
             fields.add(field(
                     "slots",
-                    messages.get("slots.value", quantities.count(node.slots().size()), ranges)));
+                    messages.get("slots.value", quantities.count(node.slots().size()), ranges(node.slots()))));
         }
         // a repair opens thousands of slots at once, and a row for each would freeze the window
         node.openSlots().stream()

@@ -7,6 +7,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.inspector.InspectorViewModel.Field;
 import org.clusterarium.views.inspector.InspectorViewModel.Section;
@@ -53,7 +54,8 @@ public final class InspectorViewModel {
         this.moment = moment;
         this.selection = selection;
         writer = new FieldWriter(messages);
-        updates = Changes.follow(this::update, moment.snapshot(), selection.node(), selection.slot());
+        updates =
+                Changes.follow(this::update, moment.snapshot(), selection.node(), selection.slot(), selection.slots());
     }
 
     /** The selected node; empty when none is selected or the moment does not know it. */
@@ -61,7 +63,7 @@ public final class InspectorViewModel {
         return node.getReadOnlyProperty();
     }
 
-    /** The selected slot; empty when none is selected. */
+    /** The selected slot, or the selected range around it; empty when none is selected. */
     public ReadOnlyObjectProperty<Optional<Section>> slot() {
         return slot.getReadOnlyProperty();
     }
@@ -75,9 +77,13 @@ public final class InspectorViewModel {
         Optional<ClusterNode> selected = selection.node().get().flatMap(snapshot.topology()::node);
         node.set(selected.map(known -> writer.describe(known, snapshot)));
         int selectedSlot = selection.slot().get();
-        slot.set(
-                selectedSlot == SelectionViewModel.NO_SLOT
-                        ? Optional.empty()
-                        : Optional.of(writer.describe(selectedSlot, snapshot)));
+        SlotSet range = selection.slots().get();
+        if (selectedSlot == SelectionViewModel.NO_SLOT) {
+            slot.set(Optional.empty());
+        } else if (range.size() > 1 && range.contains(selectedSlot)) {
+            slot.set(Optional.of(writer.describe(range, snapshot)));
+        } else {
+            slot.set(Optional.of(writer.describe(selectedSlot, snapshot)));
+        }
     }
 }

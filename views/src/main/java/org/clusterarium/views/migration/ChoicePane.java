@@ -27,7 +27,7 @@ final class ChoicePane extends VBox {
     private final PageParts parts;
 
     /** @param activity shows what the page waits for */
-    ChoicePane(MigrationViewModel model, PageParts parts, Node activity, Runnable connectNew) {
+    ChoicePane(MigrationViewModel model, PageParts parts, Node activity, Runnable connectNew, Runnable leave) {
         this.model = model;
         this.parts = parts;
         HBox sides = Parts.row("migration-sides", side("source", model.source()), side("target", model.target()));
@@ -47,7 +47,7 @@ final class ChoicePane extends VBox {
                         paragraph(parts.texts.get(model.connections().size() < 2 ? "intro.few" : "intro")),
                         sides,
                         same,
-                        row(preview, parts.button("connect", connectNew)),
+                        row(parts.button("back", leave), preview, parts.button("connect", connectNew)),
                         activity,
                         unfinished());
     }

@@ -39,11 +39,16 @@ public final class MigrationView extends ScrollPane {
     private final MigrationViewModel model;
     private final PageParts parts;
     private final Runnable connectNew;
+    private final Runnable leave;
     private final StackPane stepHolder = new StackPane();
     private final Subscription steps;
 
-    /** @param connectNew opens the dialog for a new connection */
-    public MigrationView(MigrationViewModel model, Runnable connectNew, Locale language) {
+    /**
+     * @param connectNew opens the dialog for a new connection
+     * @param leave shows the page from which the user came
+     */
+    public MigrationView(MigrationViewModel model, Runnable connectNew, Runnable leave, Locale language) {
+        this.leave = leave;
         this.model = model;
         this.connectNew = connectNew;
         parts = new PageParts(language);
@@ -79,7 +84,7 @@ public final class MigrationView extends ScrollPane {
         parts.release();
         Node activity = activity();
         VBox pane = switch (step) {
-            case Choice first -> new ChoicePane(model, parts, activity, connectNew);
+            case Choice first -> new ChoicePane(model, parts, activity, connectNew, leave);
             case Preview shown -> new PreviewPane(model, shown, parts, activity);
             case Running(RunningMigrationViewModel migration) -> new RunningPane(model, migration, parts, activity);
             case Finishing asked -> finishing(asked, activity);

@@ -327,7 +327,7 @@ public final class MomentViewModel {
             long stopped = ShownMoments.afterStops(shown.timeline(), micros);
             seek(
                     shown.remote().isEmpty()
-                            ? stopped
+                            ? Math.max(stopped, ShownMoments.afterChanges(shown.timeline(), micros))
                             : ShownMoments.nextPoll(shown.timeline(), stopped, ShownMoments.NEXT_POLL_MICROS)
                                     .orElse(stopped));
         });

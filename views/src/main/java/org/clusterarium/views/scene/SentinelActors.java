@@ -126,7 +126,24 @@ final class SentinelActors {
                 SlotSet.EMPTY,
                 role,
                 note(sentinel, failoverRole),
-                Optional.empty());
+                retryTimer(sentinel));
+    }
+
+    /** After a vote that no failover has followed, a Sentinel waits twice the {@code failover-timeout} before it asks for votes itself. */
+    private Optional<Actor.Timer> retryTimer(SentinelReport sentinel) {
+        Vote vote = votes.get(sentinel.key());
+        if (vote == null
+                || !sentinel.answers()
+                || failoverRoles.containsValue(FailoverRole.LEADER)
+                || moment.nowMicros() - vote.timeMicros() < VOTED_MICROS) {
+            return Optional.empty();
+        }
+        return sentinel.masters().stream()
+                .filter(master -> events.downState(sentinel, master.instance()) == DownState.ODOWN)
+                .map(master -> new Actor.Timer(
+                        vote.timeMicros(), 2_000 * master.settings().failoverTimeoutMillis()))
+                .filter(timer -> timer.fraction(moment.nowMicros()) < 1)
+                .findFirst();
     }
 
     private static FailoverRole reportedRole(SentinelReport sentinel) {

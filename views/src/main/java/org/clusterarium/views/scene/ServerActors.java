@@ -344,8 +344,23 @@ final class ServerActors {
                 || !downStates(node).isEmpty();
         return isNoticed
                 ? Optional.empty()
-                : silentSince(node)
+                : countedBySentinelsSince(node)
+                        .or(() -> silentSince(node))
                         .flatMap(since -> timeoutMillis(node).map(millis -> new Actor.Timer(since, millis * 1_000)));
+    }
+
+    /** When the first Sentinel began to count {@code down-after-milliseconds} for a master that is down. That can be a second before or after its failure. */
+    private Optional<Long> countedBySentinelsSince(ClusterNode node) {
+        return snapshot.sentinels().all().stream()
+                .filter(sentinel -> sentinel.answers() && isDown(node))
+                .flatMap(sentinel -> sentinel.masters().stream()
+                        .map(MasterReport::instance)
+                        .filter(master -> master.address()
+                                .hostAndPort()
+                                .equals(node.address().hostAndPort()))
+                        .filter(master -> master.missedMillis() > 0)
+                        .map(master -> sentinel.asOfMicros() - master.missedMillis() * 1_000))
+                .min(Long::compare);
     }
 
     private Optional<Long> silentSince(ClusterNode node) {

@@ -288,7 +288,7 @@ final class WindowContent extends StackPane {
                 .migration()
                 .get()
                 .filter(any -> page instanceof Page.Migration)
-                .map(model -> new MigrationView(model, dialogs::openNew, messages.locale()));
+                .map(model -> new MigrationView(model, dialogs::openNew, window::leaveMigration, messages.locale()));
         body.getChildren()
                 .setAll(
                         switch (page) {

@@ -79,6 +79,7 @@ public final class WindowViewModel {
     private final BooleanProperty presenting = new SimpleBooleanProperty();
     private final MissedEvents missed = new MissedEvents(moment);
     private int usualZoomPercent;
+    private Page pageBeforeMigration = new Page.Empty();
     private final ObjectProperty<Optional<Deployment>> compared = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<Consumer<List<Path>>>> droppedFiles =
             new SimpleObjectProperty<>(Optional.empty());
@@ -216,7 +217,18 @@ public final class WindowViewModel {
 
     /** Shows a page that is not a deployment: empty, loading, failure. */
     public void show(Page next) {
+        if (!(page.get() instanceof Page.Migration)) {
+            pageBeforeMigration = page.get();
+        }
         page.set(next);
+    }
+
+    /** Returns from the page of the migration to the page from which the user opened it. */
+    void leaveMigration() {
+        boolean isStillThere = pageBeforeMigration instanceof Page.All
+                || pageBeforeMigration instanceof Page.Watching
+                        && moment.deployment().get().isPresent();
+        show(isStillThere ? pageBeforeMigration : home());
     }
 
     /** Adds a deployment to the picker without showing it. */

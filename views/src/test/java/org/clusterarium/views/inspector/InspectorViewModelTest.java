@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.BusLink;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -51,6 +53,16 @@ class InspectorViewModelTest {
         assertThat(value("Role")).isEqualTo("master");
         assertThat(value("Slots")).isEqualTo("5,462 slots: 5461-10922");
         assertThat(value("Config epoch")).isEqualTo("7");
+    }
+
+    @Test
+    void aRangeIsDescribedAsAWhole() {
+        moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.START)));
+        selection.slot().set(5_470);
+        selection.slots().set(SlotSet.of(new SlotRange(5_400, 5_470)));
+
+        assertThat(inspector.slot().get().orElseThrow().asText())
+                .isEqualTo("71 slots selected\nRanges: 5400-5470\nOwners: 01:6381 (61), 02:6381 (10)\n");
     }
 
     @Test

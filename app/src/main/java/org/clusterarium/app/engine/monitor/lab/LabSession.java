@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.monitor.lab;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -222,7 +223,7 @@ public final class LabSession implements AutoCloseable {
         if (disturbances.hasNew(lab.timeline())) {
             probe.forgetCheck();
         }
-        return Surroundings.ofLab(lab.hosts(), lab.nodes(), lab.sentinels(), true, probe.report());
+        return Surroundings.ofLab(lab.hosts(), lab.nodes(), lab.sentinels(), Optional.of(Map.of()), probe.report());
     }
 
     /** The {@link Lab} interface that the session exposes. Each fault triggers a poll at once. */

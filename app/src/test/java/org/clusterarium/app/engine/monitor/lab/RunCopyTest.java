@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Happening;
 import org.clusterarium.simulator.twin.Scenario;
+import org.clusterarium.simulator.twin.ScenarioText;
 import org.clusterarium.simulator.twin.Twin;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.junit.jupiter.api.Test;
@@ -55,5 +57,30 @@ class RunCopyTest {
     @Test
     void aLabWithoutFaultsIsCopiedAsItIs() {
         assertThat(copy().moments()).isEmpty();
+    }
+
+    @Test
+    void aCopyKeepsTheNamesOfALabAfterAFailover() {
+        for (LabOptions options : List.of(LabOptions.DEFAULT, LabOptions.SENTINELS)) {
+            VirtualLab original = VirtualLab.form(new VirtualLab.Options("original", options, 3));
+            original.inject(new Fault.KillHost("host01"));
+            original.runFor(15 * SECOND);
+            assertThat(original.happened(TraceEvent.Promoted.class)).isTrue();
+            original.inject(new Fault.BootHost("host01"));
+            original.runFor(30 * SECOND);
+
+            Scenario saved =
+                    ScenarioText.read(ScenarioText.line(TwinMaker.of(original.latest(), Map.of(), LongStream.empty())));
+            VirtualLab copy = VirtualLab.form(new VirtualLab.Options("copy", saved));
+
+            assertThat(namesByHost(copy)).isEqualTo(namesByHost(original));
+            assertThat(namesByHost(copy).getFirst()).contains("A");
+        }
+    }
+
+    private static List<Set<String>> namesByHost(VirtualLab lab) {
+        return lab.latest().hosts().stream()
+                .map(host -> Set.copyOf(host.names().orElse(Map.of()).values()))
+                .toList();
     }
 }

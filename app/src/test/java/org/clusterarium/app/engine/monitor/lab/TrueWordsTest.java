@@ -1,6 +1,7 @@
 package org.clusterarium.app.engine.monitor.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.time.ZoneOffset;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
@@ -19,14 +21,17 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.ShardHistory;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.chaos.MomentWriter;
 import org.clusterarium.views.chaos.StoryFormatter;
 import org.clusterarium.views.chaos.StorySentence;
 import org.clusterarium.views.doctor.HealthWords;
+import org.clusterarium.views.scene.Actor;
 import org.clusterarium.views.scene.Focus;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.MessageSource;
@@ -37,6 +42,8 @@ import org.clusterarium.views.scene.Viewport;
 import org.clusterarium.views.timeline.Phase;
 import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Headline, story and timeline do not look well while a simulated lab is not. */
 class TrueWordsTest {
@@ -315,5 +322,54 @@ class TrueWordsTest {
 
         lab.runFor(220 * SECOND);
         assertThat(standing(lab).health().findings()).noneMatch(ReplicationFinding.MasterLostKeys.class::isInstance);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300, 600, 900})
+    void theRingOfAWatchedMasterIsFullAtTheFirstSdown(int killMillis) {
+        VirtualLab lab = form(LabOptions.SENTINELS);
+        NodeId master = lab.nodes().getFirst().id();
+        lab.runFor(killMillis * 1_000L);
+        play(lab, new Fault.KillNode(master), 3);
+        Actor.Timer ring = timer(lab, master).orElseThrow();
+
+        lab.runFor(4 * SECOND);
+
+        assertThat(published(lab, "+sdown").getFirst())
+                .isCloseTo(ring.fromMicros() + ring.lengthMicros(), within(150_000L));
+    }
+
+    @Test
+    void aRingShowsWhenTheSentinelsTryAgain() {
+        VirtualLab lab = form(LabOptions.SENTINELS);
+        lab.nodes().forEach(server -> lab.inject(new Fault.KillNode(server.id())));
+        lab.runFor(15 * SECOND);
+        Actor.Timer ring =
+                timer(lab, lab.latest().sentinels().all().getFirst().key()).orElseThrow();
+        long asked = lab.nowMicros();
+
+        lab.runFor(15 * SECOND);
+
+        // each Sentinel adds up to a second, so that they do not all ask at once
+        assertThat(published(lab, "+try-failover"))
+                .filteredOn(micros -> micros > asked)
+                .first(InstanceOfAssertFactories.LONG)
+                .isCloseTo(ring.fromMicros() + ring.lengthMicros(), within(1_200_000L));
+    }
+
+    private static Optional<Actor.Timer> timer(VirtualLab lab, NodeId node) {
+        Moment moment = Moment.of(lab, lab.nowMicros(), new ShardHistory(lab.timeline()).at(lab.nowMicros()));
+        return new LiveScene(moment, Focus.NONE, new Viewport(900, 450, Locale.ENGLISH, true, false))
+                .actor(node)
+                .orElseThrow()
+                .timer();
+    }
+
+    private static List<Long> published(VirtualLab lab, String name) {
+        return lab.timeline().events(0, Long.MAX_VALUE).stream()
+                .filter(event -> event instanceof TraceEvent.SentinelPublished it
+                        && it.event().equals(name))
+                .map(TraceEvent::timeMicros)
+                .toList();
     }
 }
