@@ -137,6 +137,13 @@ public interface ClusterGateway extends AutoCloseable {
      */
     default void markGuessed(Collection<NodeAddress> addresses, boolean areLikely) {}
 
+    /**
+     * Sets the listener that is called when a connection ends that has worked for a while. A gateway that cannot tell never calls it.
+     *
+     * @param listener is called on any thread, and must not block
+     */
+    default void setOnConnectionLost(Runnable listener) {}
+
     /** The counts of commands that a node has executed so far for all users of this gateway. Cheap to call. */
     default OwnCommands ownCommands(NodeAddress node) {
         return OwnCommands.NONE;
@@ -187,16 +194,18 @@ public interface ClusterGateway extends AutoCloseable {
         private final AtomicLong movesBegun = new AtomicLong();
         private final AtomicLong movesEnded = new AtomicLong();
 
-        public void sending(List<NodeCommand> commands) {
-            if (isMoving(commands)) {
+        /** @param isWatching whether the commands only watch: a check also asks for migrations when none runs */
+        public void sending(List<NodeCommand> commands, boolean isWatching) {
+            if (!isWatching && isMoving(commands)) {
                 movesBegun.incrementAndGet();
             }
         }
 
-        public void answered(NodeAddress node, List<NodeCommand> commands, int replies) {
+        /** @param isWatching as it was given to {@link #sending} */
+        public void answered(NodeAddress node, List<NodeCommand> commands, boolean isWatching, int replies) {
             answered.computeIfAbsent(node.hostAndPort(), first -> new AtomicLong())
                     .addAndGet(replies);
-            if (isMoving(commands)) {
+            if (!isWatching && isMoving(commands)) {
                 movesEnded.incrementAndGet();
             }
         }

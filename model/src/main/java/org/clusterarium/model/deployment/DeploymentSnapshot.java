@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterarium.model.topology.BusLink;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.Host;
@@ -158,6 +159,17 @@ public record DeploymentSnapshot(
         return status != null
                 && status.reachable()
                 && WriteObstacle.PROVEN.stream().noneMatch(status.obstacles()::contains);
+    }
+
+    /** Whether other cluster nodes answer, and none of them knows this node. No node timeout runs for it then. */
+    public boolean isUnknownToOthers(NodeId node) {
+        List<ClusterTopology> others = views.entrySet().stream()
+                .filter(view -> !view.getKey().equals(node))
+                .map(Map.Entry::getValue)
+                .toList();
+        return topology.has(Capability.BUS)
+                && !others.isEmpty()
+                && others.stream().allMatch(view -> view.node(node).isEmpty());
     }
 
     /** Whether the node is flagged FAIL although it replies, because it is on the minority side of a network partition. */

@@ -240,6 +240,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record KeysLeftBehind(NodeId node, SlotSet slots) implements Risk {}
 
+    /** The target holds keys of slots that it is to get, but does not own yet. A move that may not overwrite keys stops at these slots. */
+    @WireName("KeysInTheWay")
+    @Rated(Level.MEDIUM)
+    record KeysInTheWay(NodeId target, SlotSet slots) implements Risk {}
+
     /** Undo cannot revert this step, or only in part. */
     @WireName("Irreversible")
     @Rated(Level.LOW)

@@ -88,8 +88,8 @@ final class VirtualGateway implements ClusterGateway {
     }
 
     private NodeReply counted(NodeAddress address, NodeCommand command, NodeReply reply) {
-        count.sending(List.of(command));
-        count.answered(address, List.of(command), 1);
+        count.sending(List.of(command), false);
+        count.answered(address, List.of(command), false, 1);
         return reply;
     }
 

@@ -28,6 +28,7 @@ public final class MetricsViewModel {
 
     private static final long GATHER_EVERY_MICROS = 250_000;
     private static final long SECOND_MICROS = 1_000_000;
+    private static final long FIRST_POLLS_MICROS = 3 * SECOND_MICROS;
     private static final long AHEAD_MICROS = 20_000_000;
 
     private final MomentViewModel moment;
@@ -68,11 +69,21 @@ public final class MetricsViewModel {
         List<Point> lag = new ArrayList<>();
         List<Point> memory = new ArrayList<>();
         for (DeploymentSnapshot snapshot : timeline.snapshots(from, to)) {
+            if (isIncomplete(snapshot, timeline)) {
+                continue;
+            }
             ops.add(new Point(snapshot.timeMicros(), sum(snapshot, NodeStatus::opsPerSecond)));
             memory.add(new Point(snapshot.timeMicros(), sum(snapshot, NodeStatus::usedMemoryBytes)));
             largestLag(snapshot).ifPresent(bytes -> lag.add(new Point(snapshot.timeMicros(), bytes)));
         }
         return new ChartData(from, to, now, faults(timeline, from, to), ops, messages(timeline, from, to), lag, memory);
+    }
+
+    /** Whether one of the first polls lacks answers, because the connections were still being opened. Its sums would show a rise that never happened. */
+    private static boolean isIncomplete(DeploymentSnapshot poll, Timeline timeline) {
+        return poll.nodes().isEmpty()
+                || poll.timeMicros() - timeline.startMicros() < FIRST_POLLS_MICROS
+                        && poll.nodes().values().stream().anyMatch(node -> !node.reachable() && !node.hasFigures());
     }
 
     private static double sum(DeploymentSnapshot snapshot, ToDoubleFunction<NodeStatus> figure) {

@@ -215,6 +215,15 @@ final class RunningView extends VBox {
                         });
     }
 
+    /** What helps where another try cannot. */
+    private static String wayOut(OperationWords words, OperationSummary operation) {
+        boolean hasKeysInTheWay = operation.lines().stream()
+                .flatMap(line -> line.reason().stream())
+                .flatMap(Reason::all)
+                .anyMatch(reason -> reason.what() == PlanObstacle.KEYS_IN_THE_WAY);
+        return hasKeysInTheWay ? words.get("running.failed.keysInTheWay") : "";
+    }
+
     private void showNotes(OperationWords words, OperationSummary operation) {
         Optional<PlanStep.HandOver> host = operation.handOver();
         String reason = operation.lines().stream()
@@ -247,7 +256,7 @@ final class RunningView extends VBox {
         List<Node> shown = notes.getChildren();
         shown.clear();
         if (!reason.isEmpty()) {
-            String next = awaitsReplica ? words.get("running.failed.awaitsReplica") : "";
+            String next = awaitsReplica ? words.get("running.failed.awaitsReplica") : wayOut(words, operation);
             shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", words.get("running.failed", reason), next));
         } else if (interrupted) {
             shown.add(note(Tone.WARN, "mdi2a-alert", "", words.get("running.interrupted.help")));

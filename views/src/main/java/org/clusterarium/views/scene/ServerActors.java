@@ -337,12 +337,13 @@ final class ServerActors {
         if (!isDown(node) && events.electionDelay(node.id()).isPresent()) {
             return events.electionDelay(node.id());
         }
+
         boolean isNoticed = snapshot.refusesLogin(node.id())
                 || node.has(NodeFlag.FAIL)
                 || node.has(NodeFlag.PFAIL)
                 || !events.suspecters(node.id()).isEmpty() && isDown(node)
                 || !downStates(node).isEmpty();
-        return isNoticed
+        return isNoticed || snapshot.isUnknownToOthers(node.id())
                 ? Optional.empty()
                 : countedBySentinelsSince(node)
                         .or(() -> silentSince(node))

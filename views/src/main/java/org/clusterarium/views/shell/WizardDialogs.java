@@ -117,7 +117,8 @@ final class WizardDialogs extends StackPane {
     void addNode(Optional<String> host) {
         gate.obstacle(WizardKind.ADD_NODE)
                 .ifPresentOrElse(
-                        reason -> window.showNotice(new Notice(Notice.Severity.INFO, reason)),
+                        reason -> window.showNotice(
+                                new Notice(Notice.Severity.INFO, gate.refusal(WizardKind.ADD_NODE, reason))),
                         () -> open(
                                 WizardKind.ADD_NODE,
                                 Optional.empty(),

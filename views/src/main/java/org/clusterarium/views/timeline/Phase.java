@@ -187,7 +187,8 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         List<ClusterNode> hit = then.topology().nodes().stream()
                 .filter(node -> now.process(node.id()) == stopped)
                 .toList();
-        boolean isNoticed = !hit.isEmpty() && hit.stream().allMatch(node -> isSuspected(node, then));
+        boolean isNoticed = !hit.isEmpty()
+                && hit.stream().allMatch(node -> isSuspected(node, then) || then.isUnknownToOthers(node.id()));
         return isNoticed ? new Phase(kind == Kind.OFF ? Kind.OFF_NOTICED : Kind.EARLIER, fromMicros, toMicros) : this;
     }
 

@@ -64,7 +64,12 @@ final class PictureHeader extends HBox {
 
     private List<String> hint(LiveScene scene, boolean canMoveSlots) {
         SlotRange zoomed = viewModel.zoomed().get();
-        if (scene.bar().isEmpty() || !tools.isVisible() || !canMoveSlots && zoomed.equals(Focus.ALL_SLOTS)) {
+        boolean hasRibbons =
+                !viewModel.moment().snapshot().get().topology().assignedSlots().isEmpty();
+        if (scene.bar().isEmpty()
+                || !hasRibbons
+                || !tools.isVisible()
+                || !canMoveSlots && zoomed.equals(Focus.ALL_SLOTS)) {
             return List.of("");
         }
         return zoomed.equals(Focus.ALL_SLOTS)

@@ -198,6 +198,7 @@ public final class PlanWords {
             case Risk.FewMasters(var masters) -> of(masters);
             case Risk.Emptied(var node) -> of(node);
             case Risk.KeysLeftBehind(var node, var slots) -> of(node, slots);
+            case Risk.KeysInTheWay(var target, var slots) -> of(target, slots);
             case Risk.MovedKeysGivenUp(var target, var slots) -> of(target, slots);
             case Risk.DifferingCopiesDeleted(var node, var owner) -> of(node, owner);
             case Risk.SuccessorInferred(var successor, var target) -> of(successor, target);

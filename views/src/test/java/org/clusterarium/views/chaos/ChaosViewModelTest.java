@@ -92,7 +92,7 @@ class ChaosViewModelTest {
                 .containsExactly(
                         tuple(
                                 "0.00 s",
-                                "10.0.0.1:26379, 10.0.0.2:26379: agreed that master 10.0.0.1:6379 is down (ODOWN, 2/2 votes)"),
+                                "10.0.0.1:26379, 10.0.0.2:26379: agreed that master 10.0.0.1:6379 is down (ODOWN, quorum 2/2)"),
                         tuple("1.00 s", "10.0.0.1:26379 voted for 10.0.0.2:26379 in epoch 7"));
     }
 

@@ -2,8 +2,14 @@ package org.clusterarium.views.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.BusMessageType;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.junit.jupiter.api.Test;
@@ -29,6 +35,25 @@ class MetricsViewModelTest {
         assertThat(data.memoryBytes()).hasSameSizeAs(data.opsPerSecond()).allMatch(point -> point.value() > 0);
         assertThat(data.messagesPerSecond())
                 .containsKeys(BusMessageType.PING, BusMessageType.PONG, BusMessageType.FAIL);
+    }
+
+    @Test
+    void aPollWithoutAnswersIsNoMemoryOfZero() {
+        SampleDeployment sample = new SampleDeployment(SampleDeployment.END + 1);
+        ((RecordedTimeline) sample.timeline())
+                .append(new DeploymentSnapshot(
+                        SampleDeployment.END + 1,
+                        ClusterTopology.EMPTY,
+                        List.of(),
+                        Map.of(),
+                        DeploymentSnapshot.EMPTY.health(),
+                        ProbeReport.NONE,
+                        Map.of()));
+        moment.deployment().set(Optional.of(sample));
+
+        metrics.pulse(FRAME);
+
+        assertThat(metrics.data().get().memoryBytes()).isNotEmpty().allMatch(point -> point.value() > 0);
     }
 
     @Test

@@ -2,7 +2,9 @@ package org.clusterarium.app.engine.connect;
 
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.MaintNotificationsConfig;
+import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisConnectionStateListener;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SocketOptions;
 import io.lettuce.core.TimeoutOptions;
@@ -21,6 +23,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +46,8 @@ final class LettuceTransport implements Transport {
     private static final int SHUTDOWN_SECONDS = 2;
     private static final int GRACE_MILLIS = 250;
     private static final int MAX_PARALLEL_CONNECTS = 100;
+    /** The loss of a younger connection is not reported: a server that closes each connection at once would be polled without a pause. */
+    private static final Duration ESTABLISHED = Duration.ofSeconds(1);
     /** One timer serves all deployments, because a timer wakes ten times a second. All other threads are per deployment, so that none waits for another. */
     private static final Timer TIMER = new HashedWheelTimer(new DefaultThreadFactory("lettuce-timer", true));
 
@@ -54,6 +59,8 @@ final class LettuceTransport implements Transport {
     private final ConnectLimiter connectLimiter = new ConnectLimiter(MAX_PARALLEL_CONNECTS);
     /** Nodes that were connected before: they need not wait behind those that never answered. */
     private final Set<String> reached = ConcurrentHashMap.newKeySet();
+
+    private volatile Runnable onConnectionLost = () -> {};
 
     LettuceTransport(GatewayOptions options) {
         this.options = options;
@@ -159,6 +166,23 @@ final class LettuceTransport implements Transport {
     }
 
     @Override
+    public void setOnConnectionLost(Runnable listener) {
+        onConnectionLost = listener;
+    }
+
+    private void reportLoss(StatefulRedisConnection<?, ?> connection) {
+        long openedNanos = System.nanoTime();
+        connection.addListener(new RedisConnectionStateListener() {
+            @Override
+            public void onRedisDisconnected(RedisChannelHandler<?, ?> lost) {
+                if (!lost.isClosed() && System.nanoTime() - openedNanos > ESTABLISHED.toNanos()) {
+                    onConnectionLost.run();
+                }
+            }
+        });
+    }
+
+    @Override
     public void hangUp(NodeAddress node) {
         NodeLink link = links.remove(node.hostAndPort());
         if (link != null) {
@@ -190,6 +214,7 @@ final class LettuceTransport implements Transport {
                 })
                 .thenApply(connection -> {
                     reached.add(node.hostAndPort());
+                    reportLoss(connection);
                     return connection;
                 })
                 .thenCompose(connection -> logIn(node, connection)

@@ -159,6 +159,11 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
     }
 
     @Override
+    public void setOnConnectionLost(Runnable listener) {
+        defaultView.setOnConnectionLost(listener);
+    }
+
+    @Override
     public Optional<Subscription> subscribe(
             NodeAddress server, NodeCommand command, BiConsumer<String, String> onMessage) {
         if (closed || !CommandPolicy.permits(mode, command)) {
@@ -314,9 +319,9 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         } catch (IllegalStateException notRecorded) {
             return CompletableFuture.failedFuture(notRecorded);
         }
-        commandCount.sending(commands);
+        commandCount.sending(commands, view.isPolling);
         return send.get().thenApply(answers -> {
-            commandCount.answered(node, commands, answers.size());
+            commandCount.answered(node, commands, view.isPolling, answers.size());
             List<NodeReply> replies = SecretParameters.masked(answers, commands, labels);
             List<NodeReply> logged = new ArrayList<>(replies);
             logged.replaceAll(view::forLog);
@@ -404,6 +409,11 @@ public final class ServerGateway implements ClusterGateway, WorkGateway {
         @Override
         public void reconnect(NodeAddress node) {
             transport.hangUp(reachable(node));
+        }
+
+        @Override
+        public void setOnConnectionLost(Runnable listener) {
+            transport.setOnConnectionLost(listener);
         }
 
         @Override

@@ -19,6 +19,9 @@ interface Transport extends AutoCloseable {
     /** Ends the connection to a node; the next command makes a new one. */
     void hangUp(NodeAddress node);
 
+    /** See {@link org.clusterarium.model.deployment.ClusterGateway#setOnConnectionLost}. */
+    default void setOnConnectionLost(Runnable listener) {}
+
     /** Closes all connections. Pending commands get a reply that marks them as lost. */
     @Override
     void close();

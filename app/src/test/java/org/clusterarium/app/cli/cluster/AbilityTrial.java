@@ -91,7 +91,7 @@ final class AbilityTrial {
         attempt(
                 "config",
                 "cluster config " + first,
-                () -> commands.out().startsWith("All nodes have the same configuration"));
+                () -> commands.out().startsWith("All nodes that answered have the same configuration"));
         long before = keys(nodes.subList(1, 2));
         attempt(
                 "reshard",

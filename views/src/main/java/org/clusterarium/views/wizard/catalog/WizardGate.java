@@ -87,6 +87,11 @@ public final class WizardGate {
         return Obstacle.toPlan(moment).map(why -> texts.get("obstacle." + why));
     }
 
+    /** A whole sentence that says why a wizard does not open. */
+    public String refusal(WizardKind kind, String obstacle) {
+        return texts.get("refusal", name(kind), obstacle);
+    }
+
     private Optional<String> running() {
         return moment.operations()
                 .flatMap(Operations::current)

@@ -19,6 +19,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
 import org.clusterarium.app.engine.monitor.survey.Survey.ReaderContext;
+import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
@@ -57,6 +58,8 @@ public final class TopologyPoller implements AutoCloseable {
     private static final long HELD_UP_MICROS = 200_000;
 
     private static final int LARGEST_CLUSTER = 1000;
+    /** One round follows this many replication links from the nodes that it knows. */
+    private static final int LONGEST_CHAIN = 5;
 
     private final NodeReader reader;
     private final PollPlan plan;
@@ -101,6 +104,7 @@ public final class TopologyPoller implements AutoCloseable {
         this.surroundings = surroundings;
         this.sink = sink;
         this.thread = Thread.ofVirtual().name("topology-poller").unstarted(this::run);
+        gateway.setOnConnectionLost(this::noteLostConnection);
     }
 
     public void start() {
@@ -198,9 +202,13 @@ public final class TopologyPoller implements AutoCloseable {
         DeploymentSnapshot before = snapshot;
         Set<NodeAddress> asked = targets();
         pollNodes(plan.rhythm().timeout());
-        if (!asked.containsAll(targets())) {
-            // a node that was only just found is asked before it counts as silent
+        // a node that was only just found is asked before it counts as silent. In a chain, it names the next one
+        for (int depth = 0; depth < LONGEST_CHAIN && asked.addAll(targets()); depth++) {
             pollNodes(FIRST_ANSWER);
+        }
+        if (hasRivals(snapshot) && !hasRivals(before)) {
+            // in a planned failover, the old master may have answered a millisecond before the new one took over
+            pollNodes(plan.rhythm().timeout());
         }
         // after a sleep, incidents and alarms need several polls to tell what has changed
         boolean hasSlept = snapshot.timeMicros() - before.timeMicros() > MIN_SLEEP_MICROS;
@@ -210,6 +218,17 @@ public final class TopologyPoller implements AutoCloseable {
         }
         if (!closed) {
             sink.accept(snapshot);
+        }
+    }
+
+    private static boolean hasRivals(DeploymentSnapshot poll) {
+        return !RivalOwners.of(poll).slots().isEmpty();
+    }
+
+    /** Polls at once, so that the end of a server is dated to the millisecond. In a large cluster, each node has to wait for its turn anyway. */
+    private void noteLostConnection() {
+        if (snapshot.nodes().size() <= PollRhythm.NODES_AT_FULL_PACE) {
+            refresh();
         }
     }
 

@@ -357,6 +357,19 @@ class TrueWordsTest {
                 .isCloseTo(ring.fromMicros() + ring.lengthMicros(), within(1_200_000L));
     }
 
+    @Test
+    void noTimeoutRunsForAnEmptyServerThatNoOtherKnows() {
+        VirtualLab lab = form(CLUSTER.unformed());
+        NodeId server = lab.nodes().getFirst().id();
+
+        play(lab, new Fault.KillNode(server), 1);
+
+        assertThat(timer(lab, server)).isEmpty();
+        assertThat(Phase.of(lab.timeline(), lab.nowMicros()))
+                .extracting(Phase::kind)
+                .doesNotContain(Phase.Kind.OFF);
+    }
+
     private static Optional<Actor.Timer> timer(VirtualLab lab, NodeId node) {
         Moment moment = Moment.of(lab, lab.nowMicros(), new ShardHistory(lab.timeline()).at(lab.nowMicros()));
         return new LiveScene(moment, Focus.NONE, new Viewport(900, 450, Locale.ENGLISH, true, false))

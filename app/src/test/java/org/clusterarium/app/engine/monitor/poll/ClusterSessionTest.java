@@ -12,12 +12,14 @@ import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
 import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.poll.PollPlan.PollRhythm;
+import org.clusterarium.model.deployment.ClusterGateway.OwnCommands;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
@@ -28,6 +30,7 @@ import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.FreePorts;
+import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,12 @@ class ClusterSessionTest {
             });
             assertThat(rates.subList(1, rates.size())).allMatch(rate -> rate < 100);
 
+            OwnCommands before = gateway.ownCommands(servers.server(0).address());
+            gateway.forPolling().ask(servers.server(0).address(), NodeCommand.of("CLUSTER", "GETSLOTMIGRATIONS"));
+            assertThat(gateway.ownCommands(servers.server(0).address()).since(before))
+                    .as("a check moves no keys")
+                    .isPositive();
+
             Await.until("nobody can tell while keys move", () -> {
                 gateway.send(servers.server(0).address(), NodeCommand.of("DEL", "key"))
                         .toCompletableFuture()
@@ -156,15 +165,57 @@ class ClusterSessionTest {
         }
     }
 
+    @Test
+    void theEndOfAServerIsSeenWithoutWaitingForTheNextPoll() {
+        Duration never = Duration.ofHours(1);
+        try (RedisProcess server = RedisProcess.start();
+                ClusterSession session = observe(
+                        server.address(),
+                        new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT),
+                        new PollRhythm(never, never, never, Duration.ofSeconds(10)))) {
+            NodeId id = AddressId.of(server.address());
+            Await.until("it answers", () -> session.latest().answers(id));
+            Await.until(
+                    "the connection has worked for a while",
+                    () -> server.ask("CLIENT", "LIST")
+                            .lines()
+                            .anyMatch(client -> client.matches(".*name=\\S+ age=([2-9]|\\d\\d+) .*")));
+
+            server.kill();
+
+            Await.until("it is silent", () -> !session.latest().answers(id));
+        }
+    }
+
+    @Test
+    void theFirstPollFollowsAChainOfReplicasUpToItsMaster() {
+        try (RedisProcess master = RedisProcess.start();
+                RedisProcess middle = RedisProcess.start(
+                        "--replicaof", "127.0.0.1", "" + master.address().port());
+                RedisProcess last = RedisProcess.start(
+                        "--replicaof", "127.0.0.1", "" + middle.address().port());
+                ClusterSession session = observe(last.address())) {
+            Await.until("the master answers", () -> session.latest().answers(AddressId.of(master.address())));
+
+            assertThat(session.timeline().snapshots(0, Long.MAX_VALUE))
+                    .filteredOn(poll -> !poll.nodes().isEmpty())
+                    .allMatch(poll -> poll.answers(AddressId.of(master.address())));
+        }
+    }
+
     private static ClusterSession observe(NodeAddress seed) {
         return observe(seed, new ServerGateway(ConnectionMode.OBSERVE, SecretSupplier.NONE, GatewayLimits.DEFAULT));
     }
 
     private static ClusterSession observe(NodeAddress seed, ServerGateway gateway) {
+        return observe(seed, gateway, PollRhythm.LAB);
+    }
+
+    private static ClusterSession observe(NodeAddress seed, ServerGateway gateway, PollRhythm rhythm) {
         ClusterSession session = new ClusterSession(
                 new ClusterSession.Identity("test", DeploymentKind.REMOTE, Optional.empty(), new RecordedTimeline()),
                 gateway,
-                PollPlan.of(List.of(seed), PollRhythm.LAB),
+                PollPlan.of(List.of(seed), rhythm),
                 () -> System.currentTimeMillis() * 1_000,
                 () -> Surroundings.REMOTE);
         session.start();
