@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.text.RecordCodec;
 import org.clusterarium.model.topology.SlotRange;
@@ -76,6 +77,18 @@ public record ProbeReport(
         public long micros(long nowMicros) {
             return Math.max(0, toMicros.orElse(nowMicros) - fromMicros);
         }
+    }
+
+    /** The time since which no slot takes a write, if the slots failed one group after the other. Empty otherwise. */
+    public Optional<Interruption> combinedOutage() {
+        List<Interruption> running =
+                interruptions().stream().filter(one -> one.toMicros().isEmpty()).toList();
+        SlotSet slots = running.stream().map(Interruption::slots).reduce(SlotSet.EMPTY, SlotSet::plus);
+        return running.stream()
+                .filter(any -> running.size() > 1 && slots.equals(SlotSet.ALL))
+                .map(Interruption::fromMicros)
+                .max(Long::compare)
+                .map(since -> new Interruption(slots, since, OptionalLong.empty()));
     }
 
     /** Whether some slots take no write now. */

@@ -331,6 +331,7 @@ public enum PlanObstacle {
     CHECKED_BACKUP("the files of the backup were read back"),
     NOT_CHECKED("the result of step {0} was not checked"),
     CHECK_INTERRUPTED("the program ended while slots moved, so their keys were not compared"),
+    CHECK_TARGET_RESTARTED("{0} has restarted during the move, so it may have lost the keys that it had got before"),
     CHECK_UNANSWERED("{0} did not answer the check: {1}"),
     CHECK_REPLICA_BEHIND("replica {0} has not caught up, so it is not known whether it has the moved keys"),
     CHECK_FEWER_KEYS("{0} keys were expected, and {1} were found. Clients may have deleted some, or they have expired"),

@@ -57,6 +57,7 @@ public final class ProbeWorkload implements AutoCloseable {
     private boolean hasMissedSlots;
 
     private volatile boolean idle;
+    private volatile Runnable onOutage = () -> {};
     private Future<?> nextBeat = CompletableFuture.completedFuture(null);
 
     private ProbeWorkload(List<NodeAddress> seeds, SlotLookup lookup, ProbeOptions options, LongSupplier nowMicros) {
@@ -229,7 +230,16 @@ public final class ProbeWorkload implements AutoCloseable {
     }
 
     private void recordRefusal(int slot, String node, long sentMicros) {
+        boolean hadOutage = ledger.hasOutage();
         ledger.refused(slot, node, sentMicros, () -> client.slotsOf(node), nowMicros.getAsLong());
+        if (!hadOutage && ledger.hasOutage()) {
+            onOutage.run();
+        }
+    }
+
+    /** Sets the listener that is called when writes begin to fail. It is called on any thread, and must not block. */
+    public void setOnOutage(Runnable listener) {
+        onOutage = listener;
     }
 
     private void refreshRoutes() {

@@ -57,6 +57,19 @@ class ProbeLedgerTest {
     }
 
     @Test
+    void noSlotTakesWritesSinceTheLastGroupFailed() {
+        ledger.acknowledged(1, 10, 0, MASTER, 1_000);
+        refuse(3, 5_000);
+        ledger.acknowledged(9_000, 11, 0, SUCCESSOR, 7_000);
+        assertThat(ledger.report().combinedOutage()).isEmpty();
+
+        ledger.refused(9_001, SUCCESSOR, 8_000, () -> SlotSet.ALL.minus(SlotSet.of(FIRST)), 8_000);
+
+        assertThat(ledger.report().combinedOutage())
+                .contains(new ProbeReport.Interruption(SlotSet.ALL, 7_000, OptionalLong.empty()));
+    }
+
+    @Test
     void itKnowsWhereTheWritesGoAndWhoTakesThem() {
         ledger.acknowledged(1, 10, 0, MASTER, 1_000);
         assertThat(ledger.report().targets()).containsExactly(new ProbeReport.Target(MASTER, true));

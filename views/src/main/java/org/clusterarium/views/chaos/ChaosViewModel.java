@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -172,12 +173,13 @@ public final class ChaosViewModel {
         long now = moment.timeMicros().get();
         Optional<FailoverStory> story = moment.timeline().flatMap(timeline -> FailoverStory.whole(timeline, now));
         ProbeReport probe = snapshot.probe();
-        List<ChaosReport.Stopwatch> outages = probe.interruptions().stream()
+        Stream<ProbeReport.Interruption> parts = probe.interruptions().stream()
                 .filter(outage -> outage.toMicros().isEmpty() || outage.micros(now) >= MIN_OUTAGE_MICROS)
                 .filter(outage ->
                         story.isEmpty() || stillMatters(outage, story.get().startMicros()))
                 .sorted(Comparator.comparingLong((ProbeReport.Interruption outage) -> outage.micros(now))
-                        .reversed())
+                        .reversed());
+        List<ChaosReport.Stopwatch> outages = Stream.concat(probe.combinedOutage().stream(), parts)
                 .map(outage -> new ChaosReport.Stopwatch(
                         formatter.outage(outage, now), outage.toMicros().isEmpty()))
                 .toList();

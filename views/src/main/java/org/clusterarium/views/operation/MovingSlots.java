@@ -38,7 +38,9 @@ public final class MovingSlots {
         OperationSummary active = operation.filter(known -> !known.isOver()).orElse(null);
         if (active == null) {
             addOpenSlots(now.topology(), earlier, moving);
-        } else if (!active.isStopped() && !active.hasFailed()) {
+        } else if (!active.isStopped()
+                && !active.hasFailed()
+                && active.progress().awaited().isEmpty()) {
             addPlannedSlots(now.topology(), active, moving);
         }
         moving.keySet().removeIf(ends -> !now.answers(ends.source()) || !now.answers(ends.target()));

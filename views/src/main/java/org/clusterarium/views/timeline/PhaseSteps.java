@@ -3,6 +3,7 @@ package org.clusterarium.views.timeline;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProcessState;
@@ -25,7 +26,12 @@ final class PhaseSteps {
     /** @param last the snapshot at the end of the bar */
     static List<StoryStep> of(FailoverStory story, Timeline timeline, DeploymentSnapshot last) {
         DeploymentSnapshot before = timeline.snapshotAt(story.startMicros() - 1);
-        return withoutReplicaFailures(story.steps(), timeline).stream()
+        // what fails after all nodes were back is a failure of its own
+        int afterReturn = story.steps().stream().map(StoryStep::kind).toList().lastIndexOf(StoryKind.ALL_RETURNED) + 1;
+        return Stream.of(
+                        story.steps().subList(0, afterReturn),
+                        story.steps().subList(afterReturn, story.steps().size()))
+                .flatMap(part -> withoutReplicaFailures(part, timeline).stream())
                 .filter(step -> !isUnknownToSentinels(step, last))
                 .filter(step -> !isOvertakenByElection(step, story))
                 .filter(step -> !isEarlierSwitch(step, before))

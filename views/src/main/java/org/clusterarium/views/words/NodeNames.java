@@ -143,8 +143,11 @@ public final class NodeNames {
         Map<NodeId, String> all = new LinkedHashMap<>(names);
         for (NodeAddress sentinel : newSentinels(plan)) {
             NodeId id = AddressId.of(sentinel);
-            lab.addSentinel(id);
-            lab.of(id).ifPresent(name -> all.put(id, name));
+            Optional<String> started = nameOfStartedSentinel(sentinel);
+            if (started.isEmpty()) {
+                lab.addSentinel(id);
+            }
+            started.or(() -> lab.of(id)).ifPresent(name -> all.put(id, name));
         }
         lab.all().forEach((id, name) -> {
             // a server of the user that joins a lab keeps its address
@@ -153,6 +156,17 @@ public final class NodeNames {
             }
         });
         return new NodeNames(all, snapshot);
+    }
+
+    /** The name that a lab has given to the newest process on this host, if no report has it. The wizard starts a Sentinel before its plan is applied. */
+    private Optional<String> nameOfStartedSentinel(NodeAddress sentinel) {
+        return snapshot.hosts().stream()
+                .filter(host -> host.has(sentinel))
+                .flatMap(host -> host.names().orElse(Map.of()).entrySet().stream())
+                .filter(named -> snapshot.topology().node(named.getKey()).isEmpty()
+                        && snapshot.sentinels().byKey(named.getKey()).isEmpty())
+                .map(Map.Entry::getValue)
+                .reduce((older, newer) -> newer);
     }
 
     /** The Sentinels that a plan adds. */

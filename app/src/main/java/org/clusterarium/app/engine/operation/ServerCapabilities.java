@@ -220,6 +220,11 @@ public final class ServerCapabilities {
         return features.getOrDefault(node, ServerFeatures.UNKNOWN);
     }
 
+    /** The {@code run_id} of a node's process; empty if the node was not asked, or did not tell it. */
+    public Optional<String> runId(NodeId node) {
+        return Optional.of(of(node).runId()).filter(id -> !id.isEmpty());
+    }
+
     /** The format in which the node sends keys. */
     public KeyFormat format(NodeId node) {
         return of(node).format();

@@ -34,6 +34,7 @@ import org.clusterarium.model.preview.MoveRates;
  * @param keys key count of all databases
  * @param nodeTimeoutMillis its {@code cluster-node-timeout}; {@link Long#MAX_VALUE} if not reported
  * @param refusals why it refuses writes, if it does
+ * @param runId the {@code run_id} of its process; empty if not reported
  */
 public record ServerFeatures(
         KeyFormat format,
@@ -47,13 +48,26 @@ public record ServerFeatures(
         boolean evicts,
         long keys,
         long nodeTimeoutMillis,
-        Set<WriteObstacle> refusals) {
+        Set<WriteObstacle> refusals,
+        String runId) {
     /** Lists the function libraries; {@link #libraries} parses the reply. */
     public static final NodeCommand LIBRARIES = NodeCommand.of("FUNCTION", "LIST", "WITHCODE");
 
     /** The features assumed for a server that refuses the queries or was not asked. */
     static final ServerFeatures UNKNOWN = new ServerFeatures(
-            KeyFormat.UNKNOWN, Set.of(), Map.of(), 1, 1, false, 0, Long.MAX_VALUE, false, 0, Long.MAX_VALUE, Set.of());
+            KeyFormat.UNKNOWN,
+            Set.of(),
+            Map.of(),
+            1,
+            1,
+            false,
+            0,
+            Long.MAX_VALUE,
+            false,
+            0,
+            Long.MAX_VALUE,
+            Set.of(),
+            "");
 
     /** Atomic slot migration sends large values as these commands. A target that has renamed one of them drops the keys. */
     private static final List<String> COPY_COMMANDS = List.of(
@@ -117,7 +131,8 @@ public record ServerFeatures(
                 replies.get(3).parameter().orElse(Long.MAX_VALUE),
                 WriteCheck.refusals(
                         ServerState.of(NodeInfo.of(info), false),
-                        ServerQuery.settings(replies.subList(FIRST_SETTING, replies.size()))));
+                        ServerQuery.settings(replies.subList(FIRST_SETTING, replies.size()))),
+                info.text("run_id").orElse(""));
     }
 
     private static boolean lacksCopyCommand(NodeReply described) {

@@ -108,6 +108,8 @@ public final class LabSession implements AutoCloseable {
         cluster.offer(new KeyWork(gateway.onKeys(), () -> cluster.latest().topology()));
         KeyFollower follower = new KeyFollower(lab.timeline(), lab::nowMicros, gateway, gateway.onFollowedKey());
         cluster.offer(follower);
+        // poll at once, so that the story dates refused writes as the stopwatch does
+        probe.setOnOutage(this::refresh);
         WriteCheck check = new WriteCheck(probe::verify);
         cluster.onSnapshot(snapshot -> {
             check.startIfDue(snapshot, cluster.timeline());

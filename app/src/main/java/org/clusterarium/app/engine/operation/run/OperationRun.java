@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,12 +33,14 @@ import org.clusterarium.model.operation.Recovery.StepAdvice;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +57,9 @@ public final class OperationRun implements AutoCloseable {
     private final RunnerOptions options;
     private final RunProgress progress;
     private final Map<MoveCheck, Integer> openChecks = new LinkedHashMap<>();
+    /** The {@code run_id} that each target of a move had at the latest attempt. */
+    private final Map<NodeId, String> targetRunIds = new HashMap<>();
+
     private volatile OperationState state;
     private volatile @Nullable OperationRunner runner;
     private volatile OperationPace pace;
@@ -295,7 +301,22 @@ public final class OperationRun implements AutoCloseable {
         return new UnfinishedWork(context.gateway(), state, now);
     }
 
+    /** The checks of earlier attempts prove nothing about a target that has restarted since. Nor did they count the keys of slots that were still open. */
+    private void doubtRestartedTargets(ServerCapabilities capabilities) {
+        for (OperationStep step : state.operation().steps()) {
+            step.move()
+                    .map(SlotMove::target)
+                    .ifPresent(target -> capabilities.runId(target).ifPresent(now -> {
+                        String earlier = targetRunIds.put(target, now);
+                        if (earlier != null && !earlier.equals(now)) {
+                            markUnverified(step.number(), Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target));
+                        }
+                    }));
+        }
+    }
+
     private Attempt attempt(StepContext steps, Starter go) {
+        doubtRestartedTargets(steps.capabilities());
         OperationRunner one = new OperationRunner(steps, journal, state, progress, openChecks);
         one.pace(pace);
         progress.attemptStarted();

@@ -1,0 +1,60 @@
+package org.clusterarium.app.engine.operation.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.clusterarium.app.engine.operation.run.TestOperations.done;
+
+import java.nio.file.Path;
+import java.util.Set;
+import org.clusterarium.app.engine.monitor.remote.RemoteSession;
+import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
+import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.ReshardPlanner;
+import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.testservers.Await;
+import org.clusterarium.testservers.TestDeployment;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A move on real servers whose target restarts without its keys. */
+class RestartedTargetTest {
+    @Test
+    void theMoveIsNotCalledVerified(@TempDir Path folder) {
+        try (TestDeployment cluster = TestDeployment.cluster(2, 0, "--cluster-node-timeout", "600000");
+                RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
+            for (int i = 0; i < 2_000; i++) {
+                cluster.send(0, "SET", "key" + i, "value");
+            }
+            Operations operations = session.operations().orElseThrow();
+            NodeId target = new NodeId(cluster.send(1, "CLUSTER", "MYID").exact());
+            Plan plan = ReshardPlanner.plan(
+                    done(operations.inspection().survey(Set.of())).picture(),
+                    new ReshardRequest.Chosen(target, SlotSet.of(new SlotRange(0, 2_999))));
+            session.switchMode(ConnectionMode.OPERATE, "");
+            done(operations.start(plan, new OperationPace(20)));
+            Await.until(
+                    "some keys have moved", () -> TestOperations.now(operations).movedKeys() > 0);
+            operations.pause();
+            TestOperations.awaitPhase(operations, OperationPhase.PAUSED);
+
+            cluster.server(1).kill();
+            cluster.server(1).startAgain();
+            Await.until(
+                    "it serves again",
+                    () -> cluster.server(1).ask("CLUSTER", "INFO").contains("cluster_state:ok"));
+            operations.setPace(OperationPace.FULL);
+            operations.resume();
+            TestOperations.awaitPhase(operations, OperationPhase.DONE);
+
+            assertThat(TestOperations.now(operations).state().unverifiedReasons())
+                    .containsExactly(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target));
+        }
+    }
+}
