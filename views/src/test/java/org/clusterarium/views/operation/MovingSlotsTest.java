@@ -5,10 +5,15 @@ import static org.clusterarium.views.SampleDeployment.HOST01_6381;
 import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -60,6 +65,32 @@ class MovingSlotsTest {
         port.happens(new OperationEvent.Done(1));
         port.finishSteps(1);
         assertThat(moves(topology)).isEmpty();
+    }
+
+    @Test
+    void noKeysFlowWhileTheOperationWaits() {
+        operations.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), HOST03_6381);
+        operations.apply();
+        OperationProgress running = port.current().orElseThrow();
+        OperationProgress waiting = new OperationProgress(
+                running.state(),
+                0,
+                10,
+                Map.of(),
+                0,
+                0,
+                0,
+                OptionalLong.empty(),
+                running.pace(),
+                false,
+                Optional.of(Reason.of(PlanObstacle.HIDES_ITS_VIEW, HOST03_6381, "connection refused")),
+                Optional.empty());
+        DeploymentSnapshot now = moment.snapshot().get();
+
+        assertThat(MovingSlots.of(now, now.topology(), Optional.of(OperationSummary.of(running))))
+                .isNotEmpty();
+        assertThat(MovingSlots.of(now, now.topology(), Optional.of(OperationSummary.of(waiting))))
+                .isEmpty();
     }
 
     @Test

@@ -39,6 +39,7 @@ import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.scene.MessageKind;
 import org.clusterarium.views.scene.Particle;
 import org.clusterarium.views.scene.SentinelMessages;
+import org.clusterarium.views.timeline.Phase;
 import org.clusterarium.views.words.FindingWords;
 import org.junit.jupiter.api.Test;
 
@@ -102,6 +103,18 @@ class RealSentinelsTest {
                 .extracting(StoryStep::kind)
                 .contains(StoryKind.SENTINEL_CUT_OFF)
                 .doesNotContain(StoryKind.TOO_FEW_SENTINELS);
+    }
+
+    @Test
+    void theTimelineDoesNotStayGreenWhenSentinelsDieAfterTheMasterIsBack() {
+        NodeId master = AddressId.of(new NodeAddress("10.0.0.1", 6379, 0));
+        timeline.append(new TraceEvent.Answering(AT + 1_000_000, master, false));
+        timeline.append(new TraceEvent.Answering(AT + 4_000_000, master, true));
+        assertThat(Phase.of(timeline, AT + 8_000_000).getLast().kind()).isEqualTo(Phase.Kind.BACK);
+
+        timeline.append(new TraceEvent.Answering(AT + 9_000_000, SampleSentinels.id(2), false));
+
+        assertThat(Phase.of(timeline, AT + 12_000_000).getLast().kind()).isEqualTo(Phase.Kind.SILENT);
     }
 
     @Test
