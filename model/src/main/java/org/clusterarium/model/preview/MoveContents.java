@@ -1,8 +1,13 @@
 package org.clusterarium.model.preview;
 
+import java.util.ArrayList;
 import java.util.List;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
+import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * The result of inspecting the slots that a plan moves.
@@ -22,6 +27,22 @@ public record MoveContents(SlotFigures figures, List<Risk> risks) {
         SlotFigures known = picture.figures();
         return picture.with(
                 new SlotFigures(figures.keys().or(known::keys), figures.bytes().or(known::bytes), known.traffic()));
+    }
+
+    /** Returns a copy with a risk for each move whose target holds stray keys of its slots. Only a check of the whole cluster finds such keys. */
+    public MoveContents withKeysInTheWay(Plan plan, List<Finding> findings) {
+        List<Risk> all = new ArrayList<>(risks);
+        for (Finding finding : findings) {
+            if (finding instanceof SlotFinding.StrayKeys stray) {
+                plan.moves().stream()
+                        .filter(move -> move.target().equals(stray.node()))
+                        .map(move -> move.slots().and(stray.slots()))
+                        .reduce(SlotSet::plus)
+                        .filter(slots -> !slots.isEmpty())
+                        .ifPresent(slots -> all.add(new Risk.KeysInTheWay(stray.node(), slots)));
+            }
+        }
+        return new MoveContents(figures, all);
     }
 
     /** Contents with risks only, for a plan whose slots were not measured. */

@@ -26,7 +26,7 @@ public final class ConfirmView extends StackPane {
     private final Label title = Parts.paragraph("", "operation-dialog-title");
     private final Label what = Parts.paragraph("");
     private final VBox reasons = new VBox();
-    private final Label question = new Label();
+    private final Label question = Parts.paragraph("");
     private final TextField name = new TextField();
     private final Button cancel;
     private final Button confirm;
@@ -40,7 +40,7 @@ public final class ConfirmView extends StackPane {
         Parts.style(this, ConfirmView.class, "Operation.css");
         Dialogs.announce(this, title);
         question.setLabelFor(name);
-        question.setWrapText(true);
+
         name.setId("operation-confirm-name");
         name.textProperty().bindBidirectional(model.typed());
         cancel = Parts.shrinkingButton("operation-confirm-cancel", texts.get("confirm.cancel"), model::decline);

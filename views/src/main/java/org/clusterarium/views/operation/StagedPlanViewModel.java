@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.operation.Inspection;
@@ -28,6 +30,7 @@ import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -70,6 +73,7 @@ public final class StagedPlanViewModel {
     private DeploymentSnapshot atProblem = DeploymentSnapshot.EMPTY;
     private final LatestRequest surveyRequest;
     private final SurveyTracker surveyTracker;
+    private Supplier<List<Finding>> findings = List::of;
 
     /** A change to the plan, applied once a fresh survey is available. */
     private interface PlanEdit {
@@ -407,10 +411,16 @@ public final class StagedPlanViewModel {
                     if (scanProgress.isWanted()) {
                         stopKeyScan();
                         if (found != null) {
-                            staged.set(staged.get().map(one -> one.with(found, moment.moveRates())));
+                            MoveContents contents = found.withKeysInTheWay(plan.get(), findings.get());
+                            staged.set(staged.get().map(one -> one.with(contents, moment.moveRates())));
                         }
                     }
                 }));
+    }
+
+    /** Sets the source of the deployment's present findings, from which some risks follow. */
+    public void setFindings(Supplier<List<Finding>> source) {
+        findings = source;
     }
 
     private void pushUndo() {

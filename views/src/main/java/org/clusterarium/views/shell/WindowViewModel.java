@@ -109,6 +109,12 @@ public final class WindowViewModel {
         health.verdict()
                 .subscribe(verdict -> verdict.ifPresent(known -> timeline.noteVerdict(
                         known.health().state(), moment.deployment().get().flatMap(fleet::outageSinceMicros))));
+        operations
+                .staged()
+                .setFindings(() -> health.verdict()
+                        .get()
+                        .map(verdict -> verdict.health().findings())
+                        .orElse(List.of()));
         health.checkOn(task -> Thread.ofPlatform()
                 .daemon()
                 .name("health-check")

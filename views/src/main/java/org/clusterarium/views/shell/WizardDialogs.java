@@ -43,6 +43,7 @@ final class WizardDialogs extends StackPane {
         this.language = language;
         gate = new WizardGate(
                 window.moment(), () -> window.health().verdict().get().map(HealthVerdict::health), language);
+
         window.operations()
                 .drag()
                 .allowOnly(dragged -> gate.notOffered(

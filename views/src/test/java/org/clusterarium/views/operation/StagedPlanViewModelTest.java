@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
@@ -99,6 +100,19 @@ class StagedPlanViewModelTest {
         staged.stageSlots(SOME, HOST03_6381);
         assertThat(plan().preview().risks()).doesNotContain(big);
         assertThat(plan().preview().keysSeen()).isTrue();
+    }
+
+    @Test
+    void strayKeysAtTheTargetAreARisk() {
+        SlotSet first = SlotSet.ofSlots(List.of(SOME.ranges().getFirst().first()));
+        staged.setFindings(
+                () -> List.of(new SlotFinding.StrayKeys(HOST02_6381, first.plus(SlotSet.ofSlots(List.of(16_000))), 7)));
+
+        staged.stageSlots(SOME, HOST02_6381);
+        assertThat(plan().preview().risks()).contains(new Risk.KeysInTheWay(HOST02_6381, first));
+
+        staged.stageSlots(SOME, HOST03_6381);
+        assertThat(plan().preview().risks()).noneMatch(Risk.KeysInTheWay.class::isInstance);
     }
 
     @Test

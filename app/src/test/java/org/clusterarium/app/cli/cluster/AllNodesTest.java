@@ -82,7 +82,9 @@ class AllNodesTest {
 
         run("cluster set-config --yes " + seed + " timeout=0");
         run("cluster config --filter time* " + seed);
-        assertThat(commands.out()).startsWith("All nodes have the same").contains("\ntimeout ");
+        assertThat(commands.out())
+                .startsWith("All nodes that answered have the same")
+                .contains("\ntimeout ");
         assertThat(commands.execute("cluster", "set-config", "--yes", seed, "masterauth=x"))
                 .isEqualTo(1);
         assertThat(commands.err()).contains("is a secret");

@@ -19,7 +19,6 @@ import org.clusterarium.app.engine.operation.KeyWeights.ScanPace;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
-import org.clusterarium.app.engine.operation.SlotKeys;
 import org.clusterarium.app.engine.operation.step.StepContext;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
@@ -29,7 +28,6 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.Risk;
-import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
@@ -144,7 +142,6 @@ public final class MoveRisks {
                 .forEach(risks::add);
         replicaWaitRisk(now).ifPresent(risks::add);
         Rights.slowerMoveRisk(context).ifPresent(risks::add);
-        addKeysInTheWay(now);
         Map<NodeId, SlotSet> migrated =
                 slots(move -> usesMigrate(move) && capabilities.hasRoomForBigKeys(move.source()));
         Map<NodeId, SlotSet> all = slots(move -> true);
@@ -172,25 +169,6 @@ public final class MoveRisks {
             risks.add(new Risk.KeysUnseen(seen, total));
         }
         return new MoveContents(figures(found.values()), risks);
-    }
-
-    /** Counts the keys that targets hold in the slots that they get. An interrupted move can leave such keys. */
-    private void addKeysInTheWay(ClusterTopology now) {
-        SlotKeys counter = new SlotKeys(BlockingGateway.of(context.gateway()), capabilities.databases());
-        for (ClusterNode target : now.masters()) {
-            SlotSet gained = plan.moves().stream()
-                    .filter(move -> move.target().equals(target.id()))
-                    .map(SlotMove::slots)
-                    .reduce(SlotSet.EMPTY, SlotSet::plus)
-                    .minus(target.slots().plus(target.markedSlots()));
-            if (!gained.isEmpty()) {
-                Set<Integer> held = counter.at(context.routes().addressOf(target.id()), gained)
-                        .keySet();
-                if (!held.isEmpty()) {
-                    risks.add(new Risk.KeysInTheWay(target.id(), SlotSet.ofSlots(held)));
-                }
-            }
-        }
     }
 
     private static SlotFigures figures(Collection<KeyWeights.Weights> found) {

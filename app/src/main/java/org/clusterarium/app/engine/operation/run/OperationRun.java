@@ -301,14 +301,14 @@ public final class OperationRun implements AutoCloseable {
         return new UnfinishedWork(context.gateway(), state, now);
     }
 
-    /** The checks of earlier attempts prove nothing about a target that has restarted since. Nor did they count the keys of slots that were still open. */
+    /** The checks of earlier attempts prove nothing about a target that has restarted without an AOF. Nor did they count the keys of slots that were still open. */
     private void doubtRestartedTargets(ServerCapabilities capabilities) {
         for (OperationStep step : state.operation().steps()) {
             step.move()
                     .map(SlotMove::target)
                     .ifPresent(target -> capabilities.runId(target).ifPresent(now -> {
                         String earlier = targetRunIds.put(target, now);
-                        if (earlier != null && !earlier.equals(now)) {
+                        if (earlier != null && !earlier.equals(now) && !capabilities.hasAof(target)) {
                             markUnverified(step.number(), Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target));
                         }
                     }));
