@@ -43,7 +43,6 @@ final class WizardDialogs extends StackPane {
         this.language = language;
         gate = new WizardGate(
                 window.moment(), () -> window.health().verdict().get().map(HealthVerdict::health), language);
-
         window.operations()
                 .drag()
                 .allowOnly(dragged -> gate.notOffered(
