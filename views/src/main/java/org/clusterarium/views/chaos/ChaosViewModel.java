@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -173,15 +172,23 @@ public final class ChaosViewModel {
         long now = moment.timeMicros().get();
         Optional<FailoverStory> story = moment.timeline().flatMap(timeline -> FailoverStory.whole(timeline, now));
         ProbeReport probe = snapshot.probe();
-        Stream<ProbeReport.Interruption> parts = probe.interruptions().stream()
+        Optional<ProbeReport.Interruption> total = probe.combinedOutage();
+        List<ProbeReport.Interruption> shown = probe.interruptions().stream()
                 .filter(outage -> outage.toMicros().isEmpty() || outage.micros(now) >= MIN_OUTAGE_MICROS)
                 .filter(outage ->
                         story.isEmpty() || stillMatters(outage, story.get().startMicros()))
                 .sorted(Comparator.comparingLong((ProbeReport.Interruption outage) -> outage.micros(now))
-                        .reversed());
-        List<ChaosReport.Stopwatch> outages = Stream.concat(probe.combinedOutage().stream(), parts)
+                        .reversed())
+                .toList();
+        // the longest running outage stays in sight when the others scroll away, so it also tells of a total outage
+        Optional<ProbeReport.Interruption> longest =
+                shown.stream().filter(outage -> outage.toMicros().isEmpty()).findFirst();
+        List<ChaosReport.Stopwatch> outages = shown.stream()
                 .map(outage -> new ChaosReport.Stopwatch(
-                        formatter.outage(outage, now), outage.toMicros().isEmpty()))
+                        total.filter(any -> longest.equals(Optional.of(outage)))
+                                .map(all -> formatter.outage(outage, all, now))
+                                .orElseGet(() -> formatter.outage(outage, now)),
+                        outage.toMicros().isEmpty()))
                 .toList();
         List<StorySentence> sentences = sentences(story);
         boolean isUntouched = sentences.isEmpty() && isHealthyLab(snapshot);

@@ -156,6 +156,12 @@ public final class StoryFormatter {
                 duration);
     }
 
+    /** A running outage of some slots, with the time since which all slots are out. */
+    String outage(ProbeReport.Interruption part, ProbeReport.Interruption total, long nowMicros) {
+        return messages.get(
+                "outage.running.both", outage(part, nowMicros), quantities.roughSeconds(total.micros(nowMicros)));
+    }
+
     private String writes(long acknowledged, long refused) {
         return messages.get("writes", quantities.count(acknowledged), quantities.count(refused));
     }
