@@ -3,6 +3,7 @@ package org.clusterarium.model.trace;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterNode;
@@ -27,8 +28,13 @@ public final class ShownMoments {
      */
     public static OptionalLong nextPoll(Timeline timeline, long micros, long maxWaitMicros) {
         List<TraceEvent> events = eventsAt(timeline, micros);
+        return firstPoll(timeline, micros, maxWaitMicros, poll -> !missesStop(poll, events));
+    }
+
+    private static OptionalLong firstPoll(
+            Timeline timeline, long micros, long maxWaitMicros, Predicate<DeploymentSnapshot> shows) {
         return timeline.snapshots(micros, micros + maxWaitMicros).stream()
-                .filter(poll -> !missesStop(poll, events))
+                .filter(shows)
                 .mapToLong(DeploymentSnapshot::timeMicros)
                 .findFirst();
     }
@@ -44,10 +50,7 @@ public final class ShownMoments {
     public static long afterChanges(Timeline timeline, long micros) {
         List<TraceEvent> events = eventsAt(timeline, micros);
         return missesChange(timeline.snapshotAt(micros), events)
-                ? timeline.snapshots(micros, micros + NEXT_POLL_MICROS).stream()
-                        .filter(poll -> !missesChange(poll, events))
-                        .mapToLong(DeploymentSnapshot::timeMicros)
-                        .findFirst()
+                ? firstPoll(timeline, micros, NEXT_POLL_MICROS, poll -> !missesChange(poll, events))
                         .orElse(micros)
                 : micros;
     }

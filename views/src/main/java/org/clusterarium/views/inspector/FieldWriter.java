@@ -76,7 +76,7 @@ final class FieldWriter {
         NodeNames names = NodeNames.of(snapshot);
         List<String> owners = new ArrayList<>();
         for (ClusterNode master : snapshot.topology().masters()) {
-            int owned = selected.size() - selected.minus(master.slots()).size();
+            int owned = selected.and(master.slots()).size();
             if (owned > 0) {
                 owners.add(names.of(master.id()) + " (" + quantities.count(owned) + ")");
             }
@@ -151,7 +151,6 @@ final class FieldWriter {
 
     private void addSlots(List<Field> fields, ClusterNode node, NodeNames names) {
         if (!node.slots().isEmpty()) {
-
             fields.add(field(
                     "slots",
                     messages.get("slots.value", quantities.count(node.slots().size()), ranges(node.slots()))));

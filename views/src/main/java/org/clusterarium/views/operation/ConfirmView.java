@@ -40,7 +40,6 @@ public final class ConfirmView extends StackPane {
         Parts.style(this, ConfirmView.class, "Operation.css");
         Dialogs.announce(this, title);
         question.setLabelFor(name);
-
         name.setId("operation-confirm-name");
         name.textProperty().bindBidirectional(model.typed());
         cancel = Parts.shrinkingButton("operation-confirm-cancel", texts.get("confirm.cancel"), model::decline);

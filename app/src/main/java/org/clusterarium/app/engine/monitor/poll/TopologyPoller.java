@@ -225,7 +225,7 @@ public final class TopologyPoller implements AutoCloseable {
         return !RivalOwners.of(poll).slots().isEmpty();
     }
 
-    /** Polls at once, so that the end of a server is dated to the millisecond. In a large cluster, each node has to wait for its turn anyway. */
+    /** Polls at once, so that the story does not date the end of a server to the next poll. In a large cluster, each node has to wait for its turn anyway. */
     private void noteLostConnection() {
         if (snapshot.nodes().size() <= PollRhythm.NODES_AT_FULL_PACE) {
             refresh();

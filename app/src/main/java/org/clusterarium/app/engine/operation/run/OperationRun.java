@@ -304,14 +304,15 @@ public final class OperationRun implements AutoCloseable {
     /** The checks of earlier attempts prove nothing about a target that has restarted without an AOF. Nor did they count the keys of slots that were still open. */
     private void doubtRestartedTargets(ServerCapabilities capabilities) {
         for (OperationStep step : state.operation().steps()) {
-            step.move()
-                    .map(SlotMove::target)
-                    .ifPresent(target -> capabilities.runId(target).ifPresent(now -> {
-                        String earlier = targetRunIds.put(target, now);
-                        if (earlier != null && !earlier.equals(now) && !capabilities.hasAof(target)) {
-                            markUnverified(step.number(), Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target));
-                        }
-                    }));
+            Optional<NodeId> target = step.move().map(SlotMove::target);
+            Optional<String> runId = target.flatMap(capabilities::runId);
+            if (target.isEmpty() || runId.isEmpty()) {
+                continue;
+            }
+            String earlier = targetRunIds.put(target.get(), runId.get());
+            if (earlier != null && !earlier.equals(runId.get()) && !capabilities.hasAof(target.get())) {
+                markUnverified(step.number(), Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target.get()));
+            }
         }
     }
 
