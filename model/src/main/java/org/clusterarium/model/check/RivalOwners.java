@@ -24,8 +24,7 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
 
     public static RivalOwners of(DeploymentSnapshot snapshot) {
         Map<NodeId, SlotSet> claims = new LinkedHashMap<>();
-        SlotSet claimed = SlotSet.EMPTY;
-        SlotSet disputed = SlotSet.EMPTY;
+
         for (Map.Entry<NodeId, ClusterTopology> view : snapshot.views().entrySet()) {
             NodeStatus status = snapshot.nodes().get(view.getKey());
             SlotSet own = view.getValue()
@@ -34,11 +33,10 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
                     // while a slot moves, both ends claim it for a moment
                     .map(node -> node.slots().minus(node.markedSlots()))
                     .orElse(SlotSet.EMPTY);
-            disputed = disputed.plus(claimed.and(own));
-            claimed = claimed.plus(own);
+
             claims.put(view.getKey(), own);
         }
-        SlotSet all = disputed;
+        SlotSet all = SlotSet.inSeveral(claims.values());
         Map<NodeId, SlotSet> rivals = new LinkedHashMap<>();
         claims.keySet().stream()
                 .filter(node ->

@@ -22,6 +22,9 @@ import org.clusterarium.model.topology.NodeId;
  */
 public final class WriteCheck {
     private static final String ON_SNAPSHOT_ERROR = "stop-writes-on-bgsave-error";
+    /** The settings that {@link #stopsWritesOnSnapshotError} reads. */
+    public static final List<String> SNAPSHOT_SETTINGS = List.of(ON_SNAPSHOT_ERROR, ConfigurationCheck.SAVE);
+
     private static final String WANTED_REPLICAS = NodeInfo.WANTED_REPLICAS;
 
     /** The only name that Redis 4.0 has for {@link #WANTED_REPLICAS}. */

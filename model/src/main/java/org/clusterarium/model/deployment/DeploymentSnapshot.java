@@ -110,6 +110,15 @@ public record DeploymentSnapshot(
         return all;
     }
 
+    /** Whether the node is a master that answers writes with MISCONF, even if Sentinels have replaced it. */
+    public boolean isStoppedByDisk(NodeId node) {
+        NodeStatus status = nodes.get(node);
+        return status != null
+                && topology.node(node).filter(ClusterNode::isMaster).isPresent()
+                && (status.obstacles().contains(WriteObstacle.MISCONF)
+                        || status.obstacles().contains(WriteObstacle.APPEND_ONLY_FILE));
+    }
+
     /** Whether the node is a master that clients use, and gives no answer at all. */
     public boolean isLostMaster(NodeId node) {
         return !answers(node)

@@ -26,7 +26,7 @@ public enum WriteObstacle {
     AOF_REWRITE,
     /** The server has keys, and the first rewrite after {@code appendonly yes} has not begun. Writes go on, but there is no file. */
     AOF_MISSING,
-    /** {@link #SNAPSHOT} at a server whose settings are known to stop writes then. INFO alone cannot show this. */
+    /** {@link #SNAPSHOT} at a server that stops writes then. INFO alone cannot show this. */
     MISCONF,
     /** All connections of {@code maxclients} are taken, so new clients are refused. Connected ones still write. */
     NO_CONNECTIONS,

@@ -277,6 +277,10 @@ public final class HealthRules {
                         FailoverOutlook.Obstacle.UNDER_WAY,
                         down.successors(),
                         down.downAfterMillis());
+            // A user can end or cause MISCONF by a setting, which a survey reads only seconds later.
+            case ServiceFinding.DiskRefused disk
+            when polled.now().answers(disk.node()) ->
+                new ServiceFinding.DiskRefused(disk.node(), polled.now().isStoppedByDisk(disk.node()));
             // Name no reporters, because a single topology does not show them.
             case MembershipFinding.NodeFailed down
             when polled.hasSingleView() -> new MembershipFinding.NodeFailed(down.node(), List.of());

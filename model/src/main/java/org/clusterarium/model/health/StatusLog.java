@@ -47,7 +47,7 @@ public final class StatusLog {
     private boolean hiddenRiskMayBeOlder;
 
     /** Since when there was a risk, if an operation hides it. */
-    private OptionalLong riskBeforeMaintenance = OptionalLong.empty();
+    private OptionalLong hiddenRiskMicros = OptionalLong.empty();
 
     /** When the state changed, or when the unknown state just before it began. A failure within that time can be proven much later. */
     private long doubtMicros;
@@ -127,7 +127,7 @@ public final class StatusLog {
         }
         if (!state.equals(Optional.of(next))) {
             boolean resumesOldRisk =
-                    next == HealthState.AT_RISK && riskBeforeMaintenance.isPresent() && hiddenRiskMayBeOlder;
+                    next == HealthState.AT_RISK && hiddenRiskMicros.isPresent() && hiddenRiskMayBeOlder;
             hiddenRiskMayBeOlder = mayBeOlder;
             enter(next, now.timeMicros());
             // polls see at once that a server has stopped
@@ -137,6 +137,9 @@ public final class StatusLog {
                     || next == HealthState.OUTAGE
                             && now.timeMicros() - firstMicros <= FIRST_CHECKS_MICROS
                             && answeredNodes.stream().allMatch(now::answers);
+        }
+        if (next == HealthState.MAINTENANCE) {
+            noteHiddenRisk(verdict.health(), now.timeMicros());
         }
         wasSilent |= SnapshotCheck.isSilent(now) && now.timeMicros() - stateChangeMicros >= POLLS_MICROS;
         // backdate the state to the start of its incident, because the verdict comes seconds after the failure.
@@ -158,6 +161,19 @@ public final class StatusLog {
         sinceMicros = sinceBrokenMove(verdict.health().findings(), now.timeMicros());
         return new DeploymentStatus(
                 name, verdict, sinceMicros, mayBeOlder, now, figures, day.slices(), incidents, recorded, parts);
+    }
+
+    /** Dates a risk that begins during maintenance. One from before keeps its date, because an operation can hide its findings. */
+    private void noteHiddenRisk(Health health, long nowMicros) {
+        boolean hasRisk = health.findings().stream()
+                .anyMatch(finding -> finding.state() == HealthState.AT_RISK
+                        && !(finding instanceof ServiceFinding.OperationUnfinished));
+        if (hasRisk && hiddenRiskMicros.isEmpty()) {
+            hiddenRiskMicros = OptionalLong.of(nowMicros);
+            hiddenRiskMayBeOlder = mayBeOlder && nowMicros - firstMicros <= FIRST_CHECKS_MICROS;
+        } else if (!hasRisk && hiddenRiskMicros.orElse(Long.MIN_VALUE) >= stateChangeMicros) {
+            hiddenRiskMicros = OptionalLong.empty();
+        }
     }
 
     /** Whether all outages are of kinds that most servers do not report, so that a probe finds them some seconds after their start. */
@@ -215,8 +231,8 @@ public final class StatusLog {
     }
 
     private void enter(HealthState next, long nowMicros) {
-        OptionalLong riskSince = riskBeforeMaintenance;
-        riskBeforeMaintenance = next == HealthState.MAINTENANCE && state.equals(Optional.of(HealthState.AT_RISK))
+        OptionalLong riskSince = hiddenRiskMicros;
+        hiddenRiskMicros = next == HealthState.MAINTENANCE && state.equals(Optional.of(HealthState.AT_RISK))
                 ? OptionalLong.of(sinceMicros)
                 : OptionalLong.empty();
         if (state.filter(before -> before != HealthState.UNKNOWN).isPresent()) {

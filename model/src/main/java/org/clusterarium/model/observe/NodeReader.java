@@ -39,7 +39,7 @@ public final class NodeReader {
     private final ClusterGateway gateway;
     private final LongSupplier nowMicros;
     private final Context context;
-    private final WantedReplicas wanted;
+    private final WriteSettings settings;
     private final Map<NodeAddress, TroubleKind> troubles = new ConcurrentHashMap<>();
     private final KnownNodeLines lines = new KnownNodeLines();
     private final Map<NodeAddress, RateBase> rateBases = new ConcurrentHashMap<>();
@@ -74,7 +74,7 @@ public final class NodeReader {
         this.gateway = gateway;
         this.nowMicros = nowMicros;
         this.context = context;
-        wanted = new WantedReplicas(gateway);
+        settings = new WriteSettings(gateway);
     }
 
     /**
@@ -85,10 +85,8 @@ public final class NodeReader {
     public CompletionStage<Optional<NodeObservation>> read(NodeAddress address, Optional<NodeObservation> before) {
         // pipelined, so that a hanging server costs only one timeout
         return gateway.sendAll(address, QUESTIONS)
-                // a single reading needs no extra query: its survey reads the settings anyway
-                .thenCompose(replies -> before.isEmpty()
-                        ? CompletableFuture.completedFuture(replies)
-                        : wanted.refresh(replies.get(2), address).thenApply(any -> replies))
+                .thenCompose(replies -> settings.refresh(replies.get(2), address, before.isEmpty())
+                        .thenApply(any -> replies))
                 .thenCompose(replies -> observation(address, replies.get(0), replies.get(1), replies.get(2), before))
                 .thenApply(found -> {
                     found.ifPresent(observation -> gateway.reportView(
@@ -105,8 +103,8 @@ public final class NodeReader {
      */
     public CompletionStage<Optional<NodeObservation>> readFigures(NodeAddress address, NodeObservation before) {
         return gateway.send(address, FIGURES)
-                .thenCompose(
-                        reply -> wanted.refresh(reply, address).thenCompose(any -> figures(address, reply, before)))
+                .thenCompose(reply ->
+                        settings.refresh(reply, address, false).thenCompose(any -> figures(address, reply, before)))
                 .exceptionally(failure -> reportFailure(address, failure));
     }
 
@@ -131,7 +129,7 @@ public final class NodeReader {
         if (!(reply instanceof NodeReply.Text text)) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        NodeInfo info = NodeInfo.of(wanted.addTo(InfoReply.parse(text.utf8()), address));
+        NodeInfo info = NodeInfo.of(settings.addTo(InfoReply.parse(text.utf8()), address));
         boolean hasRestartedOrChangedRole = info.master() != before.info().master()
                 || !info.runId().equals(before.info().runId())
                 || info.commandsProcessed() < before.info().commandsProcessed();
@@ -154,7 +152,7 @@ public final class NodeReader {
             return CompletableFuture.completedFuture(Optional.empty());
         }
 
-        InfoReply figures = before.isEmpty() ? InfoReply.of(info) : wanted.addTo(InfoReply.of(info), address);
+        InfoReply figures = settings.addTo(InfoReply.of(info), address);
         if (nodes instanceof NodeReply.Text text) {
             ClusterTopology view = lines.parse(text.utf8());
             return CompletableFuture.completedFuture(

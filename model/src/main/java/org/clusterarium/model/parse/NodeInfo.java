@@ -57,6 +57,8 @@ public record NodeInfo(
         String runId) {
     /** INFO lacks this setting. A reader that knows it adds it as a field. */
     public static final String WANTED_REPLICAS = "min-replicas-to-write";
+    /** INFO does not tell whether a failed snapshot stops writes. If the settings say so, a reader adds this field with the value 1. */
+    public static final String MISCONF = "answers-misconf";
 
     /** An address at which no server listens. The switch of a migration stops an old master by making it a replica of this address. */
     public static final NodeAddress NO_SERVER = new NodeAddress("127.0.0.1", 1, 0);
@@ -152,6 +154,9 @@ public record NodeInfo(
             }
             if (is(info, "rdb_last_bgsave_status", "err")) {
                 all.add(WriteObstacle.SNAPSHOT);
+            }
+            if (is(info, MISCONF, "1")) {
+                all.add(WriteObstacle.MISCONF);
             }
             if (is(info, "aof_last_write_status", "err")) {
                 all.add(WriteObstacle.APPEND_ONLY_FILE);

@@ -27,6 +27,7 @@ public record Platform(String withoutElection, boolean isProvided, int onlineRep
                         .filter(name -> name.startsWith("Amazon ElastiCache") || name.startsWith("Amazon MemoryDB"))
                         .isPresent(),
                 (int) info.fields().entrySet().stream()
+                        .filter(field -> field.getKey().startsWith("slave"))
                         .filter(field -> REPLICA.matcher(field.getKey()).matches() && isReplica(field.getValue()))
                         .count());
     }

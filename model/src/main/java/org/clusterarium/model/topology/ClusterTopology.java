@@ -87,15 +87,12 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
 
     /** Slots that some node owns, whether it is reachable or not. */
     public SlotSet assignedSlots() {
-        return nodes.stream().map(ClusterNode::slots).reduce(SlotSet.EMPTY, SlotSet::plus);
+        return ((IndexedNodes) nodes).assignedSlots();
     }
 
     /** Slots whose owner can be used: it is neither FAIL nor PFAIL, and has an address. */
     public SlotSet coveredSlots() {
-        return nodes.stream()
-                .filter(ClusterNode::isUsable)
-                .map(ClusterNode::slots)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+        return SlotSet.union(nodes.stream().filter(ClusterNode::isUsable).map(ClusterNode::slots));
     }
 
     /** Index by id, in node order. */
@@ -142,6 +139,7 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
 
         private final ClusterNode[] nodes;
         private @Nullable Index index;
+        private @Nullable SlotSet assignedSlots;
         private @Nullable Map<NodeId, List<ClusterNode>> replicas;
 
         IndexedNodes(Collection<ClusterNode> nodes, Comparator<ClusterNode> order) {
@@ -217,6 +215,17 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
                 replicas = known;
             }
             return known.getOrDefault(master, List.of());
+        }
+
+        SlotSet assignedSlots() {
+            SlotSet known = assignedSlots;
+            if (known == null) {
+                SlotSet union = SlotSet.union(Arrays.stream(nodes).map(ClusterNode::slots));
+                // share the usual answer, because a timeline keeps thousands of views
+                known = union.equals(SlotSet.ALL) ? SlotSet.ALL : union;
+                assignedSlots = known;
+            }
+            return known;
         }
 
         @Override

@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable set of hash slots. */
@@ -50,6 +51,26 @@ public final class SlotSet {
             throw new IllegalArgumentException("Slot out of range: " + (slots.length() - 1));
         }
         return new SlotSet((BitSet) slots.clone());
+    }
+
+    /** The union of many sets. Unlike a chain of {@link #plus}, it does not copy the slots once for each set. */
+    public static SlotSet union(Stream<SlotSet> sets) {
+        BitSet union = new BitSet(0);
+        sets.forEach(set -> union.or(set.bits));
+        return new SlotSet(union);
+    }
+
+    /** The slots that are in at least two of the sets. */
+    public static SlotSet inSeveral(Collection<SlotSet> sets) {
+        BitSet seen = new BitSet(HashSlot.COUNT);
+        SlotSet repeated = EMPTY;
+        for (SlotSet set : sets) {
+            if (seen.intersects(set.bits)) {
+                repeated = repeated.plus(set.and(ofBits(seen)));
+            }
+            seen.or(set.bits);
+        }
+        return repeated;
     }
 
     public boolean contains(int slot) {

@@ -62,9 +62,9 @@ final class AbsentNodes {
     }
 
     boolean allReturned() {
+        // the cheap test comes first, because a story asks after each of thousands of events
         return !states.isEmpty()
-                && states.entrySet().stream()
-                        .allMatch(entry -> entry.getValue() == State.IN_STEP
-                                || (entry.getValue() == State.RUNNING && !mustSynchronise.contains(entry.getKey())));
+                && !states.containsValue(State.AWAY)
+                && states.keySet().stream().noneMatch(this::isAwaited);
     }
 }

@@ -61,10 +61,9 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
 
     /** Returns the {@linkplain #latest latest story}, from the first of several faults that came while a lab was still broken. */
     public static Optional<FailoverStory> whole(Timeline timeline, long nowMicros) {
-        return latest(timeline, nowMicros).map(story -> {
-            long start = wholeStartMicros(timeline, story.startMicros());
-            return start == story.startMicros() ? story : since(timeline, start, nowMicros);
-        });
+        return latestStartMicros(timeline, nowMicros).stream()
+                .mapToObj(last -> since(timeline, wholeStartMicros(timeline, last), nowMicros))
+                .findFirst();
     }
 
     /** When the {@linkplain #whole whole story} began to which a fault at this moment belongs. */

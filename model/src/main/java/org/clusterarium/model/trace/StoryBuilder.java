@@ -204,8 +204,7 @@ final class StoryBuilder {
     /** Handles a node that is back. Checks for split brain only outside clusters: a cluster node learns of its successor before it accepts writes. */
     private void onNodeBack(NodeId node, TraceEvent event) {
         absent.running(node);
-        Optional<NodeId> successor = successorByShard
-                .getOrDefault(node, Optional.empty())
+        Optional<NodeId> successor = successorOf(node)
                 // the node may have been replaced before this story began
                 .or(() -> SplitBrain.masterBySentinels(node, timeline.snapshotAt(event.timeMicros())))
                 .filter(master -> !master.equals(node) && !before.topology().has(Capability.BUS));
@@ -239,12 +238,8 @@ final class StoryBuilder {
 
         int all = 0;
         int living = 0;
-        for (NodeId shard : slotsOfMaster.keySet()) {
-            NodeId master =
-                    successorByShard.getOrDefault(shard, Optional.empty()).orElse(shard);
-            if (hasGivenUpItsSlots(shard, event.timeMicros())) {
-                continue;
-            }
+        for (NodeId shard : votingShards(event.timeMicros())) {
+            NodeId master = masterOf(shard);
             all++;
             if (!absent.isAway(master)) {
                 living++;
@@ -267,16 +262,28 @@ final class StoryBuilder {
         }
     }
 
-    /** Whether no member of a shard owns slots any more, and other masters own them all: it was resharded away. */
-    private boolean hasGivenUpItsSlots(NodeId shard, long micros) {
+    /** The shards of the story, without those that have given all their slots to other masters by this moment. */
+    private List<NodeId> votingShards(long micros) {
         ClusterTopology then = timeline.snapshotAt(micros).topology();
-        return then.assignedSlots().equals(SlotSet.ALL)
-                && then.owners().stream().noneMatch(owner -> shard.equals(shardOf.getOrDefault(owner.id(), owner.id())))
-                && successorByShard
-                        .getOrDefault(shard, Optional.empty())
-                        .map(then::slotsOf)
-                        .orElse(SlotSet.EMPTY)
-                        .isEmpty();
+        if (!then.assignedSlots().equals(SlotSet.ALL)) {
+            return List.copyOf(slotsOfMaster.keySet());
+        }
+        Set<NodeId> owning = new HashSet<>();
+        then.owners().forEach(owner -> owning.add(shardOf.getOrDefault(owner.id(), owner.id())));
+        return slotsOfMaster.keySet().stream()
+                .filter(shard -> owning.contains(shard)
+                        || successorOf(shard)
+                                .filter(master -> !then.slotsOf(master).isEmpty())
+                                .isPresent())
+                .toList();
+    }
+
+    private Optional<NodeId> successorOf(NodeId shard) {
+        return successorByShard.getOrDefault(shard, Optional.empty());
+    }
+
+    private NodeId masterOf(NodeId shard) {
+        return successorOf(shard).orElse(shard);
     }
 
     private void markAbsent(NodeId node, boolean killed) {
@@ -318,10 +325,8 @@ final class StoryBuilder {
 
     /** Whether the observer's suspicion belongs in the story. Those of replicas have no effect, so they appear only if no master is left. */
     private boolean isRelevantObserver(NodeId observer) {
-        List<NodeId> masters = slotsOfMaster.keySet().stream()
-                .map(shard ->
-                        successorByShard.getOrDefault(shard, Optional.empty()).orElse(shard))
-                .toList();
+        List<NodeId> masters =
+                slotsOfMaster.keySet().stream().map(this::masterOf).toList();
         return masters.contains(observer) || masters.stream().allMatch(absent::isAway);
     }
 
@@ -352,14 +357,14 @@ final class StoryBuilder {
         if (!event.ok() && !ProcessStory.isRemoved(event.observer(), event.timeMicros(), NEXT_POLL_MICROS, timeline)) {
             reportingClusterDown.add(event.observer());
             // tell it again: the minority behind a cut can notice it after the majority has recovered
-            if (!isOkAtOnce(event) && addedKeys.remove(StoryKind.CLUSTER_UP)) {
-                addedKeys.remove(StoryKind.CLUSTER_DOWN);
+            if (addedKeys.contains(StoryKind.CLUSTER_UP) && !isOkAtOnce(event)) {
+                addedKeys.removeAll(Set.of(StoryKind.CLUSTER_UP, StoryKind.CLUSTER_DOWN));
             }
-            addOnce(
-                    StoryKind.CLUSTER_DOWN,
-                    new StoryStepBuilder(StoryKind.CLUSTER_DOWN, event)
-                            .actor(event.observer())
-                            .count(slotsOfTheFailed(), 0));
+            if (addedKeys.add(StoryKind.CLUSTER_DOWN)) {
+                add(new StoryStepBuilder(StoryKind.CLUSTER_DOWN, event)
+                        .actor(event.observer())
+                        .count(slotsOfTheFailed(), 0));
+            }
         } else if (reportingClusterDown.remove(event.observer())
                 && reportingClusterDown.isEmpty()
                 && steps.stream().anyMatch(step -> step.kind() == StoryKind.CLUSTER_DOWN)) {
@@ -379,9 +384,7 @@ final class StoryBuilder {
     private int slotsOfTheFailed() {
         return slotsOfMaster.entrySet().stream()
                 .filter(master -> failed.contains(master.getKey())
-                        && successorByShard
-                                .getOrDefault(master.getKey(), Optional.empty())
-                                .isEmpty())
+                        && successorOf(master.getKey()).isEmpty())
                 .mapToInt(master -> master.getValue().size())
                 .sum();
     }
@@ -437,7 +440,8 @@ final class StoryBuilder {
 
     /** Adds a step for a node that became a replica, unless it only returned to the master that it had before. */
     private void onBecameReplica(BecameReplica event) {
-        boolean isKnown = Optional.ofNullable(before.topology().byId().get(event.node()))
+        boolean isKnown = before.topology()
+                .node(event.node())
                 .flatMap(ClusterNode::masterId)
                 .equals(Optional.of(event.master()));
         boolean endsSplit = splitBrainMasters.contains(event.node());

@@ -8,6 +8,9 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
  * immutable copy. Bounded: the oldest bus traffic, then the oldest snapshots, are forgotten first.
  */
 public interface Timeline {
+    /** For this long, in microseconds, the first polls can lack the answers of some servers. */
+    long FIRST_POLLS_MICROS = 3_000_000;
+
     /** Time from which on all snapshots are kept, or 0 when nothing was recorded. Of the time before it, only snapshots beside a failure or a change of roles remain. */
     long startMicros();
 

@@ -11,6 +11,7 @@ import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
@@ -30,10 +31,10 @@ class StatusLogTest {
     private List<IncidentFact> facts = List.of(new IncidentFact.WritesRefused(10 * SECOND, 0, OptionalLong.empty()));
 
     /** Returns the second since which the state is said to last. An incident has begun at second 10. */
-    private long since(int second, HealthState state) {
+    private long since(int second, HealthState state, Finding... findings) {
         Incident open = new Incident(10 * SECOND, OptionalLong.empty(), HealthState.OUTAGE, facts, Map.of());
         HealthVerdict verdict = new HealthVerdict(
-                new Health(state, List.of(), List.of()), AlarmSuppression.NONE, false, OptionalLong.empty());
+                new Health(state, List.of(findings), List.of()), AlarmSuppression.NONE, false, OptionalLong.empty());
         last = log.note(
                 "shop",
                 Sample.snapshot(second * SECOND, Sample.healthy()),
@@ -235,5 +236,19 @@ class StatusLogTest {
         assertThat(log.note("shop", Sample.snapshot(60_000_000, Sample.healthy()), Optional.empty(), verdict, List.of())
                         .mayBeOlder())
                 .isTrue();
+    }
+
+    @Test
+    void aRiskThatBeginsDuringAnOperationIsDatedByItsOwnStart() {
+        Finding risk = new PlacementFinding.MasterWithoutReplica(Sample.M1);
+        since(100, HealthState.HEALTHY);
+        since(110, HealthState.MAINTENANCE);
+        since(115, HealthState.MAINTENANCE, risk);
+        since(116, HealthState.MAINTENANCE);
+        since(130, HealthState.MAINTENANCE, risk);
+        since(140, HealthState.MAINTENANCE, risk);
+
+        assertThat(since(190, HealthState.AT_RISK, risk)).isEqualTo(130);
+        assertThat(last.mayBeOlder()).isFalse();
     }
 }

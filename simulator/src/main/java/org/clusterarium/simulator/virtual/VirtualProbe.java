@@ -308,7 +308,13 @@ final class VirtualProbe {
     }
 
     private SlotSet routedTo(NodeAddress node) {
-        return slotsByNode().getOrDefault(node, SlotSet.EMPTY);
+        BitSet slots = new BitSet(HashSlot.COUNT);
+        for (int slot = 0; slot < HashSlot.COUNT; slot++) {
+            if (node.equals(owners[slot])) {
+                slots.set(slot);
+            }
+        }
+        return SlotSet.ofBits(slots);
     }
 
     /** The slots that are written at each node now. */

@@ -3,6 +3,7 @@ package org.clusterarium.test.window;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -39,6 +40,13 @@ class FindingButtonWindowTest {
                     .orElseThrow()
                     .fire());
             window.awaitText("notice", "this connection only observes");
+            window.settle();
+            Node notice = window.node("notice");
+            Node phases = window.node("timeline-phases");
+            assertThat(window.get(() -> notice.localToScene(notice.getLayoutBounds())
+                            .intersects(phases.localToScene(phases.getLayoutBounds()))))
+                    .as("it covers the timeline")
+                    .isFalse();
             window.click("notice-step");
             TextField line = (TextField) window.node("console-line");
             Await.until(

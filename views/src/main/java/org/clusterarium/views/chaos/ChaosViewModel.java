@@ -24,10 +24,8 @@ public final class ChaosViewModel {
     /** Granularity of the stopwatches. */
     private static final long TICK_MICROS = 100_000;
 
-    /** Above this number of nodes a report takes longer than a frame, so it is updated less often during playback. */
-    private static final int MANY_NODES = 100;
-
-    private static final long COARSE_TICK_MICROS = 500_000;
+    /** The granularity with many nodes. */
+    static final long COARSE_TICK_MICROS = 500_000;
 
     /** A single refused write, for example when the client changes its master, is no outage. */
     private static final long MIN_OUTAGE_MICROS = 10_000;
@@ -135,7 +133,7 @@ public final class ChaosViewModel {
     }
 
     private boolean isCoarse() {
-        return moment.playing().get() && moment.snapshot().get().nodes().size() > MANY_NODES;
+        return moment.playing().get() && moment.hasManyNodes();
     }
 
     private void updateObstacle() {
@@ -205,8 +203,7 @@ public final class ChaosViewModel {
     /** What the story waits for. Empty for the past, which shows the rest of its story, and for large clusters, where only the headline computes it. */
     private String next(long now) {
         return moment.timeline()
-                .filter(any ->
-                        moment.live().get() && moment.snapshot().get().nodes().size() <= MANY_NODES)
+                .filter(any -> moment.live().get() && !moment.hasManyNodes())
                 .map(timeline -> moments.write(timeline, now).next())
                 .orElse("");
     }

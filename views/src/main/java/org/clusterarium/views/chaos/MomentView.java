@@ -65,7 +65,8 @@ public final class MomentView extends Label {
     public void refresh() {
         long now = moment.timeMicros().get();
         Optional<Timeline> timeline = moment.timeline();
-        long tick = moment.isExact() ? 1 : TICK_MICROS;
+        long usualTick = moment.hasManyNodes() ? ChaosViewModel.COARSE_TICK_MICROS : TICK_MICROS;
+        long tick = moment.isExact() ? 1 : usualTick;
         boolean mustRewrite = snapshot != moment.snapshot().get()
                 || !explained.equals(moment.explainedStep())
                 || Math.floorDiv(now, tick) != Math.floorDiv(writtenAt, tick) && mayHaveChanged(timeline, now);

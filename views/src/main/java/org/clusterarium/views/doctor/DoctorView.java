@@ -34,6 +34,7 @@ public final class DoctorView extends VBox {
     private final CardView.Actions cardActions;
     private final Label title = Parts.paragraph("", "muted", "small");
     private final Button examine;
+    private final HBox head;
     private final ProgressBar progress = new ProgressBar(ProgressBar.INDETERMINATE_PROGRESS);
     private final Label failure = Parts.paragraph("", "obstacle");
     private final VBox content = Parts.column("doctor-list");
@@ -62,12 +63,12 @@ public final class DoctorView extends VBox {
 
         title.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(title, Priority.ALWAYS);
-        HBox head = Parts.row("doctor-head", title, examine);
+        head = Parts.row("doctor-head", title, examine);
         progress.setMaxWidth(Double.MAX_VALUE);
         progress.setAccessibleText(texts.get("examining"));
         failure.setId("doctor-failure");
         operating = Parts.paragraph(texts.get("operating"), "muted", "small");
-        getChildren().setAll(head, progress, failure, operating, content);
+        getChildren().setAll(head, progress, failure, content, operating);
         updates = viewModel.state().subscribe(this::show);
     }
 
@@ -94,6 +95,12 @@ public final class DoctorView extends VBox {
         // background examinations must not shift the text that the user is reading
         Parts.show(progress, state.isExamining() && state.report().isEmpty());
         Parts.show(operating, state.isOperating());
+        // an operation leaves little room in the column, so the findings come first
+        if (state.isOperating()) {
+            head.toFront();
+        } else {
+            head.toBack();
+        }
         title.setText(
                 state.report().map(DoctorReport::title).orElse(state.isExamining() ? texts.get("examining") : ""));
         failure.setText(state.failure()

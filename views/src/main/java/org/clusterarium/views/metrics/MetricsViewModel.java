@@ -28,7 +28,7 @@ public final class MetricsViewModel {
 
     private static final long GATHER_EVERY_MICROS = 250_000;
     private static final long SECOND_MICROS = 1_000_000;
-    private static final long FIRST_POLLS_MICROS = 3 * SECOND_MICROS;
+
     private static final long AHEAD_MICROS = 20_000_000;
 
     private final MomentViewModel moment;
@@ -82,7 +82,7 @@ public final class MetricsViewModel {
     /** Whether one of the first polls lacks answers, because the connections were still being opened. Its sums would show a rise that never happened. */
     private static boolean isIncomplete(DeploymentSnapshot poll, Timeline timeline) {
         return poll.nodes().isEmpty()
-                || poll.timeMicros() - timeline.startMicros() < FIRST_POLLS_MICROS
+                || poll.timeMicros() - timeline.startMicros() < Timeline.FIRST_POLLS_MICROS
                         && poll.nodes().values().stream().anyMatch(node -> !node.reachable() && !node.hasFigures());
     }
 

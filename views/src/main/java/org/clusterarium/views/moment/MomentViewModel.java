@@ -137,6 +137,11 @@ public final class MomentViewModel {
         return waiting.getReadOnlyProperty();
     }
 
+    /** Whether the deployment is so large that its story takes about a frame to build. Views then update their texts less often. */
+    public boolean hasManyNodes() {
+        return snapshot.get().nodes().size() > MANY_NODES;
+    }
+
     /** Whether a millisecond matters: playback is paused, or waits for an election. Otherwise a text may be a tenth of a second old. */
     public boolean isExact() {
         return !playing.get() || waiting.get();
@@ -406,7 +411,7 @@ public final class MomentViewModel {
     /** The live moment to show. It trails a large running simulation and makes up part of its lag in each frame, so messages keep moving during a long step. */
     private long smoothedLiveMicros(Deployment current, long elapsedWallMicros) {
         long now = current.nowMicros();
-        boolean isJerky = snapshot.get().nodes().size() > MANY_NODES
+        boolean isJerky = hasManyNodes()
                 && current.clock().filter(time -> time.speed() > 0).isPresent();
         double remainingLagShare = isJerky && elapsedWallMicros > 0 ? Math.exp(-elapsedWallMicros / LAG_MICROS) : 0;
         return now - (long) (remainingLagShare * Math.max(0, now - timeMicros.get()));

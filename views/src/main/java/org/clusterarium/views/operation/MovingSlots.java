@@ -23,7 +23,11 @@ import org.clusterarium.model.topology.SlotSet;
 public final class MovingSlots {
     private MovingSlots() {}
 
-    private record Ends(NodeId source, NodeId target) {}
+    private record Ends(NodeId source, NodeId target) {
+        boolean hasMovedSlots(ClusterTopology earlier, ClusterTopology now) {
+            return !earlier.slotsOf(source).and(now.slotsOf(target)).isEmpty();
+        }
+    }
 
     /**
      * The slots that are migrating now, one move for each pair of masters that answer. These are the slots that the running operation has yet to move between the pairs that have their turn, and the
@@ -38,10 +42,12 @@ public final class MovingSlots {
         OperationSummary active = operation.filter(known -> !known.isOver()).orElse(null);
         if (active == null) {
             addOpenSlots(now.topology(), earlier, moving);
-        } else if (!active.isStopped()
-                && !active.hasFailed()
-                && active.progress().awaited().isEmpty()) {
+        } else if (!active.isStopped() && !active.hasFailed()) {
             addPlannedSlots(now.topology(), active, moving);
+            if (active.progress().awaited().isPresent()) {
+                // one move waits, and the others may go on
+                moving.keySet().removeIf(ends -> !ends.hasMovedSlots(earlier, now.topology()));
+            }
         }
         moving.keySet().removeIf(ends -> !now.answers(ends.source()) || !now.answers(ends.target()));
         return moving.entrySet().stream()
@@ -57,8 +63,7 @@ public final class MovingSlots {
             for (OpenSlot open : node.openSlots()) {
                 boolean leaves = open.direction() == OpenSlot.Direction.MIGRATING;
                 Ends ends = leaves ? new Ends(node.id(), open.peer()) : new Ends(open.peer(), node.id());
-                SlotSet movedRecently = earlier.slotsOf(ends.source()).and(topology.slotsOf(ends.target()));
-                if (!movedRecently.isEmpty()) {
+                if (ends.hasMovedSlots(earlier, topology)) {
                     moving.merge(ends, SlotSet.ofSlots(List.of(open.slot())), SlotSet::plus);
                 }
             }

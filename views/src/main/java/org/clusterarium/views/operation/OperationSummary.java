@@ -6,18 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
+import org.clusterarium.model.operation.Successor;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.plan.UndoPlanner;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -36,8 +39,19 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
      * @param all slots to move, or 1
      * @param status the most significant status of its steps, in this order: FAILED, INTERRUPTED, BEGUN, PENDING, DONE
      * @param reason why it failed; empty if it did not
+     * @param successors for each end of its move that was replaced before the move ended, the new master
      */
-    public record Line(PlanStep what, int done, int all, StepStatus status, Optional<Reason> reason) {}
+    public record Line(
+            PlanStep what,
+            int done,
+            int all,
+            StepStatus status,
+            Optional<Reason> reason,
+            Map<NodeId, NodeId> successors) {
+        Line with(Map<NodeId, NodeId> newMasters) {
+            return new Line(what, done, all, status, reason, newMasters);
+        }
+    }
 
     private record Pair(NodeId source, NodeId target, int stage) {}
 
@@ -80,7 +94,53 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
                 ? new PlanStep.MoveSlots(
                         new SlotMove(moved.move().source(), moved.move().target(), slots))
                 : first;
-        return new Line(what, done, all, status, reason);
+        return new Line(what, done, all, status, reason, Map.of());
+    }
+
+    /**
+     * Returns a copy whose moves name the replicas that have taken over from their ends.
+     *
+     * @param earlier the summary before this one. A move that had ended by then keeps its names, because a later failover had no part in it
+     */
+    OperationSummary withSuccessors(OperationSummary earlier, ClusterTopology now) {
+        if (!earlier.progress
+                .state()
+                .operation()
+                .id()
+                .equals(progress.state().operation().id())) {
+            return this;
+        }
+        List<Line> named = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++) {
+            Line before = earlier.lines.get(i);
+            boolean hadEnded = earlier.isOver() || before.status() == StepStatus.DONE;
+            named.add(lines.get(i).with(hadEnded ? before.successors() : successors(before.what(), now)));
+        }
+        return new OperationSummary(progress, named);
+    }
+
+    private Map<NodeId, NodeId> successors(PlanStep step, ClusterTopology now) {
+        Map<NodeId, NodeId> successors = new LinkedHashMap<>();
+        for (NodeId end : ends(step)) {
+            Successor.of(end, progress.state().operation().before(), now)
+                    .filter(master -> !master.id().equals(end))
+                    .ifPresent(master -> successors.put(end, master.id()));
+        }
+        return successors;
+    }
+
+    private static List<NodeId> ends(PlanStep step) {
+        return step instanceof PlanStep.MoveSlots moved
+                ? List.of(moved.move().source(), moved.move().target())
+                : List.of();
+    }
+
+    /** Whether slots have yet to move from or to a master that does not answer. The time left is unknown then. */
+    boolean needsLostMaster(DeploymentSnapshot now) {
+        return lines.stream()
+                .filter(line -> line.status() != StepStatus.DONE)
+                .flatMap(line -> ends(line.what()).stream())
+                .anyMatch(now::isLostMaster);
     }
 
     private static int weight(StepStatus status) {

@@ -1,6 +1,7 @@
 package org.clusterarium.views.operation;
 
 import java.util.Locale;
+import java.util.stream.Collectors;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
@@ -21,6 +22,7 @@ final class RunningLine extends HBox {
     private final ProgressBar bar = new ProgressBar(0);
     private final Label figures = Parts.fixedLabel("", "operation-figure");
     private final Label status = Parts.fixedLabel("", "small");
+    private final Label successors = Parts.paragraph("", "muted");
     private final boolean move;
 
     RunningLine(StripContext context, Plan plan, PlanStep what) {
@@ -33,7 +35,11 @@ final class RunningLine extends HBox {
         if (what instanceof PlanStep.MoveSlots moved) {
             Label slots = Parts.label(words.slots(moved.move().slots()), "muted");
             content.getChildren()
-                    .addAll(context.pair(plan, moved.move()), slots, Parts.row("operation-line", bar, figures));
+                    .addAll(
+                            context.pair(plan, moved.move()),
+                            successors,
+                            slots,
+                            Parts.row("operation-line", bar, figures));
         } else {
             content.getChildren().add(Parts.paragraph(words.step(what)));
         }
@@ -43,6 +49,11 @@ final class RunningLine extends HBox {
     }
 
     void show(OperationSummary.Line line, OperationSummary operation) {
+        successors.setText(line.successors().entrySet().stream()
+                .map(change ->
+                        words.get("running.successor", words.name(change.getValue()), words.name(change.getKey())))
+                .collect(Collectors.joining("\n")));
+        Parts.show(successors, !line.successors().isEmpty());
         boolean isLeftOut = operation.isOver() && line.status() == StepStatus.PENDING;
         status.setText(words.get(
                 isLeftOut ? "status.leftOut" : "status." + line.status().name().toLowerCase(Locale.ROOT)));

@@ -115,13 +115,21 @@ public final class RunningOperationViewModel {
             now.filter(OperationProgress::estimated)
                     .ifPresent(progress ->
                             atomicOperationId = progress.state().operation().id());
-            shown.set(now.map(OperationSummary::of));
+            shown.set(now.map(this::summarize));
             findStrayKeys(now.map(OperationProgress::state)
                     .filter(state -> state.phase() == OperationPhase.DONE)
                     .map(OperationState::operation)
                     .filter(operation -> operation.plan().mayLeaveStrayKeys())
                     .map(Operation::id));
         }
+    }
+
+    private OperationSummary summarize(OperationProgress progress) {
+        OperationSummary summary = OperationSummary.of(progress);
+        return moment.timeline()
+                .map(past -> past.snapshotAt(past.endMicros()).topology())
+                .map(present -> summary.withSuccessors(shown.get().orElse(summary), present))
+                .orElse(summary);
     }
 
     private void findStrayKeys(Optional<String> doneOperationId) {

@@ -76,7 +76,7 @@ final class RunningView extends VBox {
         subscription = Subscription.combine(
                 Changes.follow(this::arrange, folded),
                 model.shown().subscribe(operation -> operation.ifPresent(this::show)),
-                model.shown().map(any -> List.of(hasEndedWell(), hasFailed())).subscribe(end -> arrange()),
+                model.shown().map(any -> List.of(hasEndedWell(), isHeldUp())).subscribe(end -> arrange()),
                 model.isHandOverUnsafe().subscribe(unsafe -> model.shown().get().ifPresent(this::show)),
                 model.strayKeys().subscribe(left -> {
                     model.shown().get().ifPresent(this::show);
@@ -104,13 +104,18 @@ final class RunningView extends VBox {
         return !model.strayKeys().get().isEmpty();
     }
 
-    private boolean hasFailed() {
-        return model.shown().get().filter(OperationSummary::hasFailed).isPresent();
+    /** Whether it has failed or waits. The reason then matters more than the figures. */
+    private boolean isHeldUp() {
+        return model.shown()
+                .get()
+                .filter(known -> known.hasFailed()
+                        || !known.isOver() && known.progress().awaited().isPresent())
+                .isPresent();
     }
 
     private void arrange() {
         getChildren().setAll(StripContext.row(title, Parts.gap(), phase, context.fold(folded)));
-        if (!isBrief && folded.get() && hasFailed()) {
+        if (!isBrief && folded.get() && isHeldUp()) {
             getChildren().addAll(notes, StripContext.filler());
         } else if (!isBrief && !(folded.get() && hasEndedWell())) {
             getChildren().addAll(bar, figures, notes, folded.get() ? StripContext.filler() : scroll, pace);
@@ -154,7 +159,7 @@ final class RunningView extends VBox {
         };
     }
 
-    private static String figures(OperationWords words, OperationSummary operation) {
+    private String figures(OperationWords words, OperationSummary operation) {
         OperationProgress progress = operation.progress();
         List<String> parts = new ArrayList<>();
         int steps = progress.state().operation().steps().size();
@@ -168,7 +173,8 @@ final class RunningView extends VBox {
                                 steps));
         if (operation.isOver()) {
             parts.add(words.get("running.took", words.duration(progress.elapsedMillis())));
-        } else if (progress.remainingMillis().isPresent()) {
+        } else if (progress.remainingMillis().isPresent()
+                && !operation.needsLostMaster(context.moment().snapshot().get())) {
             parts.add(words.get(
                     "running.left", words.duration(progress.remainingMillis().getAsLong())));
         }

@@ -37,6 +37,7 @@ public final class LiveScene {
     private final Box bounds;
     private final Layout layout;
     private final Routes routes;
+    private final PillTracks pillTracks;
     private final HostFigures hosts;
     private final List<Ribbon> ribbons = new ArrayList<>();
     private final List<Figure> figures = new ArrayList<>();
@@ -87,6 +88,7 @@ public final class LiveScene {
         layout.spots()
                 .forEach(spot -> actor(spot.id()).ifPresent(actor -> figures.addAll(nodes.draw(actor, spot, focus))));
         labels.addAll(hosts.labels());
+        pillTracks = new PillTracks(layout, labels, bounds);
     }
 
     /** The room for the boxes. */
@@ -269,6 +271,14 @@ public final class LiveScene {
 
     Routes routes() {
         return routes;
+    }
+
+    PillTracks pillTracks() {
+        return pillTracks;
+    }
+
+    RecentEvents events() {
+        return events;
     }
 
     Box bounds() {

@@ -62,7 +62,7 @@ public final class MessageSource {
                     .filter(message -> !message.kind().isGossip())
                     .forEach(message -> motion.addMessage(message.at(0.5)));
         } else {
-            sequenceVotes(particles(thinned(sent), motion.scene().moment(), now, messageMicros))
+            sequenceVotes(particles(thinned(sent), motion.scene(), now, messageMicros))
                     .forEach(motion::addMessage);
             sentinelMessages.forEach(motion::addMessage);
         }
@@ -91,25 +91,22 @@ public final class MessageSource {
                 .toList();
     }
 
-    private static List<Particle> particles(List<BusTraffic> sent, Moment shown, long now, long messageMicros) {
+    private static List<Particle> particles(List<BusTraffic> sent, LiveScene scene, long now, long messageMicros) {
+        Moment shown = scene.moment();
         Set<NodeId> nodesOnSlowHosts = shown.faults().all().stream()
                 .flatMap(fault -> fault instanceof Fault.SlowLine slow ? Stream.of(slow.host()) : Stream.empty())
                 .flatMap(name -> shown.snapshot().hosts().stream()
                         .filter(host -> host.host().name().equals(name)))
                 .flatMap(host -> host.nodes().stream())
                 .collect(Collectors.toSet());
-        List<TraceEvent.Failed> failVerdicts = shown.events().stream()
-                .flatMap(event -> event instanceof TraceEvent.Failed it && it.failed() && it.reports() > 0
-                        ? Stream.of(it)
-                        : Stream.empty())
-                .toList();
+
         List<Particle> particles = new ArrayList<>();
         for (BusTraffic message : sent) {
             boolean isSlow = nodesOnSlowHosts.contains(message.from()) || nodesOnSlowHosts.contains(message.to());
             MessageKind kind = MessageKind.of(message.type());
             long minFlightMicros = isSlow ? ParticlePositions.SLOW_FLIGHT_MICROS : flightMicros(kind);
             ParticlePositions.at(message, kind.isGossip() ? now : messageMicros, minFlightMicros)
-                    .map(one -> one.about(failSubject(message, failVerdicts)))
+                    .map(one -> one.about(failSubject(message, scene.events())))
                     .ifPresent(particles::add);
         }
         return particles;
@@ -124,27 +121,27 @@ public final class MessageSource {
     }
 
     /** The subject of a FAIL message: the node that its sender marked as failed within a second of sending it. */
-    private static Optional<NodeId> failSubject(BusTraffic message, List<TraceEvent.Failed> failVerdicts) {
+    private static Optional<NodeId> failSubject(BusTraffic message, RecentEvents events) {
         if (message.type() != BusMessageType.FAIL) {
             return Optional.empty();
         }
-        return failVerdicts.stream()
-                .filter(it ->
-                        it.by().equals(message.from()) && Math.abs(it.timeMicros() - message.timeMicros()) < SECOND)
+        return events.verdictsOf(message.from()).stream()
+                .filter(it -> Math.abs(it.timeMicros() - message.timeMicros()) < SECOND)
                 .min(Comparator.comparingLong(it -> Math.abs(it.timeMicros() - message.timeMicros())))
                 .map(TraceEvent.Failed::subject);
     }
 
     /** Animates a vote request first and its vote afterwards. In reality the vote arrives within a millisecond. */
     private static List<Particle> sequenceVotes(List<Particle> particles) {
-        List<Particle> votes = particles.stream()
-                .filter(one -> one.kind() == MessageKind.AUTH_ACK)
+        boolean hasVotes = particles.stream().anyMatch(one -> one.kind() == MessageKind.AUTH_ACK);
+        List<Particle> requests = particles.stream()
+                .filter(one -> one.kind() == MessageKind.AUTH_REQUEST)
                 .toList();
         List<Particle> shown = new ArrayList<>();
         for (Particle one : particles) {
-            boolean isAnswered = one.kind() == MessageKind.AUTH_REQUEST && !votes.isEmpty() && one.fadeOut() == 0;
+            boolean isAnswered = one.kind() == MessageKind.AUTH_REQUEST && hasVotes && one.fadeOut() == 0;
             boolean isAnswer =
-                    one.kind() == MessageKind.AUTH_ACK && particles.stream().anyMatch(one::answers);
+                    one.kind() == MessageKind.AUTH_ACK && requests.stream().anyMatch(one::answers);
             // the request flies in the first half of the time, and the vote in the second half
             double progress = isAnswered ? 2 * one.progress() : isAnswer ? 2 * one.progress() - 1 : one.progress();
             if (progress >= 0 && progress <= 1) {

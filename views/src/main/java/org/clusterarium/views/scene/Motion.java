@@ -6,8 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
@@ -33,12 +31,10 @@ public final class Motion {
     /** The largest radius of a dot, including the fading ring of a lost message. */
     private static final double DOT_REACH = 13;
 
-    private static final double PILL_HEIGHT = 26;
     private static final double PILL_PADDING = 12;
     /** The maximum number of labelled messages. Each draws a trail in the overlay, and more would hide the picture. */
     private static final int MAX_LABELLED = 12;
 
-    private static final int PILL_STEPS = 200;
     private static final int TIMER_STEPS = 120;
     private static final int KEYS_ON_RIBBON = 6;
     private static final int MAX_FLOWING_MOVES = 8;
@@ -185,13 +181,22 @@ public final class Motion {
             Box box = pill.orElseGet(() -> Box.around(
                     lane.xAt(message.progress()), lane.yAt(message.progress()), 2 * DOT_REACH, 2 * DOT_REACH));
             messages.put(message, box);
-            sprites.add(
-                    new Sprite(message.identity(), box, pill.isPresent() ? pill(message, text, box) : dot(message)));
+            if (!text.isEmpty() || !isBehindLabel(message, box)) {
+                sprites.add(new Sprite(
+                        message.identity(), box, pill.isPresent() ? pill(message, text, box) : dot(message)));
+            }
             if (!text.isEmpty()) {
                 overlay.add(new Figure.Stroke(
                         lane, Style.line(Ink.of(message.kind().colour()), 1.4).dashed(2), false));
             }
         });
+    }
+
+    /** Whether a routine message is hidden for a moment. Inside a label, its dot would look like a letter. */
+    private boolean isBehindLabel(Particle message, Box box) {
+        return message.kind().isGossip()
+                && message.fadeOut() == 0
+                && scene.pillTracks().touchesLabel(Box.around(box.middleX(), box.middleY(), 2 * DOT, 2 * DOT));
     }
 
     private Optional<Curve> lane(NodeId from, NodeId to) {
@@ -221,49 +226,17 @@ public final class Motion {
                         message.about().map(words::name).orElse(""));
     }
 
-    /** The position of a message's label on its lane. It avoids both end nodes and other message labels, and static labels too if there is room. */
+    /** The position of a message's label on its lane; empty if another message's label is there. */
     private Optional<Box> pillOn(Curve lane, Particle message, String text) {
-        List<Box> ends = Stream.of(message.from(), message.to())
-                .flatMap(id -> scene.layout().spot(id).stream())
-                .map(spot -> Box.around(spot.x(), spot.y(), 2 * spot.radius(), 2 * spot.radius()))
-                .toList();
-        List<Box> endsAndLabels = Stream.concat(
-                        ends.stream(), scene.labels().stream().map(Figure.Text::box))
-                .toList();
         double width = Math.ceil(TextWidths.of(text, Face.BOLD)) + 2 * PILL_PADDING;
-        double[] free = freeSteps(lane, width, endsAndLabels);
-        free = free.length > 0 ? free : freeSteps(lane, width, ends);
-        double t = free.length == 0 ? 0.5 : free[(int) Math.round((free.length - 1) * message.progress())];
-        return pills.free(List.of(pillAt(lane, t, width)));
-    }
-
-    private double[] freeSteps(Curve lane, double width, List<Box> taken) {
-        return IntStream.rangeClosed(0, PILL_STEPS)
-                .mapToDouble(step -> step / (double) PILL_STEPS)
-                .filter(t -> {
-                    Box pill = pillAt(lane, t, width);
-                    return taken.stream().allMatch(box -> box.overlap(pill) == 0);
-                })
-                .toArray();
-    }
-
-    /** The box of a label at position {@code t} of the lane, shifted sideways to stay inside the picture. */
-    private Box pillAt(Curve lane, double t, double width) {
-        double x = lane.xAt(t);
-        double y = lane.yAt(t);
-        Box bounds = scene.bounds();
-        return Box.around(
-                Math.max(bounds.left() + width / 2, Math.min(x, bounds.right() - width / 2)),
-                y,
-                width,
-                PILL_HEIGHT + 2);
+        return pills.free(List.of(scene.pillTracks().place(message, lane, width)));
     }
 
     private static List<Figure> pill(Particle message, String text, Box box) {
         Ink ink = Ink.of(message.kind().colour());
         Style edge = Style.line(ink, 1.5).dashed(message.inferred() ? 4 : 0).on(Ink.of(Token.SURFACE));
         return List.of(
-                new Rect(Box.around(0, 0, box.width() - 2, PILL_HEIGHT), PILL_HEIGHT / 2, edge),
+                new Rect(Box.around(0, 0, box.width() - 2, PillTracks.PILL_HEIGHT), PillTracks.PILL_HEIGHT / 2, edge),
                 new Figure.Text(
                         text,
                         Box.around(0, 0, box.width() - 2 * PILL_PADDING, Face.BOLD.lineHeight()),

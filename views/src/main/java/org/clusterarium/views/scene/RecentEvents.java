@@ -1,5 +1,6 @@
 package org.clusterarium.views.scene;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -40,6 +41,7 @@ final class RecentEvents {
     private final Map<NodeId, Long> silentSince = new HashMap<>();
     private final Map<NodeId, Set<NodeId>> suspecters = new HashMap<>();
     private final Map<NodeId, Integer> failureReports = new HashMap<>();
+    private final Map<NodeId, List<TraceEvent.Failed>> verdictsByJudge = new HashMap<>();
     private final Map<NodeId, ElectionScheduled> scheduledElections = new HashMap<>();
     private final Map<NodeId, Integer> votes = new HashMap<>();
     private final Map<NodeId, NodeId> votedFor = new HashMap<>();
@@ -73,7 +75,7 @@ final class RecentEvents {
                         .add(it.by());
             case TraceEvent.Suspected it ->
                 suspecters.getOrDefault(it.subject(), new HashSet<>()).remove(it.by());
-            case TraceEvent.Failed it when it.failed() -> failureReports.merge(it.subject(), it.reports(), Math::max);
+            case TraceEvent.Failed it when it.failed() -> failed(it);
             case TraceEvent.Failed it -> {
                 failureReports.remove(it.subject());
                 // also drop the suspicions: FAIL has replaced them, so no event of their own ends them
@@ -94,6 +96,15 @@ final class RecentEvents {
                 promotions.put(it.node(), it);
             }
             default -> {}
+        }
+    }
+
+    private void failed(TraceEvent.Failed verdict) {
+        failureReports.merge(verdict.subject(), verdict.reports(), Math::max);
+        if (verdict.reports() > 0) {
+            verdictsByJudge
+                    .computeIfAbsent(verdict.by(), first -> new ArrayList<>())
+                    .add(verdict);
         }
     }
 
@@ -151,6 +162,11 @@ final class RecentEvents {
     /** How many masters agreed that the node has failed; 0 if no node reported its count. */
     int reports(NodeId node) {
         return failureReports.getOrDefault(node, 0);
+    }
+
+    /** The FAIL flags that this node has set by counting reports itself. */
+    List<TraceEvent.Failed> verdictsOf(NodeId judge) {
+        return verdictsByJudge.getOrDefault(judge, List.of());
     }
 
     /** The delay before the replica asks for votes, while it lasts. */

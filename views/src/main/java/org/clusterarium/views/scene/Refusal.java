@@ -39,6 +39,9 @@ enum Refusal {
         for (ClusterNode master : snapshot.topology().masters()) {
             if (snapshot.answers(master.id()) && (isUncovered(master, snapshot) || snapshot.isCutOff(master))) {
                 all.put(master.id(), CLUSTER_DOWN);
+            } else if (snapshot.isStoppedByDisk(master.id())) {
+                // also a master that Sentinels have replaced: it stays one until it can save
+                all.putIfAbsent(master.id(), DISK);
             }
         }
         moment.findings().forEach(finding -> add(finding, all));

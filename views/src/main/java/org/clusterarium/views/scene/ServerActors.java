@@ -343,10 +343,11 @@ final class ServerActors {
                 || node.has(NodeFlag.PFAIL)
                 || !events.suspecters(node.id()).isEmpty() && isDown(node)
                 || !downStates(node).isEmpty();
-        return isNoticed || snapshot.isUnknownToOthers(node.id())
+        return isNoticed
                 ? Optional.empty()
                 : countedBySentinelsSince(node)
                         .or(() -> silentSince(node))
+                        .filter(any -> !snapshot.isUnknownToOthers(node.id()))
                         .flatMap(since -> timeoutMillis(node).map(millis -> new Actor.Timer(since, millis * 1_000)));
     }
 

@@ -196,6 +196,11 @@ final class DeploymentView extends StackPane {
         }
     }
 
+    /** The sentence below the headline; empty on pages without one. */
+    Optional<Node> lineBelowHeadline() {
+        return Optional.of(headline.sentence()).filter(any -> headline.isVisible());
+    }
+
     /** The strip that shows the staged plan or the running operation. */
     Node strip() {
         return strip;

@@ -1,6 +1,7 @@
 package org.clusterarium.views.shell;
 
 import java.util.Optional;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
@@ -42,6 +43,10 @@ final class HeadlineView extends HBox {
         chaos = Parts.toggle("chaos-toggle", texts.get("chaosPanel"));
         chaos.setOnAction(event -> toggleChaos());
         getChildren().setAll(banner, addBox, chaos);
+    }
+
+    Node sentence() {
+        return sentence;
     }
 
     private void toggleChaos() {

@@ -2,11 +2,16 @@ package org.clusterarium.views.shell;
 
 import java.util.Optional;
 import javafx.animation.PauseTransition;
+import javafx.css.PseudoClass;
+import javafx.geometry.Insets;
+import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
 import javafx.util.Duration;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Hint;
@@ -15,12 +20,13 @@ import org.clusterarium.views.control.Pill;
 import org.clusterarium.views.words.Messages;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Shows the newest notice at the bottom of the window. It never takes the focus, and disappears automatically unless it has a follow-up action. */
+/** Shows the newest notice. It never takes the focus, and disappears automatically unless it has a follow-up action. */
 final class NoticeView extends HBox {
     /** A notice's time is counted in ticks, so that a window that freezes while it builds a view loses only one tick. */
     private static final Duration TICK = Duration.millis(250);
 
     private static final int TICKS_SHOWN = 32;
+    private static final PseudoClass SLIM = PseudoClass.getPseudoClass("slim");
 
     private final WindowViewModel window;
     private final Label text = new Label();
@@ -37,7 +43,7 @@ final class NoticeView extends HBox {
         setAccessibleRole(AccessibleRole.TEXT);
         text.setWrapText(true);
         Button close = new Button();
-        close.getStyleClass().addAll("flat", "icon-button");
+        close.getStyleClass().addAll("flat", "icon-button", "compact");
         close.setGraphic(new FontIcon("mdi2c-close"));
         close.setFocusTraversable(false);
         Hint.explain(close, messages.get("notice.close"));
@@ -45,6 +51,7 @@ final class NoticeView extends HBox {
         close.setOnAction(event -> window.dismissNotice());
         FontIcon icon = new FontIcon("mdi2i-information-outline");
         step.setId("notice-step");
+        step.getStyleClass().add("compact");
         step.setMinWidth(USE_PREF_SIZE);
         getChildren().setAll(icon, text, step, close);
         timer.setOnFinished(event -> {
@@ -59,6 +66,20 @@ final class NoticeView extends HBox {
             }
         });
         updates = window.notice().subscribe(this::show);
+    }
+
+    /** Moves the notice over a line of text, or without one to the bottom of the window. */
+    void placeOver(Optional<Node> line) {
+        pseudoClassStateChanged(SLIM, line.isPresent());
+        Insets margin = line.map(text ->
+                        getParent().sceneToLocal(text.localToScene(0, 0)).getY())
+                .map(top -> new Insets(Math.max(0, top), 0, 0, 0))
+                .orElse(Insets.EMPTY);
+        // each change asks for a layout of the whole window
+        if (!margin.equals(StackPane.getMargin(this))) {
+            StackPane.setMargin(this, margin);
+            StackPane.setAlignment(this, line.isPresent() ? Pos.TOP_CENTER : Pos.BOTTOM_CENTER);
+        }
     }
 
     void dispose() {

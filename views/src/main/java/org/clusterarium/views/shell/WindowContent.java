@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
-import javafx.geometry.Pos;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
@@ -95,7 +94,7 @@ final class WindowContent extends StackPane {
         // large text must not make the content wider than the window
         page.setMinSize(0, 0);
         setMinSize(0, 0);
-        StackPane.setAlignment(notice, Pos.BOTTOM_CENTER);
+        notice.placeOver(Optional.empty());
         getStyleClass().add("window-content");
         getChildren().setAll(page, dialogs, wizards, notice, ghost);
         subscriptions.add(window.page().subscribe(this::showPage));
@@ -248,6 +247,9 @@ final class WindowContent extends StackPane {
             deployment().draw();
             foot.ifPresent(PresentationFoot::renderFrame);
         }
+        // on the Live tab, the bottom of the window has the timeline and the buttons of the hosts
+        boolean showsDeployment = window.page().get() instanceof Page.Watching && !isCovered();
+        notice.placeOver(showsDeployment ? deployment().lineBelowHeadline() : Optional.empty());
     }
 
     void pulse(long elapsedWallMicros) {

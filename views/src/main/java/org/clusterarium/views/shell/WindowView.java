@@ -150,9 +150,11 @@ public final class WindowView extends StackPane {
         }
     }
 
-    /** The parts of a snapshot whose change wakes the render loop: hosts, and each node's flags, master and slots. */
+    /** The parts of a snapshot whose change wakes the render loop: hosts, refused writes, silent nodes, and each node's flags, master and slots. */
     private static List<Object> state(DeploymentSnapshot now) {
         List<Object> state = new ArrayList<>(now.hosts());
+        state.add(now.refusals());
+        state.add(now.nodes().keySet().stream().filter(now::answers).toList());
         now.topology()
                 .nodes()
                 .forEach(node -> state.add(List.of(node.id(), node.flags(), node.masterId(), node.slots())));

@@ -32,8 +32,6 @@ import org.clusterarium.views.theme.Token;
  * @param toMicros its end, not before its start
  */
 public record Phase(Kind kind, long fromMicros, long toMicros) {
-    /** The first polls can lack the answers of some masters. */
-    static final long FIRST_POLLS_MICROS = 3_000_000;
 
     /** The processes of one host stop within this time. */
     private static final long TOGETHER_MICROS = 100_000;
@@ -156,7 +154,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         if (stuck.kind != Kind.STUCK) {
             return phases;
         }
-        return timeline.snapshots(stuck.fromMicros + FIRST_POLLS_MICROS, stuck.toMicros).reversed().stream()
+        return timeline.snapshots(stuck.fromMicros + Timeline.FIRST_POLLS_MICROS, stuck.toMicros).reversed().stream()
                 .takeWhile(Phase::isWellOutsideCluster)
                 .map(DeploymentSnapshot::timeMicros)
                 .reduce((later, earlier) -> earlier)
@@ -211,7 +209,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                         event instanceof TraceEvent.CoverageChanged change && change.coveredSlots() == HashSlot.COUNT)
                 .map(TraceEvent::timeMicros)
                 .findFirst()
-                .filter(served -> served - beginMicros > FIRST_POLLS_MICROS)
+                .filter(served -> served - beginMicros > Timeline.FIRST_POLLS_MICROS)
                 .map(served -> List.of(
                         new Phase(Kind.UNSERVED, beginMicros, served), new Phase(Kind.SERVED, served, endMicros)));
     }
@@ -235,7 +233,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
     /** Whether nothing had gone wrong before an incident, in all the time that the bar shows. */
     private static boolean wasHealthy(Timeline timeline, long startMicros) {
         DeploymentSnapshot before = timeline.snapshotAt(startMicros - 1);
-        return FailoverStory.latest(timeline, startMicros - 1).isEmpty()
+        return FailoverStory.latestStartMicros(timeline, startMicros - 1).isEmpty()
                 && !before.nodes().isEmpty()
                 && !lacksSlots(before)
                 && !lacksSlots(timeline.snapshotAt(timeline.startMicros()))

@@ -27,7 +27,6 @@ final class PhaseBar {
     /** The phases are recomputed only this often, because finding the incident reads all events. */
     private static final long READ_EVERY_MICROS = 100_000;
 
-    private static final int MANY_NODES = 100;
     private static final double MAX_SPEED = 10;
 
     private final TimelineViewModel viewModel;
@@ -120,7 +119,7 @@ final class PhaseBar {
     private boolean hasNewEvents(MomentViewModel moment, long endMicros) {
         long known = phases.getLast().toMicros();
         return known < endMicros
-                && moment.snapshot().get().nodes().size() <= MANY_NODES
+                && !moment.hasManyNodes()
                 && phasesTimeline
                         .filter(past -> !past.events(known + 1, endMicros + 1).isEmpty())
                         .isPresent();
@@ -130,7 +129,7 @@ final class PhaseBar {
     private static double readEveryMicros(MomentViewModel moment) {
         double speed =
                 moment.playing().get() ? Math.min(MAX_SPEED, moment.speed().get()) : 0;
-        long usual = moment.snapshot().get().nodes().size() > MANY_NODES ? 5 * READ_EVERY_MICROS : READ_EVERY_MICROS;
+        long usual = moment.hasManyNodes() ? 5 * READ_EVERY_MICROS : READ_EVERY_MICROS;
         return moment.clock().isEmpty() ? usual : Math.max(1, usual * speed);
     }
 

@@ -82,7 +82,8 @@ final class PhaseSteps {
     private static boolean isOvertakenByElection(StoryStep step, FailoverStory story) {
         return step.kind() == StoryKind.TOO_FEW_SENTINELS
                 && story.steps().stream()
-                        .filter(other -> Math.abs(other.timeMicros() - step.timeMicros()) <= Phase.FIRST_POLLS_MICROS)
+                        .filter(other ->
+                                Math.abs(other.timeMicros() - step.timeMicros()) <= Timeline.FIRST_POLLS_MICROS)
                         .flatMap(other -> other.news().stream())
                         .anyMatch(news -> news.event().equals("+elected-leader"));
     }

@@ -91,6 +91,13 @@ class MovingSlotsTest {
                 .isNotEmpty();
         assertThat(MovingSlots.of(now, now.topology(), Optional.of(OperationSummary.of(waiting))))
                 .isEmpty();
+        ClusterTopology earlier = now.topology()
+                .with(now.topology().nodes().stream()
+                        .map(node -> node.id().equals(HOST01_6381) ? node.withSlots(SlotSet.ALL) : node)
+                        .toList());
+        assertThat(MovingSlots.of(now, earlier, Optional.of(OperationSummary.of(waiting))))
+                .as("slots arrive, so another move waits")
+                .containsExactly(move(0, 9));
     }
 
     @Test
@@ -143,6 +150,31 @@ class MovingSlotsTest {
         DeploymentSnapshot replaced = past.snapshotAt(SampleDeployment.BOOT - 1);
         assertThat(MovingSlots.of(replaced, replaced.topology(), running))
                 .containsExactly(new SlotMove(HOST01_6381, SampleDeployment.HOST01_6382, slots));
+    }
+
+    @Test
+    void aMoveNamesTheSuccessorOfItsTargetUnlessItHadEndedBefore() {
+        operations.staged().stageSlots(SlotSet.of(new SlotRange(0, 9)), SampleDeployment.HOST02_6381);
+        operations.apply();
+        OperationSummary running = OperationSummary.of(port.current().orElseThrow());
+        port.finishSteps(1);
+        OperationSummary done = OperationSummary.of(port.current().orElseThrow());
+        Timeline past = new SampleDeployment(SampleDeployment.END).timeline();
+        DeploymentSnapshot replaced = past.snapshotAt(SampleDeployment.BOOT - 1);
+
+        assertThat(done.withSuccessors(running, replaced.topology())
+                        .lines()
+                        .getFirst()
+                        .successors())
+                .isEqualTo(Map.of(SampleDeployment.HOST02_6381, SampleDeployment.HOST01_6382));
+        assertThat(done.withSuccessors(done, replaced.topology())
+                        .lines()
+                        .getFirst()
+                        .successors())
+                .isEmpty();
+        assertThat(running.needsLostMaster(past.snapshotAt(SampleDeployment.FAIL)))
+                .isTrue();
+        assertThat(running.needsLostMaster(replaced)).isFalse();
     }
 
     private static SlotMove move(int first, int last) {

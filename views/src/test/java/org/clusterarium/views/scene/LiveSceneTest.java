@@ -305,4 +305,20 @@ class LiveSceneTest {
         assertThat(hatched(scene)).isEqualTo(1);
         assertThat(Scenes.texts(scene)).contains("no reads: the ACL refuses them");
     }
+
+    @Test
+    void noPingIsDrawnInsideALabel() {
+        int hidden = 0;
+        for (long now = KILL - 3_000_000; now < KILL; now += 20_000) {
+            LiveScene scene = at(now);
+            Motion motion = picture.motion(message -> "");
+            hidden += motion.messages().size() - motion.sprites().size();
+            for (Sprite dot : motion.sprites()) {
+                assertThat(scene.labels())
+                        .noneMatch(label -> label.box()
+                                .contains(dot.box().middleX(), dot.box().middleY()));
+            }
+        }
+        assertThat(hidden).as("pings that passed a label").isPositive();
+    }
 }

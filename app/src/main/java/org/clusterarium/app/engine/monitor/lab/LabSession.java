@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.GatewayOptions;
 import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
 import org.clusterarium.app.engine.connect.NodeSecret;
@@ -32,6 +33,7 @@ import org.clusterarium.model.observe.ReplicationAssembler;
 import org.clusterarium.model.observe.Surroundings;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SentinelReports;
+import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.watch.KeyFollower;
 import org.clusterarium.simulator.lab.EmbeddedLab;
 import org.clusterarium.simulator.lab.LabOptions;
@@ -187,10 +189,21 @@ public final class LabSession implements AutoCloseable {
         List<String> removed =
                 lab.removed().stream().map(NodeAddress::hostAndPort).toList();
         return new SentinelReports(
-                reports.all().stream()
+                Stream.concat(reports.all().stream(), forgottenSentinels(reports))
                         .filter(one -> !removed.contains(one.address().hostAndPort()))
                         .toList(),
                 reports.trials());
+    }
+
+    /** The stopped Sentinels that the others no longer list, as after SENTINEL RESET. They still belong to the lab, and the user can start them again. */
+    private Stream<SentinelReport> forgottenSentinels(SentinelReports reports) {
+        return lab.sentinels().stream()
+                .filter(sentinel -> sentinel.state().isHalted())
+                .filter(sentinel -> reports.all().stream()
+                        .noneMatch(one -> one.address()
+                                .hostAndPort()
+                                .equals(sentinel.address().hostAndPort())))
+                .map(sentinel -> SentinelReport.silent(sentinel.address().withoutBus(), Optional.of(sentinel.id())));
     }
 
     /** The deployment to show. */

@@ -36,7 +36,7 @@ final class AclWatch implements CommandCounts.Reader {
     private static final Duration RECENT = Duration.ofSeconds(10);
 
     private final ClusterGateway gateway;
-    private final SurveyedRefusals surveyed;
+    private final SurveyedAcl surveyed;
     private final Runnable changed;
     private final Map<NodeId, Master> masters = new ConcurrentHashMap<>();
 
@@ -44,7 +44,7 @@ final class AclWatch implements CommandCounts.Reader {
      * @param surveyed tells whether this user may read the ACL of a server, which logs each refusal
      * @param changed called when the next snapshot would differ
      */
-    AclWatch(ClusterGateway gateway, SurveyedRefusals surveyed, Runnable changed) {
+    AclWatch(ClusterGateway gateway, SurveyedAcl surveyed, Runnable changed) {
         this.gateway = gateway;
         this.surveyed = surveyed;
         this.changed = changed;

@@ -59,7 +59,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private final PollPlan plan;
     private volatile Supplier<List<Trouble>> troubles = List::of;
     private final SharedSurveys surveys = new SharedSurveys();
-    private final SurveyedRefusals refusals = new SurveyedRefusals(surveys);
+    private final SurveyedAcl surveyedAcl = new SurveyedAcl(surveys);
     private final NodeGauge vitals;
     private final CompletableFuture<DeploymentSnapshot> first = new CompletableFuture<>();
     private volatile DeploymentSnapshot latest = DeploymentSnapshot.EMPTY;
@@ -113,7 +113,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
             poller.noticeHangs();
         }
         this.polls = new NodePolls(gateway, plan);
-        this.acl = new AclWatch(gateway, refusals, poller::refresh);
+        this.acl = new AclWatch(gateway, surveyedAcl, poller::refresh);
         this.pauses = new PauseWatch(gateway, plan, poller::refresh);
         this.counts = new CommandCounts(gateway, plan, List.of(pauses, acl, new LoginWatch(gateway, poller::refresh)));
         this.vitals = () -> polls.vitals(latest);
@@ -303,7 +303,8 @@ public final class ClusterSession implements Deployment, AutoCloseable {
             // not needed in a lab, whose client writes all the time
             counts.read(polled);
         }
-        return RefusedPolls.addTo(refusals.addTo(probed), troubles.get(), plan);
+        surveyedAcl.readNewSurvey();
+        return RefusedPolls.addTo(probed, troubles.get(), plan);
     }
 
     private void publish(DeploymentSnapshot polled) {

@@ -53,8 +53,11 @@ final class Heartbeat {
 
     /** Whether all servers reply in time, with the same state as at the last heartbeat. Blocks for at most {@code timeout}. */
     boolean isSteady(Collection<NodeObservation> servers, Duration timeout) {
-        // force a poll if a server uses min-replicas-to-write: INFO does not show how many replicas it asks for
-        if (servers.stream().anyMatch(server -> server.info().goodReplicas() >= 0)) {
+        // force a poll if a server uses min-replicas-to-write: INFO does not show how many replicas it asks for.
+        // Nor does it show whether a failed snapshot stops writes
+        if (servers.stream()
+                .map(NodeObservation::info)
+                .anyMatch(info -> info.goodReplicas() >= 0 || info.obstacles().contains(WriteObstacle.SNAPSHOT))) {
             return false;
         }
         Map<NodeAddress, State> current = new ConcurrentHashMap<>();

@@ -234,10 +234,11 @@ public final class TopologyPoller implements AutoCloseable {
 
     private void pollNodes(Duration timeout) {
         inFlight.values().removeIf(CompletableFuture::isDone);
+        Set<NodeAddress> late = Set.copyOf(inFlight.keySet());
         turns.next(targets(), latest.keySet(), nowMicros.getAsLong())
                 .forEach((address, question) -> inFlight.computeIfAbsent(address, free -> ask(free, question)));
         long dueMicros = nowMicros.getAsLong() + TimeUnit.MICROSECONDS.convert(timeout);
-        CompletableFuture.allOf(inFlight.values().toArray(CompletableFuture[]::new))
+        awaitedAnswers(late)
                 .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         inFlight.values().removeIf(CompletableFuture::isDone);
@@ -246,6 +247,15 @@ public final class TopologyPoller implements AutoCloseable {
             deadlines.overdue(latest.keySet(), now).forEach(this::markSilent);
         }
         assemble(now);
+    }
+
+    /** Completes when the nodes have answered. It does not wait again for a node that has begun to hang, so that the next rounds prove the hang sooner. */
+    private CompletableFuture<Void> awaitedAnswers(Set<NodeAddress> late) {
+        Map<NodeAddress, CompletableFuture<?>> awaited = new LinkedHashMap<>(inFlight);
+        if (noticesHangs && !late.containsAll(awaited.keySet())) {
+            awaited.keySet().removeIf(node -> late.contains(node) && latest.containsKey(node));
+        }
+        return CompletableFuture.allOf(awaited.values().toArray(CompletableFuture[]::new));
     }
 
     private void assemble(long timeMicros) {

@@ -13,6 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
+import org.clusterarium.app.engine.connect.GatewayOptions.GatewayLimits;
+import org.clusterarium.app.engine.connect.NodeSecret.SecretSupplier;
+import org.clusterarium.app.engine.connect.ServerGateway;
 import org.clusterarium.app.engine.monitor.poll.ClusterSession;
 import org.clusterarium.app.engine.storage.RecordingStore;
 import org.clusterarium.model.check.Completeness;
@@ -21,6 +24,7 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.HostStatus;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.recording.Recording;
@@ -87,6 +91,35 @@ class LabSessionTest {
                 assertThat(free.isBound()).isTrue();
             }
         }
+    }
+
+    @Test
+    void aDeadSentinelStaysInItsLabWhenTheOthersForgetIt() throws LabStartException {
+        try (LabSession lab = LabSession.start("watched", new LabOptions(3, 1, 2, 0, 1_000, "redis-7.0", 3));
+                ServerGateway gateway =
+                        new ServerGateway(ConnectionMode.LAB, SecretSupplier.NONE, GatewayLimits.DEFAULT)) {
+            ClusterSession cluster = lab.cluster();
+            Await.until(
+                    "each Sentinel knows both others", () -> peerCounts(cluster).equals(List.of(2, 2, 2)));
+            lab.inject(new Fault.KillHost("host03")).toCompletableFuture().join();
+            Await.until("one is silent", () -> peerCounts(cluster).size() == 2);
+
+            cluster.latest().sentinels().all().stream()
+                    .filter(one -> one.answers())
+                    .forEach(one -> gateway.ask(one.address(), NodeCommand.of("SENTINEL", "RESET", "*")));
+
+            Await.until(
+                    "the others know only each other", () -> peerCounts(cluster).equals(List.of(1, 1)));
+            assertThat(cluster.latest().sentinels().all()).hasSize(3);
+        }
+    }
+
+    private static List<Integer> peerCounts(ClusterSession cluster) {
+        return cluster.latest().sentinels().all().stream()
+                .filter(one -> one.answers())
+                .flatMap(one -> one.masters().stream())
+                .map(master -> master.sentinels().size())
+                .toList();
     }
 
     /** One master, two replicas, three Sentinels: the master's host dies, a replica takes over, and the old master returns as a replica. */

@@ -57,6 +57,11 @@ import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.clusterarium.views.chaos.MomentWriter;
+import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.views.scene.Viewport;
+import org.clusterarium.views.topology.TopologyViewModel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -301,6 +306,16 @@ class WatchedOutagesTest {
             assertThat(findings)
                     .anyMatch(ServiceFinding.DiskRefused.class::isInstance)
                     .noneMatch(finding -> finding.state() == HealthState.OUTAGE);
+            MomentViewModel moment = new MomentViewModel();
+            moment.deployment().set(Optional.of(session));
+            LiveScene scene = new TopologyViewModel(moment, new SelectionViewModel())
+                    .scene(new Viewport(920, 420, Locale.ENGLISH, false, false));
+            assertThat(scene.actor(AddressId.of(old.address()))
+                            .orElseThrow()
+                            .note()
+                            .text())
+                    .as("the picture still marks it")
+                    .isEqualTo("cannot save");
         }
     }
 
@@ -374,13 +389,23 @@ class WatchedOutagesTest {
             Files.createDirectory(snapshot);
             server.send("CONFIG", "SET", "save", "3600 1");
             server.send("BGSAVE");
-            findings(session);
             Await.until("a snapshot has it", () -> session.latest().refusals().containsValue(WriteObstacle.MISCONF));
+            HealthJudge judge = new HealthJudge();
+            NodeId id = AddressId.of(server.address());
+            assertThat(judge.diagnose(session.latest(), session, true, Map.of()).findings())
+                    .contains(new ServiceFinding.DiskRefused(id, true));
 
+            // no survey follows these changes
             server.send("CONFIG", "SET", "stop-writes-on-bgsave-error", "no");
-            findings(session);
-
             Await.until("it is gone", () -> session.latest().refusals().isEmpty());
+            assertThat(judge.diagnose(session.latest(), session, true, Map.of()).findings())
+                    .contains(new ServiceFinding.DiskRefused(id, false));
+
+            server.send("CONFIG", "SET", "stop-writes-on-bgsave-error", "yes");
+            Await.until("it is back", () -> session.latest().refusals().containsValue(WriteObstacle.MISCONF));
+
+            server.send("CONFIG", "SET", "save", "");
+            Await.until("it is gone again", () -> session.latest().refusals().isEmpty());
         }
     }
 

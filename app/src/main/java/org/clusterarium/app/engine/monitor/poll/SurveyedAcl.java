@@ -1,7 +1,6 @@
 package org.clusterarium.app.engine.monitor.poll;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -9,33 +8,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ConfigurationCheck;
-import org.clusterarium.model.check.WriteCheck;
-import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.watch.SharedSurveys;
 
-/**
- * Adds {@link WriteObstacle#MISCONF} to the snapshots. Whether a failed snapshot stops writes depends on settings that only surveys read, so polls alone would leave it
- * out of the timeline and the story. Not thread-safe.
- */
-final class SurveyedRefusals {
+/** What the latest survey has found out about the ACL of each server. Not thread-safe. */
+final class SurveyedAcl {
     private final SharedSurveys surveys;
     private Optional<SharedSurveys.Run> lastRun = Optional.empty();
-    /** The servers that accept writes after a failed snapshot, by the settings of the last survey. By default, servers do not. */
-    private final Set<NodeId> tolerant = new HashSet<>();
 
     private final Set<NodeId> withAcl = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, Set<WriteObstacle>> replicasForbid = new HashMap<>();
 
-    SurveyedRefusals(SharedSurveys surveys) {
+    SurveyedAcl(SharedSurveys surveys) {
         this.surveys = surveys;
-    }
-
-    DeploymentSnapshot addTo(DeploymentSnapshot polled) {
-        readNewSurvey();
-        return polled.withObstacle(WriteObstacle.MISCONF, this::isMisconfigured);
     }
 
     /** Whether the last survey could read the ACL of a server. Any thread may call this. */
@@ -49,13 +35,8 @@ final class SurveyedRefusals {
         return replicasForbid.getOrDefault(node, Set.of());
     }
 
-    private boolean isMisconfigured(NodeStatus status) {
-        return lastRun.isPresent()
-                && status.obstacles().contains(WriteObstacle.SNAPSHOT)
-                && !tolerant.contains(status.id());
-    }
-
-    private void readNewSurvey() {
+    /** Takes the latest survey into account, if it is new. */
+    void readNewSurvey() {
         Optional<SharedSurveys.Run> run =
                 surveys.latest().filter(one -> one.result().state() == Future.State.SUCCESS);
         if (run.isEmpty() || run.equals(lastRun)) {
@@ -76,11 +57,6 @@ final class SurveyedRefusals {
             boolean isReplica =
                     seen.factsOf(node).info().filter(info -> !info.master()).isPresent();
             replicasForbid.put(node, isReplica ? Set.copyOf(seen.factsOf(node).aclRefusals()) : Set.of());
-            if (WriteCheck.stopsWritesOnSnapshotError(seen.settingsOf(node))) {
-                tolerant.remove(node);
-            } else {
-                tolerant.add(node);
-            }
         }
     }
 }
