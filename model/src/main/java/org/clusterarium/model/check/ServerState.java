@@ -18,6 +18,7 @@ import org.clusterarium.model.parse.Ability;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.parse.NodeInfo.SyncStatistics;
 import org.clusterarium.model.parse.Platform;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
@@ -140,6 +141,15 @@ public record ServerState(
                         version(),
                         false),
                 false);
+    }
+
+    /**
+     * Whether this server may have taken over from a failed master. A promotion gives a replica a higher epoch than its old master has, and a second replication ID.
+     *
+     * @param self this server as a member of the cluster
+     */
+    public boolean mayHaveReplaced(ClusterNode self, ClusterNode failed) {
+        return replicationIds().size() > 1 && self.configEpoch() > failed.configEpoch();
     }
 
     /** The number of keys in all databases. */

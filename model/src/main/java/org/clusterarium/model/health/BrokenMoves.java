@@ -15,6 +15,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -56,7 +57,7 @@ final class BrokenMoves {
         isInOutage = state == HealthState.OUTAGE && !isRepairing;
         if (isInOutage && hasOpenSlots(now)) {
             needsCount = true;
-            slots = slots.plus(now.topology().markedSlots());
+            slots = slots.plus(now.topology().markedSlots()).plus(orphanedSlots(now));
         }
         needsSurvey |= isInOutage && !slots.isEmpty();
         isSurveyAfterOutage &= !isInOutage;
@@ -64,22 +65,22 @@ final class BrokenMoves {
 
     /** @param begun empty at the end of an operation */
     void noteOperation(Optional<OperationState> begun) {
-        // an operation that has moved keys has decided about those of broken moves, and has opened slots itself
-        if (isMovingKeys) {
-            settle();
-        }
+
         needsCount |= mayLeaveStrayKeys;
         mayLeaveStrayKeys = begun.filter(state -> state.operation().plan().mayLeaveStrayKeys())
                 .isPresent();
-        isMovingKeys = begun.stream()
-                .flatMap(state -> state.operation().plan().steps().stream())
-                .anyMatch(step -> step instanceof PlanStep.MoveKeys || step instanceof PlanStep.MoveSlots);
+        isMovingKeys =
+                begun.filter(state -> movesKeys(state.operation().plan())).isPresent();
         isSurveyAfterOutage = false;
         isRepairing |= isMovingKeys && !unreadable.isEmpty();
     }
 
     /** Notes a plan that has run to its end. */
     void noteDone(Plan plan, ClusterTopology now) {
+        // it has decided about the keys of broken moves, and has opened slots itself
+        if (movesKeys(plan)) {
+            settle();
+        }
         for (ClusterNode master : now.masters()) {
             SlotSet swept = plan.steps().stream()
                     .map(step -> step instanceof PlanStep.MoveKeys keys
@@ -110,7 +111,7 @@ final class BrokenMoves {
 
     /** Whether the next survey must count the keys of all slots. */
     boolean isCountDue(DeploymentSnapshot now) {
-        return !strayKeys.isEmpty() || needsCount && isCountable(now);
+        return !strayKeys.isEmpty() || needsCount && (isCountable(now) || isSurveyUrgent());
     }
 
     void noteOwnSurvey() {
@@ -171,6 +172,19 @@ final class BrokenMoves {
                 && findings.stream().noneMatch(finding -> finding.state() == HealthState.OUTAGE)) {
             findings.addFirst(new SlotFinding.KeysUnchecked(slots));
         }
+    }
+
+    private static boolean movesKeys(Plan plan) {
+        return plan.steps().stream()
+                .anyMatch(step -> step instanceof PlanStep.MoveKeys || step instanceof PlanStep.MoveSlots);
+    }
+
+    /** The slots that any view leaves with a failed master whose replicas have left it. Its successor may have their keys, but not know of the slots. */
+    private static SlotSet orphanedSlots(DeploymentSnapshot now) {
+        return SlotSet.union(now.topology().masters().stream()
+                .filter(master -> master.has(NodeFlag.FAIL)
+                        && now.topology().replicasOf(master.id()).isEmpty())
+                .flatMap(master -> now.views().values().stream().map(view -> view.slotsOf(master.id()))));
     }
 
     private static boolean isUnreadable(Finding finding) {

@@ -213,6 +213,9 @@ public final class HealthRules {
                 && several.masters().size() < 2);
         findings.removeIf(
                 finding -> finding instanceof SentinelFinding.MasterDown down && hasJustSwitched(down, polled));
+        // a survey may have seen the new master of a replica, while the offsets are those of the poll before it
+        findings.removeIf(finding -> finding instanceof ReplicationFinding.ReplicaLags lag
+                && !polled.now().topology().follows(lag.replica(), lag.master()));
         // a node that answers no one has a finding of its own, and no firewall is to blame
         findings.removeIf(finding -> finding instanceof MembershipFinding.LinkDown link
                 && link.to().stream()

@@ -100,7 +100,10 @@ public final class SnapshotAssembler {
         byId.forEach((id, observation) -> observation
                 .self()
                 .ifPresent(self -> nodes.merge(id, self, (believed, own) -> believed.withOpenSlots(own.openSlots()))));
-        recent.forEach(observation -> observation.self().ifPresent(self -> takeOwnMaster(self, nodes)));
+        recent.forEach(observation -> observation
+                .self()
+                .ifPresent(
+                        self -> takeOwnMaster(self, nodes, observation.shape().has(Capability.BUS))));
         // keep earlier lab nodes only if the best view has no peers; otherwise an unlisted node was removed
         boolean knowsOthers = best.get().view().nodes().size() > 1;
         previous.nodes().stream()
@@ -117,16 +120,17 @@ public final class SnapshotAssembler {
                         .toList());
     }
 
-    /** Lets a replica follow the master that it names itself. The other nodes learn of that only with its next ping, seconds later. */
-    private static void takeOwnMaster(ClusterNode self, Map<NodeId, ClusterNode> nodes) {
+    /** Lets a replica, or a cluster node that has lost its slots, follow the master that it names itself. The other nodes learn of that only with its next ping, seconds later. */
+    private static void takeOwnMaster(ClusterNode self, Map<NodeId, ClusterNode> nodes, boolean hasBus) {
         self.masterId()
                 .filter(master -> nodes.containsKey(master) && nodes.get(master).isMaster())
                 .ifPresent(master -> nodes.computeIfPresent(
                         self.id(),
-                        (id, believed) ->
-                                believed.isReplica() && !believed.masterId().equals(self.masterId())
-                                        ? believed.asReplicaOf(master)
-                                        : believed));
+                        (id, believed) -> (believed.isReplica()
+                                                || hasBus && believed.slots().isEmpty())
+                                        && !believed.masterId().equals(self.masterId())
+                                ? believed.asReplicaOf(master)
+                                : believed));
     }
 
     /** Reuses the previous slot set if it is equal. A set takes two kilobytes, and thousands of snapshots are kept. */

@@ -12,13 +12,20 @@ import org.clusterarium.model.plan.RefusedException;
 /**
  * The options for an interrupted operation: resume it, roll it back, or leave it.
  *
+ * @param preparation repairs that must run before any step goes on; the rollback begins with them too
  * @param steps advice for every step that is not known to be done, in order
  * @param rollBack first completes half-moved slots, so that no key becomes unreachable, and then undoes everything that was done
  * @param irreversible steps that the rollback undoes only in part or not at all
  * @param left what stays half done without further action; if empty, leaving the operation does no harm
  */
-public record Recovery(List<StepAdvice> steps, Plan rollBack, List<PlanStep> irreversible, List<Reason> left) {
+public record Recovery(
+        List<PlanStep> preparation,
+        List<StepAdvice> steps,
+        Plan rollBack,
+        List<PlanStep> irreversible,
+        List<Reason> left) {
     public Recovery {
+        preparation = List.copyOf(preparation);
         steps = List.copyOf(steps);
         irreversible = List.copyOf(irreversible);
         left = List.copyOf(left);
@@ -50,7 +57,7 @@ public record Recovery(List<StepAdvice> steps, Plan rollBack, List<PlanStep> irr
 
     /** Whether nothing is left to do: the interruption came after the last command. */
     public boolean isComplete() {
-        return canResume() && steps.stream().noneMatch(StepAdvice::isOpen);
+        return canResume() && preparation.isEmpty() && steps.stream().noneMatch(StepAdvice::isOpen);
     }
 
     /**

@@ -39,7 +39,11 @@ import org.clusterarium.model.topology.SlotSet;
 public final class RecoveryAdvisor {
     private final OperationState state;
     private final Operation operation;
+    private final DeploymentIdentity identity;
+    private final List<PlanStep> preparation;
+    /** The cluster as it will be after the {@link #preparation}. */
     private final ClusterTopology now;
+
     private final Map<NodeId, ClusterTopology> views = new TreeMap<>();
     private final List<StepAdvice> advice = new ArrayList<>();
 
@@ -60,7 +64,10 @@ public final class RecoveryAdvisor {
         this.state = state;
         this.operation = state.operation();
         views.forEach(view -> this.views.put(view.observer(), view.topology()));
-        this.now = mergeSuspectingSilent(views);
+        ClusterTopology seen = mergeSuspectingSilent(views);
+        this.identity = DeploymentIdentity.of(seen);
+        this.preparation = OrphanedSlots.repair(operation, views, seen);
+        this.now = preparation.isEmpty() ? seen : Projection.after(seen, operation.plan(), preparation);
     }
 
     /** Merges the views, and flags nodes that gave no view as PFAIL. */
@@ -103,9 +110,14 @@ public final class RecoveryAdvisor {
         List<PlanStep> irreversible = new ArrayList<>(undo.irreversible());
         irreversible.addAll(stranded);
         irreversible.addAll(back.impossible);
-        Plan rollBack = new Plan(
-                PlanKind.UNDO, DeploymentIdentity.of(now), operation.plan().nodes(), back.steps);
-        return new Recovery(revisedAdvice(), rollBack, irreversible, left);
+        back.steps.addAll(0, preparation);
+        for (PlanStep step : preparation) {
+            if (step instanceof PlanStep.ClaimSlots(var successor, var slots)) {
+                left.add(Reason.of(PlanObstacle.KEYS_LEFT, slots, successor));
+            }
+        }
+        Plan rollBack = new Plan(PlanKind.UNDO, identity, operation.plan().nodes(), back.steps);
+        return new Recovery(preparation, revisedAdvice(), rollBack, irreversible, left);
     }
 
     /** Returns the cluster before the operation, plus the nodes that it has added and minus those that it has removed. */

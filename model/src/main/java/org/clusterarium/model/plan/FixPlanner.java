@@ -122,6 +122,9 @@ public final class FixPlanner {
         MemberRepair members =
                 new MemberRepair(request, Projection.after(damage.merged, plan.build()), damage.returned);
         members.introductions().forEach(plan::add);
+        if (movesKeysAfterOutage()) {
+            plan.awaitAgreement(damage.merged.memberCount());
+        }
         addRepairs(plan, SlotRepair::afterSettling);
         addStrayKeys(plan);
         addHiddenKeys(plan);
@@ -137,6 +140,21 @@ public final class FixPlanner {
             plan.awaitAgreement(Projection.after(damage.merged, steps).memberCount());
         }
         return new FixPlan(plan.build(), left);
+    }
+
+    /** Whether keys move after the slots of a failed master were claimed. Nodes answer CLUSTERDOWN until they have heard of the claim. */
+    private boolean movesKeysAfterOutage() {
+        SlotSet ofFailed = SlotSet.union(request.observation().views().stream()
+                .flatMap(view -> view.topology().owners().stream())
+                .filter(owner -> owner.has(NodeFlag.FAIL))
+                .map(ClusterNode::slots));
+        boolean claims = slotsByRepair.entrySet().stream()
+                .anyMatch(repair -> repair.getKey().getFirst().kind() == SlotRepair.Kind.CLAIM
+                        && repair.getValue().intersects(ofFailed.toBits()));
+        return claims
+                && slotsByRepair.keySet().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(action -> action.kind() == SlotRepair.Kind.MOVE_SLOTS);
     }
 
     private PlanBuilder builder() {
@@ -256,7 +274,8 @@ public final class FixPlanner {
                 replace(slot, silent.get(), candidate.get());
                 return;
             }
-            Optional<NodeId> successor = damage.successor(silent.get());
+            Optional<NodeId> successor = damage.successor(silent.get())
+                    .or(() -> silent.filter(ClusterNode::isMaster).flatMap(lost -> damage.masterFor(owner)));
             if (successor.isPresent()) {
                 repair(slot, SlotRepair.ofLost(damage, slot, successor.get()));
                 return;

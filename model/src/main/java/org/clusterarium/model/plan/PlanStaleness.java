@@ -64,7 +64,9 @@ public record PlanStaleness(List<Difference> differences) {
         } else if (current.epoch() > then.epoch()) {
             differences.add(difference(false, PlanObstacle.EPOCH_ADVANCED, then.epoch(), current.epoch()));
         }
-        if (current.slotMapHash() != then.slotMapHash()) {
+        // the views can differ about slots that need a claim, and a poll and a survey may take different ones
+        boolean isComparable = plan.steps().stream().noneMatch(PlanStep.ClaimSlots.class::isInstance);
+        if (isComparable && current.slotMapHash() != then.slotMapHash()) {
             differences.add(difference(false, PlanObstacle.SLOTS_CHANGED));
         }
     }

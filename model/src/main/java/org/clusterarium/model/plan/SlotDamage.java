@@ -225,18 +225,21 @@ final class SlotDamage {
     }
 
     /**
-     * Infers the replica that has replaced a failed target of open slots, because no view names it while the target is down. That is the only master which
-     * has keys of those slots, or hidden keys, without owning or importing the slots, and which may have taken over. The preview tells the user that this is an inference.
+     * Infers the replica that has replaced the failed target of a move, because no view names it while the target is down. That is the only master which
+     * has keys of its open or last slots, or hidden keys, without owning or importing the slots, and which may have taken over. The preview tells the user that this is an inference.
      */
     private Optional<NodeId> heirOf(ClusterNode target) {
-        if (!target.has(NodeFlag.FAIL) || !target.slots().isEmpty()) {
+        if (!target.has(NodeFlag.FAIL)) {
             return Optional.empty();
         }
+        SlotSet open = SlotSet.ofSlots(migrating.entrySet().stream()
+                .filter(marks -> marks.getValue().containsValue(target.id()))
+                .map(Map.Entry::getKey)
+                .toList());
+        SlotSet received = open.plus(ascribedByOthers(target.id()));
         List<NodeId> holders = masters.keySet().stream()
                 .filter(node -> mayHaveReplaced(node, target))
-                .filter(node -> migrating.entrySet().stream()
-                        .filter(marks -> marks.getValue().containsValue(target.id()))
-                        .map(Map.Entry::getKey)
+                .filter(node -> received.stream()
                         .anyMatch(slot -> (keys(slot, node) > 0 || hidesKeys(node))
                                 && !claimants(slot).contains(node)
                                 && !isOpen(slot, node)))
@@ -244,11 +247,15 @@ final class SlotDamage {
         return holders.size() == 1 ? Optional.of(holders.getFirst()) : Optional.empty();
     }
 
-    /** A promotion gives a replica a higher epoch than its old master has, and a second replication ID. */
+    /** Whether the node shows the signs of a promotion. In its own view, it has then taken all slots of its old master. */
     private boolean mayHaveReplaced(NodeId node, ClusterNode failed) {
-        return facts.getOrDefault(node, ServerState.UNKNOWN).replicationIds().size() > 1
-                && merged.node(node)
-                        .filter(known -> known.configEpoch() > failed.configEpoch())
-                        .isPresent();
+        return merged.node(node)
+                        .filter(known ->
+                                facts.getOrDefault(node, ServerState.UNKNOWN).mayHaveReplaced(known, failed))
+                        .isPresent()
+                && views.stream()
+                        .filter(view -> view.observer().equals(node))
+                        .flatMap(view -> view.topology().node(failed.id()).stream())
+                        .anyMatch(seen -> seen.slots().isEmpty());
     }
 }

@@ -240,6 +240,11 @@ public sealed interface Risk {
     @Rated(Level.HIGH)
     record KeysLeftBehind(NodeId node, SlotSet slots) implements Risk {}
 
+    /** These slots of a failed master go to a node that was promoted later. It has their keys only if it was a replica of that master. */
+    @WireName("SlotsInherited")
+    @Rated(Level.HIGH)
+    record SlotsInherited(NodeId node, SlotSet slots, NodeId failed) implements Risk {}
+
     /** The target holds keys of slots that it is to get, but does not own yet. A move that may not overwrite keys stops at these slots. */
     @WireName("KeysInTheWay")
     @Rated(Level.MEDIUM)

@@ -420,13 +420,20 @@ final class RiskAssessor {
         }
     }
 
-    /** Reports slots of a failed node that go to another node without their keys. */
+    /** Reports slots of a failed node that go to another node, which may lack their keys. */
     private void assess(PlanStep.ClaimSlots claim) {
         for (ClusterNode node : picture.topology().nodes()) {
             SlotSet taken =
                     node.slots().and(claim.slots()).minus(picture.topology().slotsOf(claim.node()));
             if (!node.id().equals(claim.node()) && !node.isUsable() && !taken.isEmpty()) {
-                risks.add(new Risk.KeysLeftBehind(claim.node(), taken));
+                boolean mayHaveKeys = picture.topology()
+                        .node(claim.node())
+                        .filter(self -> picture.factsOf(self.id()).mayHaveReplaced(self, node))
+                        .isPresent();
+                risks.add(
+                        mayHaveKeys
+                                ? new Risk.SlotsInherited(claim.node(), taken, node.id())
+                                : new Risk.KeysLeftBehind(claim.node(), taken));
             }
         }
     }

@@ -357,4 +357,19 @@ class SnapshotAssemblerTest {
     private static NodeId id(char digit) {
         return new NodeId(String.valueOf(digit).repeat(NodeId.LENGTH));
     }
+
+    @Test
+    void aReturnedMasterIsAReplicaAsSoonAsItSaysSo() {
+        String own = view(PROMOTED, A).replace("master,fail -", "slave " + R.value());
+        List<NodeObservation> answered = List.of(
+                observation("127.0.0.11", 7000, own, 4, true, 0),
+                observation("127.0.0.12", 7000, view(PROMOTED, B), 4, true, 100),
+                observation("127.0.0.13", 7000, view(PROMOTED, C), 4, true, 100),
+                observation("127.0.0.12", 7001, view(PROMOTED, R), 4, true, 100));
+
+        assertThat(SnapshotAssembler.assemble(whole(), answered, Surroundings.REMOTE, 2_000)
+                        .topology()
+                        .follows(A, R))
+                .isTrue();
+    }
 }

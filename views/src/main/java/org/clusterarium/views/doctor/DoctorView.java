@@ -95,8 +95,11 @@ public final class DoctorView extends VBox {
         // background examinations must not shift the text that the user is reading
         Parts.show(progress, state.isExamining() && state.report().isEmpty());
         Parts.show(operating, state.isOperating());
-        // an operation leaves little room in the column, so the findings come first
-        if (state.isOperating()) {
+        // a story or an operation leaves little room in the column, so the findings come first
+        boolean hasError = state.report().stream()
+                .flatMap(report -> report.cards().stream())
+                .anyMatch(card -> DoctorReport.Condition.of(card.severity()).tone == Tone.DANGER);
+        if (state.isOperating() || hasError) {
             head.toFront();
         } else {
             head.toBack();

@@ -26,6 +26,7 @@ import org.clusterarium.model.health.Notifications;
 import org.clusterarium.model.health.RecordedDay;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.migration.MigrationViewModel;
+import org.clusterarium.views.moment.MomentViewModel;
 
 /** All deployments, whether one of them is shown or not. Belongs to the window's thread. */
 public final class FleetViewModel {
@@ -105,6 +106,16 @@ public final class FleetViewModel {
                 .filter(row -> row.deployment().equals(Optional.of(deployment)))
                 .findFirst()
                 .flatMap(FleetRow::state);
+    }
+
+    /** The present state of the real servers whose past is shown; empty while the window is live, and for labs and recordings. */
+    public Optional<HealthState> presentBehind(MomentViewModel moment) {
+        return moment.deployment()
+                .get()
+                .filter(any -> !moment.live().get())
+                .map(Deployment::present)
+                .filter(present -> present.remote().isPresent())
+                .flatMap(this::state);
     }
 
     /** Returns since when a deployment is in this state, such as "since 02:47:10"; empty if it is in another one. */

@@ -61,6 +61,7 @@ public final class MomentViewModel {
     private final BooleanProperty slowsElections = new SimpleBooleanProperty();
     private final ReadOnlyBooleanWrapper waiting = new ReadOnlyBooleanWrapper();
     private long messageMicros;
+    private long eventMicros = Long.MIN_VALUE;
     private Optional<StepTimes> stepsToExplain = Optional.empty();
     private StepPace pace = new StepPace(0);
 
@@ -335,7 +336,13 @@ public final class MomentViewModel {
                             ? Math.max(stopped, ShownMoments.afterChanges(shown.timeline(), micros))
                             : ShownMoments.nextPoll(shown.timeline(), stopped, ShownMoments.NEXT_POLL_MICROS)
                                     .orElse(stopped));
+            eventMicros = timeMicros.get();
         });
+    }
+
+    /** Whether playback rests at the moment that {@link #seekEvent} has chosen. */
+    public boolean restsAtEvent() {
+        return !playing.get() && timeMicros.get() == eventMicros;
     }
 
     /** Shows a past moment and pauses there; it is clamped to the start and end of the timeline. */

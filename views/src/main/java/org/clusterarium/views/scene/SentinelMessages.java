@@ -196,7 +196,10 @@ public final class SentinelMessages {
         boolean startsNextKind =
                 kind.compareTo(currentKind) > 0 || sentMicros >= currentKindStartMicros + FLIGHT_MICROS;
         if (startsNextKind) {
-            currentKindStartMicros = Math.max(sentMicros, currentKindStartMicros + FLIGHT_MICROS);
+            // wait for the picture too, or a Sentinel would give orders while it is still drawn as a candidate
+            currentKindStartMicros = flights.stream()
+                    .mapToLong(earlier -> earlier.caughtUpMicros(sentMicros))
+                    .reduce(sentMicros, Math::max);
             currentKind = kind;
         }
         long start = kind == currentKind ? Math.max(currentKindStartMicros, sentMicros) : sentMicros;

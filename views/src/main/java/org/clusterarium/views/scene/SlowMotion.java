@@ -26,7 +26,12 @@ public final class SlowMotion {
     private static final long JUST_SENT_MICROS = 50_000;
 
     /** When a message was really sent, and from when to when the picture shows it. */
-    record Flight(long sentMicros, long leavesMicros, long arrivesMicros) {}
+    record Flight(long sentMicros, long leavesMicros, long arrivesMicros) {
+        /** The time of the message clock at which the picture, having waited for this flight, reaches a later moment. */
+        long caughtUpMicros(long momentMicros) {
+            return arrivesMicros + (momentMicros - sentMicros) / CATCH_UP;
+        }
+    }
 
     private SlowMotion() {}
 
@@ -44,7 +49,7 @@ public final class SlowMotion {
                 .max(Comparator.comparingLong(Flight::arrivesMicros).thenComparingLong(Flight::sentMicros))
                 .map(last -> momentMicros - last.sentMicros() < JUST_SENT_MICROS
                         ? (last.leavesMicros() + last.arrivesMicros()) / 2
-                        : last.arrivesMicros() + (momentMicros - last.sentMicros()) / CATCH_UP)
+                        : last.caughtUpMicros(momentMicros))
                 .map(micros -> Math.max(micros, momentMicros))
                 .orElse(momentMicros);
     }

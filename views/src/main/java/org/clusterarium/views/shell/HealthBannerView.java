@@ -100,6 +100,11 @@ final class HealthBannerView extends HBox {
 
     private void show(Optional<HealthVerdict> verdict) {
         setVisible(verdict.isPresent());
+        if (hidesOutage(verdict)) {
+            next.setVisible(false);
+            show(HealthState.OUTAGE, messages.get("health.outageNow"), messages.get("health.outageNow.reason"));
+            return;
+        }
         // hide the line about current events if no node replies, because it would be a guess
         next.setVisible(!lead.getValue().isEmpty()
                 || !health.isSilent()
@@ -109,7 +114,7 @@ final class HealthBannerView extends HBox {
             // "At risk" would sound as if nothing had happened yet
             boolean hasLostKeys = now == HealthState.AT_RISK
                     && known.health().findings().stream().anyMatch(ReplicationFinding.MasterLostKeys.class::isInstance);
-            HealthMark mark = HealthMark.of(hasLostKeys ? HealthState.OUTAGE : now);
+
             String since = moment.deployment()
                     .get()
                     .filter(shown -> moment.live().get() && shown.remote().isPresent())
@@ -117,25 +122,39 @@ final class HealthBannerView extends HBox {
                     .filter(any -> known.silentSince().orElse(0) == 0)
                     .map(shown -> fleet.since(shown, now, messages.locale()))
                     .orElse("");
-            state.setText(hasLostKeys ? messages.get("health.keysLost") : (words.name(now) + " " + since).strip());
-            FontIcon icon = mark.icon();
-            Pill.setTone(icon, mark.tone());
-            sign.getChildren().setAll(icon);
-            Pill.setTone(state, mark.tone());
+            String name = hasLostKeys ? messages.get("health.keysLost") : (words.name(now) + " " + since).strip();
             String reason = words.reason(
                     known,
                     NodeNames.of(moment.snapshot().get()),
                     moment.deployment().get().filter(shown -> moment.live().get()));
-            answer.setText(Stream.of(lead.getValue(), reason)
+            String sentence = Stream.of(lead.getValue(), reason)
                     .filter(text -> !text.isEmpty())
                     .findFirst()
-                    .orElseGet(() -> words.meaning(now)));
-            next.setAbove(answer.getText());
-            Hint.explain(answer, answer.getText());
-            fit();
-            Hint.explain(state, messages.get("health.help"));
-            state.setAccessibleText(state.getText() + ": " + answer.getText());
+                    .orElseGet(() -> words.meaning(now));
+            show(hasLostKeys ? HealthState.OUTAGE : now, name, sentence);
         });
+    }
+
+    private void show(HealthState look, String name, String sentence) {
+        HealthMark mark = HealthMark.of(look);
+        FontIcon icon = mark.icon();
+        Pill.setTone(icon, mark.tone());
+        sign.getChildren().setAll(icon);
+        state.setText(name);
+        Pill.setTone(state, mark.tone());
+        answer.setText(sentence);
+        next.setAbove(sentence);
+        Hint.explain(answer, sentence);
+        fit();
+        Hint.explain(state, messages.get("health.help"));
+        state.setAccessibleText(name + ": " + sentence);
+    }
+
+    /** Whether the picture shows a past without an outage, while the real servers have one. */
+    private boolean hidesOutage(Optional<HealthVerdict> verdict) {
+        Optional<HealthState> outage = Optional.of(HealthState.OUTAGE);
+        return !verdict.map(known -> known.health().state()).equals(outage)
+                && fleet.presentBehind(moment).equals(outage);
     }
 
     /** Whether the outage is only that reachable masters refuse commands or hide keys. The sentence about the nodes would then claim that all slots are served. */

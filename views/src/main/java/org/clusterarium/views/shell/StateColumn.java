@@ -22,6 +22,10 @@ import org.clusterarium.views.words.Messages;
 /** The side column's state page: the findings, the effect of the next host failure, and the story of recent events. */
 final class StateColumn extends VBox {
     private static final int MAX_HOSTS = 100;
+    /** In a lower column, as beside a failed plan, the story leaves room for the first finding and its button. */
+    private static final double ROOMY_EM = 20;
+
+    private static final PseudoClass SHORT = PseudoClass.getPseudoClass("short");
     private static final PseudoClass RECORDED = PseudoClass.getPseudoClass("recorded");
 
     private final WindowViewModel window;
@@ -49,6 +53,9 @@ final class StateColumn extends VBox {
         VBox.setVgrow(story, Priority.ALWAYS);
         getStyleClass().add("state-column");
         getChildren().setAll(checks, story);
+        heightProperty()
+                .subscribe(
+                        height -> story.pseudoClassStateChanged(SHORT, height.doubleValue() < ROOMY_EM * window.em()));
         updates = Subscription.combine(
                 // give the story more height in a recording, because users open a recording to read it
                 window.moment()

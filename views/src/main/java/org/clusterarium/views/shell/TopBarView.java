@@ -27,8 +27,8 @@ import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.Connections;
 import org.clusterarium.model.deployment.DeploymentKind;
-import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.watch.Deployment;
+import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.DisabledHints;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
@@ -103,7 +103,11 @@ final class TopBarView extends HBox {
         subscriptions.add(widthProperty().subscribe(width -> fit()));
         subscriptions.add(window.zoomPercent().subscribe(percent -> fit()));
         subscriptions.add(viewModel.pills().subscribe(this::show));
-        subscriptions.add(window.health().verdict().subscribe(this::showState));
+        subscriptions.add(Changes.follow(
+                this::showState,
+                window.health().verdict(),
+                window.fleet().rows(),
+                window.moment().live()));
         subscriptions.add(window.moment().deployment().subscribe(deployment -> updatePicker()));
         subscriptions.add(window.moment().snapshot().subscribe(this::updateTitle));
         subscriptions.add(window.deployments().subscribe(this::updatePicker));
@@ -143,13 +147,17 @@ final class TopBarView extends HBox {
         showIfNeeded(operateBox, wizards.isPresent());
     }
 
-    /** Shows the health state as an icon in the picker. The state page describes it in words. */
-    private void showState(Optional<HealthVerdict> verdict) {
-        picker.setAccessibleHelp(
-                verdict.map(known -> words.name(known.health().state()) + ". ").orElse("")
-                        + messages.get("picker.help"));
-        picker.setGraphic(verdict.map(known -> {
-                    HealthMark mark = HealthMark.of(known.health().state());
+    /** Shows the health state as an icon in the picker. For real servers it is always the present one. */
+    private void showState() {
+        Optional<HealthState> state = window.fleet()
+                .presentBehind(window.moment())
+                .or(() -> window.health()
+                        .verdict()
+                        .get()
+                        .map(known -> known.health().state()));
+        picker.setAccessibleHelp(state.map(known -> words.name(known) + ". ").orElse("") + messages.get("picker.help"));
+        picker.setGraphic(state.map(known -> {
+                    HealthMark mark = HealthMark.of(known);
                     FontIcon icon = mark.icon();
                     Pill.setTone(icon, mark.tone());
                     return icon;

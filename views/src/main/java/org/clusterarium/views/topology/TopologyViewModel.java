@@ -163,6 +163,7 @@ public final class TopologyViewModel {
                 // these modes stop at a promotion, which would freeze the ribbon at the dead master
                 reduceMotion.get()
                         || moment.explains()
+                        || moment.restsAtEvent()
                         || moment.live().get() && !moment.playing().get());
         CachedScene last = cachedScene;
         if (last == null || !last.focus().equals(focus) || !last.viewport().equals(viewport) || isOutdated(last)) {

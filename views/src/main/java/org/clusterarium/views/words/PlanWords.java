@@ -198,6 +198,7 @@ public final class PlanWords {
             case Risk.FewMasters(var masters) -> of(masters);
             case Risk.Emptied(var node) -> of(node);
             case Risk.KeysLeftBehind(var node, var slots) -> of(node, slots);
+            case Risk.SlotsInherited(var node, var slots, var failed) -> of(node, slots, failed);
             case Risk.KeysInTheWay(var target, var slots) -> of(target, slots);
             case Risk.MovedKeysGivenUp(var target, var slots) -> of(target, slots);
             case Risk.DifferingCopiesDeleted(var node, var owner) -> of(node, owner);

@@ -321,4 +321,13 @@ class LiveSceneTest {
         }
         assertThat(hidden).as("pings that passed a label").isPositive();
     }
+
+    @Test
+    void aClickOnThePromotionShowsTheRibbonAtTheNewMaster() {
+        assertThat(at(PROMOTION + 1).isSwinging()).isTrue();
+
+        picture.moment().seekEvent(PROMOTION);
+
+        assertThat(picture.scene(SCREEN).isSwinging()).isFalse();
+    }
 }

@@ -54,13 +54,13 @@ public final class NodeRoutes {
                 .filter(id -> topology.node(id).map(ClusterNode::isUsable).orElse(true))
                 .toList();
         dead = topology.nodes().stream()
-                .filter(node -> node.has(NodeFlag.FAIL))
+                .filter(node -> node.has(NodeFlag.FAIL) || node.has(NodeFlag.PFAIL))
                 .map(ClusterNode::id)
                 .toList();
         this.secrets = secrets;
     }
 
-    /** Members that were flagged FAIL when the operation started or resumed. */
+    /** Members that were flagged FAIL or PFAIL when the operation started or resumed. Without a majority of masters, a dead node stays PFAIL. */
     public List<NodeId> dead() {
         return dead;
     }

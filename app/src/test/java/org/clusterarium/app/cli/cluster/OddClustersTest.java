@@ -314,4 +314,22 @@ class OddClustersTest {
     private static String text(NodeReply reply) {
         return reply.text().orElseThrow();
     }
+
+    @Test
+    void aTakeoverDoesNotWaitForASecondDeadMaster() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 2)) {
+            cluster.send(4, "CONFIG", "SET", "cluster-replica-no-failover", "yes");
+            cluster.server(0).kill();
+            cluster.server(1).kill();
+            Await.until("the third master knows", () -> nodes(cluster, 2).split("master,fail", -1).length == 3);
+
+            succeed(
+                    "cluster",
+                    "failover",
+                    cluster.server(2).address().hostAndPort(),
+                    cluster.server(3).address().hostAndPort(),
+                    "--takeover",
+                    "--yes");
+        }
+    }
 }

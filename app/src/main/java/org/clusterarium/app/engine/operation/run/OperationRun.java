@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
@@ -246,7 +247,9 @@ public final class OperationRun implements AutoCloseable {
                 now,
                 ServerCapabilities.ask(context, plan, steps, now),
                 unfinished(now).resumeOptions(options));
-        Rights.require(next, steps);
+        Rights.require(
+                next,
+                Stream.concat(recovery.preparation().stream(), steps.stream()).toList());
         return attempt(next, one -> one.resume(recovery));
     }
 

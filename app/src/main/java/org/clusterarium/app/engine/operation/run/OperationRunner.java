@@ -163,6 +163,9 @@ public final class OperationRunner {
             }
             byStep.put(one.step().number(), one);
         }
+        for (PlanStep step : recovery.preparation()) {
+            prepare(step);
+        }
         advice = byStep;
         slotsMovedEarlier = state.steps(StepStatus.DONE).stream()
                 .mapToInt(OperationRunner::slots)
@@ -172,6 +175,21 @@ public final class OperationRunner {
             repeat(check, Objects.requireNonNull(openChecks.get(check)));
         }
         return run();
+    }
+
+    /** Runs a step that is not in the journal. Each recovery derives it anew from the nodes' views. */
+    private void prepare(PlanStep planned) throws IOException {
+        context.follow(state, inbox::add);
+        RunningStep step = RunningStep.start(context, Step.of(context, planned));
+        while (!step.isFinished()) {
+            handleRepliesAndSend();
+            if (pendingStop != null) {
+                step.stop();
+            }
+        }
+        step.failure().ifPresent(why -> {
+            throw new RefusedException(why);
+        });
     }
 
     /** Repeats an open check. It waits for replies on another thread, because simulated time passes only while this thread works. */

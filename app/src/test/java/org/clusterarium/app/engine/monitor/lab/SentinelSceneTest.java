@@ -19,6 +19,8 @@ import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.MessageKind;
 import org.clusterarium.views.scene.Motion;
 import org.clusterarium.views.scene.Particle;
+import org.clusterarium.views.scene.SentinelMessages;
+import org.clusterarium.views.scene.SlowMotion;
 import org.clusterarium.views.scene.Viewport;
 import org.clusterarium.views.topology.TopologyViewModel;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,31 @@ class SentinelSceneTest {
         assertThat(labels).anyMatch(label -> label.matches("names A[23] as master"));
         assertThat(maxLeaders).isEqualTo(1);
         assertThat(fullestTimer).as("the ring of down-after-milliseconds").isGreaterThan(0.8);
+    }
+
+    @Test
+    void onlyASentinelThatIsDrawnAsTheLeaderPromotesAReplica() {
+        lab.runFor(3 * SECOND);
+        long killed = lab.nowMicros();
+        lab.inject(new Fault.KillHost("host01"));
+        lab.runFor(20 * SECOND);
+        moment.deployment().set(Optional.of(lab));
+
+        for (long clock = killed; clock < lab.nowMicros(); clock += FRAME / 4) {
+            long shown = SlowMotion.moment(lab.timeline(), clock);
+            for (Particle message : SentinelMessages.at(lab.timeline(), shown, clock)) {
+                if (message.kind() == MessageKind.PROMOTE) {
+                    moment.seek(shown);
+                    labels.add(picture.scene(SCREEN)
+                            .actor(message.from())
+                            .orElseThrow()
+                            .role()
+                            .text());
+                }
+            }
+        }
+
+        assertThat(labels).containsExactly("Sentinel, leader");
     }
 
     private void read(long now) {
