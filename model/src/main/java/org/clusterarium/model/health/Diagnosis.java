@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.Finding;
@@ -60,6 +61,12 @@ public record Diagnosis(
         past = new LinkedHashMap<>(past);
         troubles = List.copyOf(troubles);
         unsettled = Set.copyOf(unsettled);
+    }
+
+    /** Returns a copy with further findings. */
+    public Diagnosis plus(List<Finding> further) {
+        List<Finding> all = Stream.concat(further.stream(), findings.stream()).toList();
+        return new Diagnosis(timeMicros, observation, all, past, repair, troubles, isWatched, unsettled, hasOwnViews);
     }
 
     /** Returns the topology merged from the views of all servers; empty if none answers. */

@@ -390,23 +390,16 @@ final class StoryBuilder {
     }
 
     private void onCoverageChanged(CoverageChanged event) {
-        if (event.coveredSlots() < covered) {
-            add(new StoryStepBuilder(StoryKind.SLOTS_LOST, event).count(event.coveredSlots(), 0));
-        } else if (event.coveredSlots() >= coveredBefore && covered < coveredBefore) {
-            add(new StoryStepBuilder(StoryKind.SLOTS_COVERED, event).count(event.coveredSlots(), 0));
-        } else if (covered == 0 && event.coveredSlots() > 0 && isConfirmedByNextPoll(event)) {
-            add(new StoryStepBuilder(StoryKind.SLOTS_PARTLY_COVERED, event).count(event.coveredSlots(), 0));
+        int now = event.coveredSlots();
+        if (now < covered) {
+            add(new StoryStepBuilder(StoryKind.SLOTS_LOST, event).count(now, 0));
+        } else if (now >= coveredBefore && covered < coveredBefore) {
+            add(new StoryStepBuilder(StoryKind.SLOTS_COVERED, event).count(now, 0));
+        } else if (now > covered && (covered == 0 || now < coveredBefore) && PolledSteps.isConfirmed(event, timeline)) {
+            add(new StoryStepBuilder(StoryKind.SLOTS_PARTLY_COVERED, event).count(now, 0));
         }
-        covered = event.coveredSlots();
+        covered = now;
         coveredBefore = Math.max(coveredBefore, covered);
-    }
-
-    /** Whether the next poll confirms the coverage. At the end of a failover one poll can find only some masters back, which is not worth a step. */
-    private boolean isConfirmedByNextPoll(CoverageChanged change) {
-        return timeline.snapshots(change.timeMicros() + 1, change.timeMicros() + NEXT_POLL_MICROS).stream()
-                .findFirst()
-                .filter(next -> next.health().coveredSlots().size() == change.coveredSlots())
-                .isPresent();
     }
 
     private void onPromoted(Promoted event) {

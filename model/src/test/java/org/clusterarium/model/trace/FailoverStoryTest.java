@@ -403,4 +403,19 @@ class FailoverStoryTest {
                 .containsSubsequence(
                         StoryKind.CLUSTER_DOWN, StoryKind.CLUSTER_UP, StoryKind.CLUSTER_DOWN, StoryKind.CLUSTER_UP);
     }
+
+    @Test
+    void everyLastingRiseOfTheServedSlotsIsTold() {
+        RecordedTimeline polled = new RecordedTimeline();
+        polled.append(serving(1, SlotSet.ALL));
+        long micros = 10;
+        for (SlotSet slots : List.of(SlotSet.EMPTY, Sample.SLOTS2, SlotSet.ALL.minus(Sample.SLOTS2), SlotSet.ALL)) {
+            polled.append(new TraceEvent.CoverageChanged(micros++, slots.size()));
+            polled.append(serving(micros++, slots));
+        }
+
+        assertThat(FailoverStory.since(polled, 5, micros).steps())
+                .extracting(StoryStep::count)
+                .containsExactly(0, 5_462, 10_922, 16_384);
+    }
 }

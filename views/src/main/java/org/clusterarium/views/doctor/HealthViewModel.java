@@ -16,6 +16,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.ConnectionSettings;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.Connections;
@@ -67,6 +68,9 @@ public final class HealthViewModel {
     private Optional<Monitor> monitor = Optional.empty();
     /** The snapshot of the latest verdict; empty if a new verdict is due at once. */
     private Optional<DeploymentSnapshot> judgedSnapshot = Optional.empty();
+
+    /** The latest snapshot that was compared with the verdict. */
+    private DeploymentSnapshot comparedSnapshot = DeploymentSnapshot.EMPTY;
 
     private Executor background = Runnable::run;
     private Optional<Consumer<FindingAction>> opener = Optional.empty();
@@ -144,6 +148,14 @@ public final class HealthViewModel {
                 .min();
     }
 
+    /** A node's {@code maxmemory} by the latest survey; 0 if it has no limit, if that is unknown, and in the past. */
+    public long maxMemoryBytes(NodeId node) {
+        return liveMonitor()
+                .flatMap(known -> known.judge().latest())
+                .map(result -> result.survey().observation().factsOf(node).maxMemoryBytes())
+                .orElse(0L);
+    }
+
     /** The repair of the latest survey. The servers may have changed since its button was drawn, which the staged plan then reports. */
     Optional<SurveyResult.Repair> latestRepair() {
         return liveMonitor().flatMap(known -> known.judge().latest()).flatMap(SurveyResult::repair);
@@ -167,6 +179,10 @@ public final class HealthViewModel {
             judgedSnapshot = Optional.empty();
             monitor.ifPresent(known -> known.forgetSurvey(operation.get()));
         }
+        if (now != comparedSnapshot && size(now) > MANY_NODES) {
+            comparedSnapshot = now;
+            showNewFailure(now);
+        }
         if (!isChecking && isJudgementDue(now)) {
             judge(now);
         }
@@ -175,6 +191,39 @@ public final class HealthViewModel {
             advanceSurvey(elapsedWallMicros, now);
         }
         isVisible = false;
+    }
+
+    /** Worsens the verdict at once by what the poll alone shows. The full checks of a large cluster can take a second. */
+    private void showNewFailure(DeploymentSnapshot now) {
+        HealthState shown = verdict.get().map(one -> one.health().state()).orElse(HealthState.OUTAGE);
+        if (shown == HealthState.OUTAGE
+                || judgedSnapshot.filter(before -> hasNewFailure(before, now)).isEmpty()) {
+            return;
+        }
+        diagnosisState
+                .get()
+                .diagnosis()
+                .map(known -> HealthJudge.verdict(
+                        known.plus(SnapshotCheck.check(now, Optional.empty())),
+                        now,
+                        underWay(),
+                        verdict.get().orElseThrow().suppression()))
+                .filter(early -> early.health().state().compareTo(shown) < 0)
+                .ifPresent(early -> {
+                    verdict.set(Optional.of(early));
+                    // this drops a running check, whose older result would take the verdict back
+                    judge(now);
+                });
+    }
+
+    private static boolean hasNewFailure(DeploymentSnapshot before, DeploymentSnapshot now) {
+        return now.health().coveredSlots().size()
+                        < before.health().coveredSlots().size()
+                || now.nodes().keySet().stream().anyMatch(node -> before.answers(node) && !now.answers(node));
+    }
+
+    private Optional<OperationState> underWay() {
+        return operation.get().filter(any -> moment.live().get());
     }
 
     private void advanceSurvey(long elapsedWallMicros, DeploymentSnapshot now) {
@@ -305,10 +354,10 @@ public final class HealthViewModel {
 
     private void publish(Supplier<HealthJudge.Checked> checks, DeploymentSnapshot now, Deployment shown) {
         isChecking = false;
+        comparedSnapshot = now;
         HealthJudge.Checked checked = checks.get();
         Diagnosis made = checked.diagnose();
-        Optional<OperationState> underWay =
-                operation.get().filter(any -> moment.live().get());
+        Optional<OperationState> underWay = underWay();
         diagnosisState.set(new State(
                 Optional.of(underWay.map(made::during).orElse(made)),
                 diagnosisState.get().isExamining(),

@@ -39,6 +39,9 @@ public final class HistoryViewModel {
     /** Shorter waits show no progress, in microseconds of wall time. */
     static final long PROGRESS_DELAY_MICROS = 300_000;
 
+    /** Half of {@link Span#MINUTES}: a history of this age fits into that span for as long again. */
+    private static final long YOUNG_MICROS = 5 * Period.MINUTE;
+
     private static final long MIN_REFRESH_MICROS = 10_000_000;
     private static final long MAX_REFRESH_MICROS = 5 * Period.MINUTE;
     /** A period is read again when it has moved by about a pixel. */
@@ -73,6 +76,7 @@ public final class HistoryViewModel {
     private long queriedMicros;
 
     private long forecastMicros;
+    private long narrowedMicros;
     private int queryNumber;
 
     /** @param background runs what reads the history */
@@ -287,7 +291,7 @@ public final class HistoryViewModel {
                     isUserWaiting = false;
                     problem.set(Optional.empty());
                     review.set(Optional.of(read));
-                    narrowDefaultSpan(read);
+                    fitDefaultSpan(read);
                 });
                 if (isForecastDue) {
                     MemoryForecast made = MemoryForecast.read(history, name, topology, now);
@@ -306,13 +310,25 @@ public final class HistoryViewModel {
         });
     }
 
-    /** Switches the default span from a day to an hour if only the last hour has data, which would otherwise be one thin spike. */
-    private void narrowDefaultSpan(Review read) {
-        if (!isSpanChosen
-                && choice.get().span().equals(Optional.of(Span.DAY))
-                && read.isAllAfter(read.nowMicros() - Period.HOUR)) {
+    /** Narrows the default span for a young history, which would otherwise be one thin spike. */
+    private void fitDefaultSpan(Review read) {
+        if (isSpanChosen
+                || read.span().isEmpty()
+                || !read.span().equals(choice.get().span())) {
+            return;
+        }
+        long now = read.nowMicros();
+        Span span = read.span().get();
+        Span fitting = switch (span) {
+            case DAY -> read.isAllAfter(now - Period.HOUR) ? Span.HOUR : span;
+            case HOUR -> read.isAllAfter(now - YOUNG_MICROS) ? Span.MINUTES : span;
+            case MINUTES -> now - narrowedMicros >= YOUNG_MICROS ? Span.DAY : span;
+            default -> span;
+        };
+        if (fitting != span) {
+            narrowedMicros = now;
             choice.set(new Choice(
-                    Optional.of(Span.HOUR), choice.get().period(), choice.get().metric()));
+                    Optional.of(fitting), choice.get().period(), choice.get().metric()));
         }
     }
 

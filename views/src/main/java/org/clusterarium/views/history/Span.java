@@ -4,6 +4,7 @@ import org.clusterarium.model.history.Period;
 
 /** The preset periods. They end now, and move on with the clock. */
 public enum Span {
+    MINUTES(10 * Period.MINUTE),
     HOUR(Period.HOUR),
     DAY(Period.DAY),
     WEEK(7 * Period.DAY),

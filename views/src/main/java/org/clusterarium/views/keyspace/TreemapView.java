@@ -200,10 +200,14 @@ final class TreemapView extends StackPane {
         double gap = GAP * brush.zoom();
         double middle = below * brush.zoom();
         String cut = brush.cut(text, place.getWidth() - 2 * gap, lettering);
-        if (cut.length() > 2 && middle + gap < place.getHeight()) {
+        if (isReadable(text, cut) && middle + gap < place.getHeight()) {
             graphics.setFill(canvas.palette().color(ink));
             brush.text(graphics, cut, place.getMinX() + gap, place.getMinY() + middle, lettering, TextAlignment.LEFT);
         }
+    }
+
+    static boolean isReadable(String whole, String cut) {
+        return cut.equals(whole) || cut.length() > 2;
     }
 
     /** Divides a rectangle so that each part has its share of the area and is as near to a square as possible (Bruls, Huizing, van Wijk: Squarified treemaps). */

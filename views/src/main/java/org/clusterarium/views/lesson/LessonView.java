@@ -137,6 +137,8 @@ public final class LessonView extends VBox {
             scroll.setVvalue(0);
         }
         title.setText(place);
+        // with a name, the page takes the focus itself. On its first button, the space bar would close the lesson
+        setAccessibleText(place);
         lab.setText(viewModel
                 .lab()
                 .flatMap(Deployment::lab)

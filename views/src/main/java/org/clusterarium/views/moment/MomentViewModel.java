@@ -1,7 +1,10 @@
 package org.clusterarium.views.moment;
 
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.DoubleProperty;
@@ -72,6 +75,7 @@ public final class MomentViewModel {
     }
 
     private Optional<ShardHistory> shards = Optional.empty();
+    private final NavigableMap<Long, Long> lostWritesByTime = new TreeMap<>();
 
     public MomentViewModel() {
         deployment.addListener((observable, before, after) -> {
@@ -79,6 +83,7 @@ public final class MomentViewModel {
                     .flatMap(Deployment::clock)
                     .ifPresent(time -> time.run(1));
             stepsToExplain = Optional.empty();
+            lostWritesByTime.clear();
             shards = after.map(chosen -> new ShardHistory(chosen.timeline()));
             snapshot.set(DeploymentSnapshot.EMPTY);
             timeMicros.set(0);
@@ -466,5 +471,15 @@ public final class MomentViewModel {
         waiting.set(ofMessages > micros);
         snapshot.set(timeline.snapshotAt(micros));
         timeMicros.set(micros);
+        snapshot.get().probe().lost().stream()
+                .filter(lost -> lost != lostBefore())
+                .forEach(lost -> lostWritesByTime.put(snapshot.get().timeMicros(), lost));
+    }
+
+    /** The lost writes by the last count that the window has shown up to this moment; 0 without one. */
+    public long lostBefore() {
+        return Optional.ofNullable(lostWritesByTime.floorEntry(timeMicros.get()))
+                .map(Map.Entry::getValue)
+                .orElse(0L);
     }
 }

@@ -1,6 +1,7 @@
 package org.clusterarium.views.moment;
 
 import java.util.Optional;
+import java.util.Set;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleIntegerProperty;
@@ -15,6 +16,7 @@ public final class SelectionViewModel {
 
     private final ObjectProperty<Optional<NodeId>> node = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<Optional<String>> host = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Set<String>> whatIfHosts = new SimpleObjectProperty<>(Set.of());
     private final ObjectProperty<SlotSet> slots = new SimpleObjectProperty<>(SlotSet.EMPTY);
     private final IntegerProperty slot = new SimpleIntegerProperty(NO_SLOT);
 
@@ -34,5 +36,10 @@ public final class SelectionViewModel {
     /** 0 … 16383 or {@link #NO_SLOT}. */
     public IntegerProperty slot() {
         return slot;
+    }
+
+    /** The hosts whose failure the page <i>What if</i> predicts; empty while that page is hidden. */
+    public ObjectProperty<Set<String>> whatIfHosts() {
+        return whatIfHosts;
     }
 }

@@ -10,6 +10,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
@@ -51,6 +52,7 @@ public final class NodesView extends StackPane {
 
     private final NodeColumns columns = new NodeColumns(this::fit);
     private boolean isUpdatingRows;
+    private ToLongFunction<NodeId> memoryLimits = any -> 0;
 
     /** @param texts of the bundle {@code Nodes} */
     public NodesView(NodesViewModel viewModel, SelectionViewModel selection, Messages texts) {
@@ -73,10 +75,7 @@ public final class NodesView extends StackPane {
                 "keys",
                 NodeRow::keys,
                 row -> row.keys() == NodeRow.UNKNOWN ? Quantities.UNKNOWN : quantities.count(row.keys()));
-        add(
-                "memory",
-                NodeRow::memoryBytes,
-                row -> row.memoryBytes() == NodeRow.UNKNOWN ? Quantities.UNKNOWN : quantities.bytes(row.memoryBytes()));
+        add("memory", NodeRow::memoryBytes, row -> memory(row, quantities));
         add("commands", NodeRow::commandsPerSecond, row -> quantities.count(row.commandsPerSecond()));
         add("lag", row -> row.lagBytes().orElse(-1), row -> text(row.lagBytes(), quantities::bytes));
         add(
@@ -207,5 +206,19 @@ public final class NodesView extends StackPane {
                     .ifPresent(table.getSelectionModel()::select);
         }
         isUpdatingRows = false;
+    }
+
+    /** Sets the source of each node's {@code maxmemory} in bytes, which is 0 without a known limit. */
+    public void setMemoryLimits(ToLongFunction<NodeId> source) {
+        memoryLimits = source;
+    }
+
+    private String memory(NodeRow row, Quantities quantities) {
+        if (row.memoryBytes() == NodeRow.UNKNOWN) {
+            return Quantities.UNKNOWN;
+        }
+        String used = quantities.bytes(row.memoryBytes());
+        long limit = memoryLimits.applyAsLong(row.id());
+        return limit == 0 ? used : texts.get("memory.share", used, Math.round(100.0 * row.memoryBytes() / limit));
     }
 }

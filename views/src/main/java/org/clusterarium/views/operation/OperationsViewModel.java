@@ -127,7 +127,7 @@ public final class OperationsViewModel {
             if (!unfinished.pending().get().isEmpty()) {
                 return Optional.of(Obstacle.LEFT_BEHIND);
             }
-            if (staged.surveying().get()) {
+            if (staged.surveying().get() && !(staged.isResizing() && hasNoRisk())) {
                 return Optional.of(Obstacle.LOOKING);
             }
             StagedPlan plan = staged.staged().get().orElseThrow();
@@ -156,9 +156,25 @@ public final class OperationsViewModel {
         if (obstacleToApply().isPresent() || starting.get()) {
             return;
         }
+        if (staged.isResizing()) {
+            // the click counts for the typed number, unless that brings a risk which the user has not seen
+            staged.afterResize(() -> {
+                if (hasNoRisk()) {
+                    apply();
+                }
+            });
+            return;
+        }
         StagedPlan plan = staged.staged().get().orElseThrow();
         moment.resumeSimulation();
         runAfterConfirmation(Verb.APPLY, plan.plan(), plan.dangers(), this::begin);
+    }
+
+    private boolean hasNoRisk() {
+        return staged.staged()
+                .get()
+                .filter(plan -> plan.risks(Risk.Level.HIGH) + plan.risks(Risk.Level.MEDIUM) == 0)
+                .isPresent();
     }
 
     /** Resumes an unfinished operation of an earlier session. */

@@ -67,6 +67,8 @@ public final class StagedPlanViewModel {
     private Optional<ClusterSurvey> survey = Optional.empty();
     private Optional<Plan> movedByServers = Optional.empty();
     private boolean isSurveyOutdated;
+    private boolean isOnlyResized;
+    private Optional<Runnable> afterResize = Optional.empty();
     private final ReadOnlyBooleanWrapper scanningKeys = new ReadOnlyBooleanWrapper();
     private final SurveyTracker keyScanTracker;
     private DeploymentSnapshot compared = DeploymentSnapshot.EMPTY;
@@ -202,7 +204,19 @@ public final class StagedPlanViewModel {
     /** Changes a move's number of slots, limited to what its source has. */
     void resize(SlotMove move, int count) {
         SlotSet slots = shares().resized(move, count);
+        boolean isAlone = !surveying.get() || isOnlyResized;
         change(draft -> draft.without(move).withSlots(move.target(), slots));
+        isOnlyResized = isAlone;
+    }
+
+    /** Whether nothing but a typed number of slots waits for the survey. */
+    boolean isResizing() {
+        return surveying.get() && isOnlyResized;
+    }
+
+    /** Runs an action when the typed number is planned. A problem, an undo or another change drops the action. */
+    void afterResize(Runnable action) {
+        afterResize = Optional.of(action);
     }
 
     /** Chooses slots beside those that are staged. */
@@ -260,6 +274,7 @@ public final class StagedPlanViewModel {
 
     /** Takes the latest change of what is staged back. */
     public void undo() {
+        isOnlyResized = false;
         problem.set(Optional.empty());
         Optional<Plan> before = Optional.ofNullable(undoStack.poll()).orElse(Optional.empty());
         undoable.set(!undoStack.isEmpty());
@@ -335,6 +350,8 @@ public final class StagedPlanViewModel {
     }
 
     private void edit(PlanEdit edit) {
+        isOnlyResized = false;
+        afterResize = Optional.empty();
         Optional<Inspection> port = moment.inspection();
         problem.set(Optional.empty());
         if (port.isEmpty()) {
@@ -360,6 +377,7 @@ public final class StagedPlanViewModel {
         survey = Optional.of(seen);
         isSurveyOutdated = false;
         applyPendingEdits();
+        afterResize.filter(any -> isOnlyResized && problem.get().isEmpty()).ifPresent(Runnable::run);
     }
 
     private void onSurveyFailed(Throwable failure) {

@@ -32,6 +32,8 @@ final class StagedView extends VBox {
     private final OperationWords words;
     private final Button apply;
     private final HBox applyHolder;
+    private final HBox tools = Parts.row("operation-holder");
+    private final HBox buttons;
     private final Button operate;
     private final PaceControl pace;
     private final Label summary = Parts.paragraph("", "operation-summary");
@@ -53,6 +55,9 @@ final class StagedView extends VBox {
         pace.setOnChange(model.pace()::set);
         apply = context.button("staged.apply", "mdi2p-play", model::apply, "accent");
         applyHolder = StripContext.holder(apply);
+        buttons = StripContext.row(
+                context.buttonWithHelp("staged.discard", "", model.staged()::clear), tools, Parts.gap(), applyHolder);
+        buttons.getStyleClass().add("operation-buttons");
         operate = context.button("staged.operate", "", context.operate());
         operate.setMaxWidth(Double.MAX_VALUE);
         subscription = Subscription.combine(
@@ -88,8 +93,14 @@ final class StagedView extends VBox {
             }
             plan.get().harms().forEach(harm -> parts.add(consent(harm)));
             // put the operate-mode button above the last row, so that the row stays in place when it disappears
-            parts.addAll(List.of(operate, buttons(plan.get())));
-            getChildren().setAll(parts);
+            parts.add(operate);
+            showTools(plan.get());
+            // Apply stays in the scene, or a new preview would swallow a click that has begun
+            getChildren().retainAll(List.of(buttons));
+            if (getChildren().isEmpty()) {
+                getChildren().add(buttons);
+            }
+            getChildren().addAll(0, parts);
             if (getScene() != null && getScene().getFocusOwner() instanceof SlotCountField) {
                 // the field keeps the focus only if it is in the scene before the next pulse
                 applyCss();
@@ -141,10 +152,10 @@ final class StagedView extends VBox {
         return List.of(StripContext.row(title, Parts.gap(), context.fold(folded)), summary, pills);
     }
 
-    private HBox buttons(StagedPlan plan) {
+    private void showTools(StagedPlan plan) {
         Button undo = context.icon("staged.undo", "mdi2u-undo-variant", model.staged()::undo);
         undo.setDisable(!model.staged().undoable().get());
-        HBox tools = Parts.row("operation-holder", undo);
+        tools.getChildren().setAll(undo);
         context.save()
                 .apply(plan.plan())
                 .ifPresent(save ->
@@ -153,10 +164,6 @@ final class StagedView extends VBox {
                 .apply(plan.plan())
                 .ifPresent(rehearse ->
                         tools.getChildren().add(context.icon("staged.rehearse", "mdi2t-test-tube", rehearse)));
-        HBox row = StripContext.row(
-                context.buttonWithHelp("staged.discard", "", model.staged()::clear), tools, Parts.gap(), applyHolder);
-        row.getStyleClass().add("operation-buttons");
-        return row;
     }
 
     private void summarize() {

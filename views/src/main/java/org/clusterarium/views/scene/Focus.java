@@ -2,6 +2,7 @@ package org.clusterarium.views.scene;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.HashSlot;
@@ -13,6 +14,7 @@ import org.clusterarium.model.watch.SlotReadings;
 /**
  * The user's state in the live view: hover, selection, zoom, pending plan and display options.
  *
+ * @param whatIfHosts the hosts whose failure is being predicted
  * @param slots the slots selected to be moved
  * @param slot the single selected slot, or -1
  * @param zoomed the slots that fill the width of the bar
@@ -25,6 +27,7 @@ public record Focus(
         Optional<NodeId> selected,
         Optional<NodeId> hovered,
         Optional<String> host,
+        Set<String> whatIfHosts,
         SlotSet slots,
         int slot,
         SlotRange zoomed,
@@ -41,6 +44,7 @@ public record Focus(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Set.of(),
             SlotSet.EMPTY,
             -1,
             ALL_SLOTS,

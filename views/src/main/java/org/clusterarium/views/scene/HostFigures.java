@@ -101,9 +101,12 @@ final class HostFigures {
                 group.host().filter(host -> host.state() == ProcessState.KILLED).isPresent();
         boolean isSelected = focus.host().isPresent()
                 && group.host().map(host -> host.host().name()).equals(focus.host());
-        Token edge = isSelected ? Token.ACCENT : isOff ? Token.RACK_DANGER_LINE : Token.RACK_LINE;
-        Style style = Style.line(Ink.of(edge), isSelected ? 2 : 1.2)
-                .dashed(isOff ? 6 : 0)
+        boolean isWhatIf = group.host()
+                .filter(host -> focus.whatIfHosts().contains(host.host().name()))
+                .isPresent();
+        Token usualEdge = isOff ? Token.RACK_DANGER_LINE : isWhatIf ? Token.WARN : Token.RACK_LINE;
+        Style style = Style.line(Ink.of(isSelected ? Token.ACCENT : usualEdge), isSelected || isWhatIf ? 2 : 1.2)
+                .dashed(isOff || isWhatIf ? 6 : 0)
                 .on(Ink.of(isOff ? Token.RACK_DANGER : Token.RACK));
         figures.add(new Rect(
                 group.box(),

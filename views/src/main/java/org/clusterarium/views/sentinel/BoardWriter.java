@@ -68,7 +68,7 @@ final class BoardWriter {
                 .ifPresent(leading -> leading.master()
                         .replicas()
                         .forEach(replica -> replicas.add(replica(replica, leading.master(), outlook))));
-        return new MasterCard(name, words.verdict(outlook), tone(outlook), rows(name, reports), replicas);
+        return new MasterCard(name, words.verdict(outlook, names), tone(outlook), rows(name, reports), replicas);
     }
 
     private static Tone tone(FailoverOutlook outlook) {

@@ -2,7 +2,7 @@ package org.clusterarium.views.sentinel;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.ReplicaFitness;
@@ -18,15 +18,21 @@ public final class OutlookWords {
 
     /** A sentence that says whether a failover would succeed, and why. */
     public String verdict(FailoverOutlook outlook) {
+        return verdict(outlook, NodeAddress::hostAndPort);
+    }
+
+    /** The same sentence, with other names for the servers than their addresses. */
+    public String verdict(FailoverOutlook outlook, Function<NodeAddress, String> names) {
+        List<String> successors = outlook.successors().stream().map(names).toList();
         return texts.get(
                 "outlook." + outlook.hindrance().name(),
-                successors(outlook.successors()),
+                successors(successors),
                 outlook.spare(),
                 outlook.usable(),
                 outlook.quorum(),
                 outlook.needed(),
                 outlook.voters(),
-                outlook.successors().stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(", ")));
+                String.join(", ", successors));
     }
 
     /** The verdict without its leading "no": only the reason, for places with little room. */
@@ -36,9 +42,8 @@ public final class OutlookWords {
         return verdict.startsWith(no) ? verdict.substring(no.length()) : verdict;
     }
 
-    private String successors(List<NodeAddress> successors) {
-        String names =
-                successors.stream().map(NodeAddress::hostAndPort).collect(Collectors.joining(texts.get("heirs.or")));
+    private String successors(List<String> successors) {
+        String names = String.join(texts.get("heirs.or"), successors);
         return texts.get(successors.size() > 1 ? "heirs" : "heir", names);
     }
 

@@ -1,6 +1,8 @@
 package org.clusterarium.views.shell;
 
 import java.time.ZoneId;
+import java.util.Set;
+import javafx.beans.property.ObjectProperty;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -66,10 +68,17 @@ final class LivePages {
         // scroll to the forecast when presentation mode changes: its larger font pushes the forecast out of sight
         Subscription presented =
                 context.window().presenting().subscribe(any -> context.window().onWindowThread(view::revealForecast));
+        ScrollPane page = SteadyScroll.of(DeploymentPages.scrolling(view));
+        ObjectProperty<Set<String>> marked = context.window().selection().whatIfHosts();
+        Subscription marks = Changes.follow(
+                () -> marked.set(
+                        page.getScene() == null ? Set.of() : model.losses().chosenHosts()),
+                model.losses().choices(),
+                page.sceneProperty());
         return new Content(
-                SteadyScroll.of(DeploymentPages.scrolling(view)),
+                page,
                 view::pulse,
-                presented.and(view::dispose)::unsubscribe);
+                Subscription.combine(presented, marks, () -> marked.set(Set.of()), view::dispose)::unsubscribe);
     }
 
     static Content experiment(Context context) {
@@ -95,6 +104,7 @@ final class LivePages {
         Messages texts = context.texts(NodesView.class, "Nodes");
         NodesView table =
                 new NodesView(new NodesViewModel(window.moment(), window.answers()), window.selection(), texts);
+        table.setMemoryLimits(window.health()::maxMemoryBytes);
         TotalsView totals = new TotalsView(window.moment(), texts);
         VBox.setVgrow(table, Priority.ALWAYS);
         return new Content(Parts.column("state-column", totals, table), table::pulse, () -> {

@@ -93,6 +93,7 @@ public final class EventsViewModel {
         words.nameNodesAsIn(
                 deployment.timeline().snapshotAt(readUntilMicros),
                 deployment.past().addresses());
+        words.nameRemovedNodes(marks, deployment.timeline());
         publishEntries();
     }
 

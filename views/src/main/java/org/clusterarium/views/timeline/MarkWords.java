@@ -1,15 +1,22 @@
 package org.clusterarium.views.timeline;
 
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
 /** Formats the label of an event on a lane. */
 public final class MarkWords {
+    /** A poll shows a new node within this time after its first event. */
+    private static final long NEXT_POLL_MICROS = 3_000_000;
+
     private final Messages messages;
     private NodeNames names = NodeNames.of(DeploymentSnapshot.EMPTY);
 
@@ -26,6 +33,19 @@ public final class MarkWords {
     /** Names nodes as in a snapshot, and nodes that are not there any more by the addresses that they had. */
     void nameNodesAsIn(DeploymentSnapshot snapshot, Map<NodeId, NodeAddress> former) {
         names = NodeNames.of(snapshot).with(former);
+    }
+
+    /** Also names the nodes of these marks that have left the deployment, as they were called at their last mark. */
+    void nameRemovedNodes(List<Mark> marks, Timeline past) {
+        Set<NodeId> searched = new HashSet<>();
+        for (Mark mark : marks.reversed()) {
+            for (NodeId node : List.of(mark.lane(), mark.other().orElse(mark.lane()))) {
+                if (!names.isKnown(node) && searched.add(node)) {
+                    names = names.with(past.snapshotAt(mark.timeMicros() - 1))
+                            .with(past.snapshotAt(mark.timeMicros() + NEXT_POLL_MICROS));
+                }
+            }
+        }
     }
 
     NodeNames names() {

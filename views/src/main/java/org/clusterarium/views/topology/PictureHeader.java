@@ -54,8 +54,11 @@ final class PictureHeader extends HBox {
         int nodes = scene.actors().size();
         Parts.show(grouping, nodes > Layout.MAX_BY_HOST && nodes <= Layout.MAX_FULL_SIZE);
         grouping.setText(messages.get(viewModel.byHost().get() ? "grouping.shard" : "grouping.host"));
-        Optional<ClientLine> writes =
-                ClientLine.of(viewModel.moment().snapshot().get(), scene.isCut(), viewModel.lostBefore(), messages);
+        Optional<ClientLine> writes = ClientLine.of(
+                viewModel.moment().snapshot().get(),
+                scene.isCut(),
+                viewModel.moment().lostBefore(),
+                messages);
         client.refresh();
         pseudoClassStateChanged(
                 Tone.DANGER.pseudoClass(), writes.filter(ClientLine::hasLost).isPresent());

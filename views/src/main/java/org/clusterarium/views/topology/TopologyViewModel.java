@@ -2,13 +2,10 @@ package org.clusterarium.views.topology;
 
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
@@ -71,7 +68,6 @@ public final class TopologyViewModel {
 
     private @Nullable CachedScene cachedScene;
     private DeploymentSnapshot shownSnapshot = DeploymentSnapshot.EMPTY;
-    private final NavigableMap<Long, Long> lostWritesByTime = new TreeMap<>();
 
     /** A scene and all that it was made from. */
     private record CachedScene(LiveScene scene, Moment moment, Focus focus, Viewport viewport) {}
@@ -147,13 +143,13 @@ public final class TopologyViewModel {
         if (!watched.equals(moment.deployment().get())) {
             watched = moment.deployment().get();
             firstMasters = Set.of();
-            lostWritesByTime.clear();
             zoomed.set(Focus.ALL_SLOTS);
         }
         Focus focus = new Focus(
                 selection.node().get(),
                 hovered.get(),
                 selection.host().get(),
+                selection.whatIfHosts().get(),
                 selection.slots().get(),
                 selection.slot().get(),
                 zoomed.get(),
@@ -209,9 +205,7 @@ public final class TopologyViewModel {
         ClusterTopology before = shownSnapshot.topology();
         shownSnapshot = snapshot;
         long now = moment.timeMicros().get();
-        snapshot.probe().lost().stream()
-                .filter(lost -> lost != lostBefore())
-                .forEach(lost -> lostWritesByTime.put(snapshot.timeMicros(), lost));
+
         Moment base =
                 watched.map(shown -> Moment.of(shown, now, moment.shards())).orElse(Moment.NONE);
         // let the set grow, because masters may get their slots one after the other. A failover must not change it
@@ -227,14 +221,6 @@ public final class TopologyViewModel {
                 && now.firstMasters().stream()
                         .anyMatch(master -> !firstMasters.contains(master)
                                 && before.node(master).isPresent());
-    }
-
-    /** The lost writes by the last count that the picture has shown up to this moment; 0 without one. */
-    long lostBefore() {
-        return Optional.ofNullable(
-                        lostWritesByTime.floorEntry(moment.timeMicros().get()))
-                .map(Map.Entry::getValue)
-                .orElse(0L);
     }
 
     /**

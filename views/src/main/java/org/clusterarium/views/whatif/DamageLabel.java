@@ -1,5 +1,6 @@
 package org.clusterarium.views.whatif;
 
+import java.util.OptionalLong;
 import javafx.scene.control.Label;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.control.Pill;
@@ -19,9 +20,12 @@ final class DamageLabel extends Label {
     }
 
     /** @param hasSlots whether it is a cluster */
-    void show(Damage damage, boolean hasSlots) {
+    void show(Damage damage, boolean hasSlots, OptionalLong pauseSeconds) {
         boolean hitsAllKeys = !hasSlots && (damage == Damage.GONE || damage == Damage.PAUSE);
-        String word = texts.get((hitsAllKeys ? "damage.group." : "damage.") + damage);
+        String key = (hitsAllKeys ? "damage.group." : "damage.") + damage;
+        String word = damage == Damage.PAUSE && pauseSeconds.isPresent()
+                ? texts.get(key + ".timed", pauseSeconds.getAsLong())
+                : texts.get(key);
         if (!getText().equals(word)) {
             setText(word);
             setGraphic(icon(damage));

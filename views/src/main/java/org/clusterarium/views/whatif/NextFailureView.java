@@ -1,6 +1,7 @@
 package org.clusterarium.views.whatif;
 
 import java.util.List;
+import java.util.OptionalLong;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.util.Subscription;
@@ -16,6 +17,7 @@ public final class NextFailureView extends GridPane {
     private final Messages texts;
     private final Subscription updates;
     private List<HostChoice> shown = List.of();
+    private OptionalLong shownSeconds = OptionalLong.empty();
 
     /** @param texts of the bundle {@code WhatIf} */
     public NextFailureView(WhatIfViewModel viewModel, Messages texts) {
@@ -23,7 +25,12 @@ public final class NextFailureView extends GridPane {
         this.texts = texts;
         setId("next-failure");
         getStyleClass().add("next-failure");
-        updates = viewModel.choices().subscribe(this::show);
+        updates = viewModel
+                .choices()
+                .subscribe(this::show)
+                .and(viewModel
+                        .pauseSeconds()
+                        .subscribe(any -> show(viewModel.choices().get())));
     }
 
     public void dispose() {
@@ -40,17 +47,21 @@ public final class NextFailureView extends GridPane {
                 .sorted((one, other) -> other.alone().compareTo(one.alone()))
                 .limit(MAX_HOSTS)
                 .toList();
-        if (worst.equals(shown)) {
+        if (worst.equals(shown) && shownSeconds.equals(viewModel.pauseSeconds().get())) {
             return;
         }
         shown = worst;
+        shownSeconds = viewModel.pauseSeconds().get();
         getChildren().clear();
         Label title = Parts.label(texts.get("next"), "panel-title");
         add(title, 0, 0, 2, 1);
         worst.forEach(host -> {
             Label name = Parts.fixedLabel(host.name(), "strong");
             DamageLabel damage = new DamageLabel(texts);
-            damage.show(host.alone(), viewModel.hasSlots().get());
+            damage.show(
+                    host.alone(),
+                    viewModel.hasSlots().get(),
+                    viewModel.pauseSeconds().get());
             addRow(getRowCount(), name, damage);
         });
     }

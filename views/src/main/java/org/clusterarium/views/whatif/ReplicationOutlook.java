@@ -10,6 +10,7 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.FailoverOutlook.Obstacle;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.views.sentinel.OutlookWords;
@@ -56,7 +57,13 @@ final class ReplicationOutlook implements OutageForecaster {
             if (dies || !isReplaced) {
                 Damage damage = dies && !isReplaced ? Damage.GONE : Damage.PAUSE;
                 lines.add(new Line(
-                        damage, texts.get("group.master", names.of(master.id()), name.get(), words.verdict(outlook))));
+                        damage,
+                        texts.get(
+                                "group.master",
+                                names.of(master.id()),
+                                name.get(),
+                                words.verdict(
+                                        outlook, names.hasLabNames() ? names::ofAddress : NodeAddress::hostAndPort))));
             }
             paused += dies && isReplaced ? 1 : 0;
             gone += dies && !isReplaced ? 1 : 0;

@@ -30,6 +30,7 @@ public final class WhatIfView extends VBox {
     private final WhatIfViewModel viewModel;
     private final Messages texts;
     private final VBox hosts = Parts.column("whatif-hosts");
+    private final VBox verdict = Parts.column("whatif-forecast");
     private final VBox forecast = Parts.column("whatif-forecast");
     private final CheckBox coverage = new CheckBox("cluster-require-full-coverage");
     private final Label coverageSourceNote = Parts.paragraph("", "muted", "small");
@@ -60,9 +61,12 @@ public final class WhatIfView extends VBox {
         coverage.setOnAction(event -> viewModel.chooseFullCoverage(coverage.isSelected()));
         duration = new ForecastView(durations, Messages.of(ForecastView.class, "Forecast", texts.locale()));
         TabStops.join(hosts);
-        getChildren().setAll(head, hosts, answers, duration, forecast, coverage, coverageSourceNote);
+        getChildren().setAll(head, hosts, verdict, duration, forecast, answers, coverage, coverageSourceNote);
         updates = Subscription.combine(
                 viewModel.choices().subscribe(this::showHosts),
+                viewModel
+                        .pauseSeconds()
+                        .subscribe(any -> showHosts(viewModel.choices().get())),
                 viewModel.outlook().subscribe(this::showForecast),
                 viewModel.coverageSource().subscribe(this::showCoverageSource),
                 viewModel.hasSlots().subscribe(any -> showControls()),
@@ -103,8 +107,10 @@ public final class WhatIfView extends VBox {
         for (HostChoice host : choices) {
             Optional.ofNullable(hostToggles.get(host.name())).ifPresent(toggle -> toggle.setSelected(host.isChosen()));
             Optional.ofNullable(hostMarks.get(host.name()))
-                    .ifPresent(
-                            mark -> mark.show(host.alone(), viewModel.hasSlots().get()));
+                    .ifPresent(mark -> mark.show(
+                            host.alone(),
+                            viewModel.hasSlots().get(),
+                            viewModel.pauseSeconds().get()));
             host.nodes()
                     .forEach(node -> Optional.ofNullable(nodeToggles.get(node.id()))
                             .ifPresent(toggle -> show(toggle, node, host)));
@@ -126,6 +132,7 @@ public final class WhatIfView extends VBox {
             toggle.setOnAction(event -> viewModel.toggleHost(host.name()));
             DamageLabel mark = new DamageLabel(texts);
             mark.visibleProperty().bind(viewModel.showsHostDamage());
+            mark.managedProperty().bind(mark.visibleProperty());
             FlowPane nodes = new FlowPane();
             nodes.getStyleClass().add("whatif-nodes");
             for (NodeChoice node : host.nodes()) {
@@ -135,8 +142,8 @@ public final class WhatIfView extends VBox {
             }
             hostToggles.put(host.name(), toggle);
             hostMarks.put(host.name(), mark);
-            HBox line = Parts.row("whatif-head", toggle, mark);
-            VBox row = Parts.column("whatif-row", line, nodes);
+            HBox.setHgrow(nodes, Priority.ALWAYS);
+            VBox row = Parts.column("whatif-row", Parts.row("whatif-head", toggle, nodes), mark);
             rows.add(row);
         }
         hosts.getChildren().setAll(rows);
@@ -163,11 +170,12 @@ public final class WhatIfView extends VBox {
 
     private void showForecast(Optional<Outlook> outlook) {
         forecast.getChildren().clear();
+        Parts.show(forecast, outlook.filter(made -> !made.lines().isEmpty()).isPresent());
         Pill.setTone(
-                forecast, outlook.map(made -> DamageLabel.tone(made.damage())).orElse(Tone.MUTED));
+                verdict, outlook.map(made -> DamageLabel.tone(made.damage())).orElse(Tone.MUTED));
         Label headline = Parts.paragraph(outlook.map(Outlook::headline).orElse(texts.get("choose")));
         headline.setId("whatif-verdict");
-        forecast.getChildren().add(headline);
+        verdict.getChildren().setAll(headline);
         outlook.ifPresent(made -> {
             headline.getStyleClass().add("whatif-verdict");
             headline.setGraphic(DamageLabel.icon(made.damage()));

@@ -20,6 +20,7 @@ import org.clusterarium.model.check.ProviderCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
+import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.Capability;
@@ -43,6 +44,8 @@ public final class WhatIfViewModel {
     private static final String FULL_COVERAGE = "cluster-require-full-coverage";
     private static final String TIMEOUT = "cluster-node-timeout";
     private static final int DEFAULT_TIMEOUT_MILLIS = 15_000;
+    /** What the agreement on a failure and the election usually add to the timeout. */
+    private static final int ELECTION_MILLIS = 1_500;
 
     /** How we know whether the cluster requires full coverage. */
     public enum CoverageSource {
@@ -66,6 +69,7 @@ public final class WhatIfViewModel {
     private final ReadOnlyBooleanWrapper hasSlots = new ReadOnlyBooleanWrapper(true);
     private final ReadOnlyBooleanWrapper isExternal = new ReadOnlyBooleanWrapper();
     private boolean isManaged;
+    private final ReadOnlyObjectWrapper<OptionalLong> pauseSeconds = new ReadOnlyObjectWrapper<>(OptionalLong.empty());
     private DeploymentSnapshot snapshot = DeploymentSnapshot.EMPTY;
     private long untilNextForecastMicros;
     private boolean hasRequestedConfiguration;
@@ -126,6 +130,21 @@ public final class WhatIfViewModel {
         return timeoutMillis.getReadOnlyProperty();
     }
 
+    /** About how long a failover takes; empty until the servers have told their timeout. */
+    ReadOnlyObjectProperty<OptionalLong> pauseSeconds() {
+        return pauseSeconds.getReadOnlyProperty();
+    }
+
+    private void setKnownTimeout(int millis) {
+        timeoutMillis.set(millis);
+        pauseSeconds.set(OptionalLong.of(Math.round(((double) millis + ELECTION_MILLIS) / 1_000)));
+    }
+
+    /** The names of the hosts that die in the forecast. */
+    public Set<String> chosenHosts() {
+        return Set.copyOf(chosenHosts);
+    }
+
     /** What dies in the forecast: hosts by name, nodes by {@code host:port}. */
     public List<String> lost() {
         List<String> lost = new ArrayList<>(chosenHosts);
@@ -182,6 +201,7 @@ public final class WhatIfViewModel {
         configurationRequest.cancel();
         hasRequestedConfiguration = false;
         isManaged = false;
+        pauseSeconds.set(OptionalLong.empty());
         chosenHosts.clear();
         chosenNodes.clear();
         fullCoverage = true;
@@ -198,12 +218,12 @@ public final class WhatIfViewModel {
 
     private void readConfiguration(ClusterSurvey survey) {
         isManaged = survey.picture().watching().reports().isEmpty() && ProviderCheck.isManaged(survey.observation());
-        compute();
         survey.observation().configuration().values().stream()
                 .map(values -> values.getOrDefault(TIMEOUT, ""))
                 .filter(value -> value.matches("[0-9]{1,9}"))
                 .findFirst()
-                .ifPresent(value -> timeoutMillis.set(Integer.parseInt(value)));
+                .ifPresent(value -> setKnownTimeout(Integer.parseInt(value)));
+        compute();
         if (coverageSource.get() == CoverageSource.CHOSEN) {
             return;
         }
@@ -225,13 +245,14 @@ public final class WhatIfViewModel {
                 .flatMap(name -> snapshot.sentinels().leading(name).stream())
                 .mapToLong(opinion -> opinion.master().settings().downAfterMillis())
                 .max()
-                .ifPresent(millis -> timeoutMillis.set((int) Math.min(Integer.MAX_VALUE, millis)));
+                .ifPresent(millis -> setKnownTimeout((int) Math.min(Integer.MAX_VALUE, millis)));
         Map<NodeId, ClusterNode> members = snapshot.topology().byId();
         Set<NodeId> dead = dead();
         Set<NodeId> dying = new TreeSet<>(dead);
         dying.addAll(chosenNodes);
         isExternal.set(isManaged || hasSlots.get() && !snapshot.topology().has(Capability.ELECTION));
         OutageForecaster forecaster = forecaster();
+        LabNames labNames = new LabNames(snapshot.hosts());
         List<HostChoice> made = new ArrayList<>();
         for (HostStatus host : snapshot.hosts()) {
             String name = host.host().name();
@@ -242,7 +263,7 @@ public final class WhatIfViewModel {
             alone.addAll(host.nodes());
             List<NodeChoice> on = host.nodes().stream()
                     .filter(members::containsKey)
-                    .map(id -> choice(id, members, dead))
+                    .map(id -> choice(id, members, dead, labNames))
                     .toList();
             made.add(new HostChoice(name, forecaster.damage(alone, Set.of(name)), chosenHosts.contains(name), on));
         }
@@ -263,11 +284,11 @@ public final class WhatIfViewModel {
                 : new ReplicationOutlook(snapshot, texts);
     }
 
-    private NodeChoice choice(NodeId id, Map<NodeId, ClusterNode> members, Set<NodeId> dead) {
+    private NodeChoice choice(NodeId id, Map<NodeId, ClusterNode> members, Set<NodeId> dead, LabNames labNames) {
         ClusterNode node = java.util.Objects.requireNonNull(members.get(id));
         return new NodeChoice(
                 id,
-                Integer.toString(node.address().port()),
+                labNames.of(id).orElse(Integer.toString(node.address().port())),
                 node.isMaster(),
                 chosenNodes.contains(id),
                 dead.contains(id));

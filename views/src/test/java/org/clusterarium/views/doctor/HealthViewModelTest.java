@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -217,5 +218,24 @@ class HealthViewModelTest {
                 seen.picture(),
                 seen.holdings(),
                 seen.troubles());
+    }
+
+    @Test
+    void aGoodVerdictOfALargeClusterEndsBeforeTheNextCheckHas() {
+        moment.deployment().set(Optional.of(new SampleShapes(60, 30, 6, true)));
+        moment.seek(SampleShapes.START);
+        health.pulse(FRAME);
+        List<Runnable> checks = new ArrayList<>();
+        health.checkOn(checks::add);
+        health.pulse(MINUTE);
+        assertThat(state()).isEqualTo(HealthState.HEALTHY);
+        assertThat(checks).hasSize(1);
+
+        moment.seek(SampleShapes.KILL);
+        health.pulse(FRAME);
+        assertThat(reason()).contains("5 masters are down");
+
+        checks.getFirst().run();
+        assertThat(state()).as("the check from before the kill does not count").isEqualTo(HealthState.OUTAGE);
     }
 }

@@ -182,4 +182,17 @@ class HistoryViewModelTest {
         read();
         assertThat(viewModel.choice().get().span()).contains(Span.DAY);
     }
+
+    @Test
+    void aHistoryOfMinutesFillsTheChartAndDoesNotOutgrowIt() {
+        shop.setNow(SampleHistory.FIRST + 3 * Period.MINUTE);
+        read();
+        read();
+        assertThat(read().span()).contains(Span.MINUTES);
+
+        shop.setNow(SampleHistory.FIRST + 9 * Period.MINUTE);
+        read();
+        read();
+        assertThat(read().span()).contains(Span.HOUR);
+    }
 }

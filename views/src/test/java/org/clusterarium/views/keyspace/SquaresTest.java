@@ -41,4 +41,10 @@ class SquaresTest {
         assertThat(Squares.of(List.of(5L, 3L), new Rectangle2D(0, 0, 0, 0))).hasSize(2);
         assertThat(Squares.of(List.of(0L, 0L), ROOM)).hasSize(2);
     }
+
+    @Test
+    void aShortNameIsWrittenButNotTheStumpOfALongOne() {
+        assertThat(TreemapView.isReadable("k:", "k:")).isTrue();
+        assertThat(TreemapView.isReadable("keys:", "k…")).isFalse();
+    }
 }

@@ -22,6 +22,7 @@ import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.ReplyLatencies;
 import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.scene.SampleShapes;
 import org.clusterarium.views.theme.Theme;
 import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
@@ -99,5 +100,24 @@ class NodesViewTest {
     private static double middle(Node cell) {
         Text text = (Text) cell.lookup(".text");
         return Math.rint(text.localToScene(text.getLayoutBounds()).getCenterY());
+    }
+
+    @Test
+    void memoryIsAlsoShownAsAShareOfItsLimit() {
+        MomentViewModel moment = new MomentViewModel();
+        moment.deployment().set(Optional.of(new SampleShapes(6, 3, 3, false)));
+        NodesView view = FxStage.onFx(() -> new NodesView(
+                new NodesViewModel(moment, new ReplyLatencies(moment)),
+                new SelectionViewModel(),
+                Messages.of(NodesView.class, "Nodes", Locale.ENGLISH)));
+        view.setMemoryLimits(node -> node.equals(SampleShapes.id(0)) ? 20_000_000 : 0);
+        Stage stage = FxStage.show(view, Theme.DARK, 900, 300);
+        look(view);
+
+        List<String> cells = FxStage.onFx(() -> view.lookupAll(".table-cell").stream()
+                .map(cell -> ((TableCell<?, ?>) cell).getText())
+                .toList());
+        assertThat(cells).contains("4.8 MiB (25 % of limit)", "4.8 MiB");
+        FxStage.onFx(stage::close);
     }
 }

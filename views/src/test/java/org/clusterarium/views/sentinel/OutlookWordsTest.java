@@ -26,4 +26,13 @@ class OutlookWordsTest {
         assertThat(verdict(Locale.SIMPLIFIED_CHINESE, "ann", "bob")).contains("会，由 ann:6379 或 bob:6379 中当时数据较多的一个接替。");
         assertThat(verdict(Locale.SIMPLIFIED_CHINESE, "ann")).contains("会，由 ann:6379 接替。");
     }
+
+    @Test
+    void aSuccessorInALabHasItsName() {
+        FailoverOutlook outlook = new FailoverOutlook(
+                FailoverOutlook.Obstacle.NONE, 3, 3, 2, 2, 1, List.of(NodeAddress.of("127.0.0.12", 6379)), Map.of());
+
+        assertThat(new OutlookWords(Locale.ENGLISH).verdict(outlook, address -> "A2"))
+                .contains("yes, to A2.");
+    }
 }

@@ -3,6 +3,7 @@ package org.clusterarium.views.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -24,6 +25,7 @@ import org.clusterarium.views.FxStage;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.control.TabStops;
+import org.clusterarium.views.lesson.LessonCatalog;
 import org.clusterarium.views.theme.Theme;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -217,5 +219,16 @@ class KeyboardTest {
         FxStage.onFx(() -> stage.setWidth(1920));
         until(() ->
                 Math.abs(((Labeled) view.lookup("#palette-button")).getFont().getSize() - 15.6) < 0.01);
+    }
+
+    @Test
+    void theSpaceBarDoesNotCloseALessonThatWasOpenedByKeys() throws TimeoutException {
+        robot.type(KeyCode.SHIFT);
+        FxStage.onFx(() -> window.lesson().open(LessonCatalog.lesson("a-host-dies", Locale.ENGLISH)));
+        awaitFocusIn("#lesson");
+
+        robot.type(KeyCode.SPACE);
+
+        assertThat(FxStage.onFx(() -> window.lesson().lesson().get())).isPresent();
     }
 }

@@ -9,9 +9,11 @@ import java.util.Optional;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.PastEvents;
+import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
+import org.clusterarium.views.scene.SampleShapes;
 import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
 
@@ -83,5 +85,17 @@ class EventsViewModelTest {
         assertThat(missed.count().get()).isZero();
         missed.pulse(2_000_000);
         assertThat(missed.count().get()).isZero();
+    }
+
+    @Test
+    void aRemovedNodeKeepsItsName() {
+        SampleShapes shrunk = new SampleShapes(7, 3, 3, true);
+        RecordedTimeline timeline = (RecordedTimeline) shrunk.timeline();
+        timeline.append(new TraceEvent.Answering(SampleShapes.KILL, SampleShapes.id(6), false));
+        timeline.append(new SampleShapes(6, 3, 3, true).timeline().snapshotAt(SampleShapes.END));
+        moment.deployment().set(Optional.of(shrunk));
+        events.pulse(1_000_000);
+
+        assertThat(events.entries().get().getFirst().text()).startsWith("03:7002: ");
     }
 }

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.views.SampleCrowd;
 import org.clusterarium.views.SampleDeployment;
+import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
 
@@ -63,5 +65,15 @@ class ClientLineTest {
     void realServersHaveNoClient() {
         assertThat(ClientLine.of(new SampleCrowd(20).snapshot(SampleCrowd.START), false, 0, TEXTS))
                 .isEmpty();
+    }
+
+    @Test
+    void theLastCountBelongsToTheMomentSoThatItOutlivesAPicture() {
+        MomentViewModel moment = new MomentViewModel();
+        moment.deployment().set(Optional.of(new SampleDeployment(SampleDeployment.END)));
+        assertThat(moment.lostBefore()).isEqualTo(3);
+
+        moment.seek(SampleDeployment.START);
+        assertThat(moment.lostBefore()).isZero();
     }
 }

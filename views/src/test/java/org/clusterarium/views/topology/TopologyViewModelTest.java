@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.clusterarium.views.SampleDeployment;
@@ -179,5 +180,14 @@ class TopologyViewModelTest {
         assertThat(selection.node().get()).contains(SampleDeployment.HOST01_6382);
         topology.moveSelection(-1, 0);
         assertThat(selection.node().get()).contains(SampleDeployment.HOST01_6382);
+    }
+
+    @Test
+    void aHostWhoseFailureIsPredictedIsMarked() {
+        LiveScene plain = topology.scene(SCREEN);
+
+        selection.whatIfHosts().set(Set.of("host02"));
+
+        assertThat(topology.scene(SCREEN).figures()).isNotEqualTo(plain.figures());
     }
 }

@@ -44,6 +44,9 @@ class WhatIfRenderTest {
         FxStage.settle(stage, () -> view.pulse(16_667));
         FxStage.picture(stage, name);
         assertThat(model.outlook().get()).isPresent();
+        assertThat(view.getChildren())
+                .as("the answer comes before the settings of the simulation")
+                .containsSubsequence(view.lookup("#whatif-verdict").getParent(), view.lookup("#forecast"));
         FxStage.onFx(stage::close);
     }
 }

@@ -122,6 +122,7 @@ class WhatIfViewModelTest {
         moment.deployment().set(Optional.of(SampleSentinels.recorded()));
         assertThat(whatIf.hasSlots().get()).isFalse();
         assertThat(whatIf.timeoutMillis().get()).as("down-after-milliseconds").isEqualTo(5_000);
+        assertThat(whatIf.pauseSeconds().get()).hasValue(7);
         whatIf.toggleNode(AddressId.of(NodeAddress.of("10.0.0.1", 6379)));
         assertThat(outlook().damage()).isEqualTo(Damage.PAUSE);
         assertThat(outlook().headline())

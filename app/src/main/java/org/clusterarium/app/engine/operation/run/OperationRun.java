@@ -417,6 +417,9 @@ public final class OperationRun implements AutoCloseable {
     }
 
     public void setPace(OperationPace newPace) {
+        if (!newPace.equals(pace)) {
+            progress.paceChanged();
+        }
         pace = newPace;
         OperationRunner one = runner;
         if (one != null) {

@@ -16,8 +16,8 @@ import org.clusterarium.model.plan.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds up the progress of an operation over its attempts. An attempt is the work of one runner. {@link #at} may be called from any thread, the other methods
- * only by the code that prepares or runs an attempt.
+ * Adds up the progress of an operation over its attempts. An attempt is the work of one runner. {@link #at} and {@link #paceChanged} may be called from any thread,
+ * the other methods only by the code that prepares or runs an attempt.
  */
 final class RunProgress implements OperationListener {
     private static final double NANOS_PER_MILLI = 1e6;
@@ -26,6 +26,8 @@ final class RunProgress implements OperationListener {
     private static final long STALL_NANOS = 5_000_000_000L;
 
     private static final long MIN_OVERDUE_NANOS = 1_000_000_000L;
+    /** Slots arrive in batches, so a new pace shows only after this time. */
+    private static final long NEW_PACE_NANOS = 1_000_000_000L;
 
     private final Supplier<OperationState> state;
     private final OperationListener listener;
@@ -35,13 +37,17 @@ final class RunProgress implements OperationListener {
     private @Nullable Progress earlier;
 
     /** The latest progress at the time when the current attempt started. */
-    private @Nullable Progress atAttemptStart;
+    private volatile @Nullable Progress atAttemptStart;
 
     private volatile boolean isAttemptRunning;
     private volatile long runningSinceNanos;
     private volatile long lastMoveNanos;
     private volatile long lastSlotNanos;
     private volatile Past past = new Past(0, 0);
+    private volatile Baseline baseline = new Baseline(0, 0);
+
+    /** Since when slots move at the present pace, and how many the attempt had moved by then. */
+    private record Baseline(long nanos, double slots) {}
 
     /** Time spent and keys moved by the finished attempts. */
     private record Past(long nanos, long keys) {}
@@ -74,7 +80,15 @@ final class RunProgress implements OperationListener {
         runningSinceNanos = clock.getAsLong();
         lastMoveNanos = runningSinceNanos;
         lastSlotNanos = runningSinceNanos;
+        baseline = new Baseline(runningSinceNanos, 0);
         isAttemptRunning = true;
+    }
+
+    /** The speed so far says nothing about the rest any more. */
+    void paceChanged() {
+        Progress last = latest;
+        baseline = new Baseline(
+                clock.getAsLong(), last == null || last == atAttemptStart ? 0 : last.slots() + last.travelling());
     }
 
     /** The attempt is over, and the operation has its new state. */
@@ -93,6 +107,10 @@ final class RunProgress implements OperationListener {
             lastMoveNanos = lastSlotNanos;
         } else if (last.keys() != progress.keys()) {
             lastMoveNanos = clock.getAsLong();
+        }
+        if (progress.slots() + progress.travelling() == 0 && progress.keys() == 0) {
+            // the steps before the first move do not count for its speed
+            baseline = new Baseline(clock.getAsLong(), 0);
         }
         latest = progress;
         listener.progressed(withEarlier(progress));
@@ -158,7 +176,7 @@ final class RunProgress implements OperationListener {
                 keys,
                 isRunning ? last.travelling() : 0,
                 elapsed,
-                isRunning && !isStalled ? remaining(last, all - done, runsForNanos) : OptionalLong.empty(),
+                isRunning && !isStalled ? remaining(last, all - done) : OptionalLong.empty(),
                 pace,
                 isRunning && last.waitsForPerson(),
                 last.awaited()
@@ -167,10 +185,13 @@ final class RunProgress implements OperationListener {
                 problem);
     }
 
-    /** Estimates by the slots so far. Empty if the present slot has already taken longer than that: it holds far more keys. */
-    private OptionalLong remaining(Progress last, int left, long runsForNanos) {
-        double moved = last.slots() + last.travelling();
-        if (moved == 0 || last.waitsForPerson()) {
+    /** Estimates by the slots since the baseline. Empty if the present slot has already taken longer than that: it holds far more keys. */
+    private OptionalLong remaining(Progress last, int left) {
+        Baseline since = baseline;
+        long runsForNanos = clock.getAsLong() - since.nanos();
+        double moved = last.slots() + last.travelling() - since.slots();
+        boolean isPaceNew = since.slots() > 0 && runsForNanos < NEW_PACE_NANOS;
+        if (moved <= 0 || isPaceNew || last.waitsForPerson()) {
             return OptionalLong.empty();
         }
         double nanos = runsForNanos / moved * (left - last.travelling());

@@ -98,6 +98,22 @@ class RunProgressTest {
         assertThat(now().awaited()).isEmpty();
     }
 
+    @Test
+    void earlierStepsAndAnEarlierPaceDoNotCountForTheEstimate() {
+        progress.attemptStarted();
+        nanos += TimeUnit.SECONDS.toNanos(30);
+        report(0, 0, 0);
+        nanos += TimeUnit.SECONDS.toNanos(4);
+        report(2, 0, 20);
+        assertThat(now().remainingMillis()).hasValue(16_000);
+
+        progress.paceChanged();
+        assertThat(now().remainingMillis()).isEmpty();
+        nanos += TimeUnit.SECONDS.toNanos(1);
+        report(6, 0, 60);
+        assertThat(now().remainingMillis()).hasValue(1_000);
+    }
+
     private void attempt(int slots, int found, long keys) {
         progress.attemptStarted();
         report(slots, found, keys);
