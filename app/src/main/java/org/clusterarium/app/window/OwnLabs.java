@@ -111,6 +111,9 @@ public final class OwnLabs implements Labs, AutoCloseable {
      */
     static String name(LabOptions options, DeploymentSnapshot now, Messages texts) {
         boolean runs = !now.nodes().isEmpty();
+        if (options.isPlainReplication()) {
+            return texts.get("lab.replication", 1, 0, runs ? now.nodes().size() : options.nodes());
+        }
         if (options.sentinels() > 0) {
             int sentinels = now.sentinels().all().size();
             return texts.get("lab.sentinels", options.masters(), sentinels > 0 ? sentinels : options.sentinels());

@@ -94,8 +94,9 @@ public final class SentinelPlanner {
 
     /**
      * A Sentinel stops watching, and the others forget it. Otherwise it would still count for their majority.
+     * If fewer Sentinels than the quorum are left, the plan first lowers the quorum to their number.
      *
-     * @throws RefusedException if it does not answer, if fewer Sentinels than the quorum would be left, or as {@link #forgetDead}
+     * @throws RefusedException if it does not answer, if it is the last one, or as {@link #forgetDead}
      */
     public static Plan retire(ClusterPicture picture, SentinelReport leaving) {
         if (!leaving.answers()) {
@@ -109,14 +110,25 @@ public final class SentinelPlanner {
             int quorum = master.settings().quorum();
             if (others.isEmpty()) {
                 throw new RefusedException(PlanObstacle.LAST_SENTINEL, master.name());
-            } else if (others.size() < quorum) {
-                throw new RefusedException(PlanObstacle.BAD_QUORUM, others.size(), quorum);
             }
+            others.forEach(other -> planner.limitQuorum(other, others.size()));
             planner.plan.add(
                     new SentinelStep.Remove(master.name(), master.instance().address(), quorum, leaving.address()));
             resets(master.name(), others, any -> true).forEach(planner.plan::add);
         }
         return planner.plan.build();
+    }
+
+    private void limitQuorum(SentinelReports.Opinion one, int limit) {
+        int quorum = one.master().settings().quorum();
+        if (quorum > limit) {
+            plan.add(new SentinelStep.Set(
+                    one.master().name(),
+                    QUORUM,
+                    Integer.toString(limit),
+                    Integer.toString(quorum),
+                    one.sentinel().address()));
+        }
     }
 
     /** Creates a restart step. Afterwards the Sentinel must rediscover the Sentinels and replicas that all of them see now. */

@@ -47,14 +47,18 @@ public record NewLab(
         CLUSTER,
         /** Masters with replicas outside a cluster, watched by Sentinels. */
         SENTINELS,
+        /** One master with replicas, and no Sentinels: only the user promotes a replica. */
+        REPLICATION,
         /** Empty servers that do not know each other yet, for a cluster that is made by hand. Never simulated. */
         SERVERS;
 
         /** The default lab of this kind. */
         public NewLab defaults() {
-            return this == SENTINELS
-                    ? new NewLab(this, false, 3, 1, 2, 3, 5_000, 0)
-                    : new NewLab(this, false, 3, 3, 1, 0, 5_000, 0);
+            return switch (this) {
+                case SENTINELS -> new NewLab(this, false, 3, 1, 2, 3, 5_000, 0);
+                case REPLICATION -> new NewLab(this, false, 3, 1, 2, 0, 5_000, 0);
+                case CLUSTER, SERVERS -> new NewLab(this, false, 3, 3, 1, 0, 5_000, 0);
+            };
         }
     }
 

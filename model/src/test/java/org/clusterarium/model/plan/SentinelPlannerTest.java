@@ -271,4 +271,18 @@ class SentinelPlannerTest {
                 .flatExtracting(step -> ((SentinelStep.FailOver) step).sentinels())
                 .containsExactly(Sentinels.sentinel(2), Sentinels.sentinel(3), Sentinels.sentinel(1));
     }
+
+    @Test
+    void removingASentinelLowersOnlyAQuorumThatTheOthersCannotReach() {
+        ClusterPicture two = picture(new Sentinels(2));
+        ClusterPicture three = picture(new Sentinels(3));
+
+        assertThat(SentinelPlanner.retire(two, two.watching().reports().all().getLast())
+                        .steps())
+                .startsWith(new SentinelStep.Set(NAME, "quorum", "1", "2", Sentinels.sentinel(1)));
+        assertThat(SentinelPlanner.retire(
+                                three, three.watching().reports().all().getLast())
+                        .steps())
+                .noneMatch(SentinelStep.Set.class::isInstance);
+    }
 }

@@ -59,9 +59,9 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
 
     private EmbeddedLab(LabOptions options, LabAddresses addresses, LabTransport transport, TempFolder folder)
             throws IOException {
-        this.setup = options.sentinels() > 0
-                ? new SentinelSetup(options, addresses, transport)
-                : new ClusterSetup(options, addresses.nodes(), transport);
+        this.setup = options.isCluster()
+                ? new ClusterSetup(options, addresses.nodes(), transport)
+                : new SentinelSetup(options, addresses, transport);
         this.addresses = addresses;
         this.folder = folder;
         hosts = new CopyOnWriteArrayList<>(

@@ -109,7 +109,7 @@ public record LabAddresses(List<Host> hosts, List<Candidate> nodes, List<Candida
 
     /** The addresses of a simulation, where every port is free. */
     public static LabAddresses simulated(LabOptions options) {
-        int usual = options.sentinels() > 0 ? LabOptions.SENTINELS.basePort() : LabOptions.DEFAULT.basePort();
+        int usual = options.isCluster() ? LabOptions.DEFAULT.basePort() : LabOptions.SENTINELS.basePort();
         return at(options, options.basePort() == 0 ? usual : options.basePort(), true);
     }
 

@@ -13,12 +13,12 @@ import org.clusterarium.model.watch.NewLab;
  * Shape of an {@link EmbeddedLab}.
  *
  * @param hosts 1 … 100
- * @param masters 3 … 100, or with Sentinels 1 … 100
+ * @param masters 3 … 100, or with Sentinels 1 … 100; 1 without Sentinels is plain replication
  * @param replicas per master, 0 … 5
  * @param basePort first client port of every host, 1 … 55435, or with Sentinels 1 … 45435; 0 takes ports that are free
  * @param nodeTimeoutMillis {@code cluster-node-timeout}, or with Sentinels {@code down-after-milliseconds}, 100 … 600,000
  * @param answerAs the server whose behaviour the nodes have, as {@link ServerVersion#label} names it
- * @param sentinels that watch the masters, 1 … 50; 0 for a cluster
+ * @param sentinels that watch the masters, 1 … 50; 0 for a cluster or plain replication
  * @param isFormed whether the nodes of a cluster are joined; otherwise each is empty and alone
  * @param password {@code requirepass} and {@code masterauth} of the nodes of a cluster; only if the nodes are not joined yet. It serves lessons, and is not protected
  */
@@ -70,7 +70,7 @@ public record LabOptions(
     /** @throws IllegalArgumentException naming the option that is out of its range */
     public LabOptions {
         require(hosts >= 1 && hosts <= 100, "hosts must be 1 to 100, not " + hosts);
-        int minMasters = sentinels > 0 ? 1 : 3;
+        int minMasters = sentinels > 0 || masters == 1 && isFormed ? 1 : 3;
         require(sentinels >= 0 && sentinels <= 50, "Sentinels must be 1 to 50, not " + sentinels);
         require(masters >= minMasters && masters <= 100, "masters must be " + minMasters + " to 100, not " + masters);
         require(replicas >= 0 && replicas <= 5, "replicas must be 0 to 5, not " + replicas);
@@ -94,7 +94,11 @@ public record LabOptions(
      */
     public static LabOptions of(NewLab wanted) {
         boolean isWatched = wanted.kind() == NewLab.Kind.SENTINELS;
-        LabOptions defaults = isWatched ? SENTINELS : DEFAULT;
+        boolean isPlain = wanted.kind() == NewLab.Kind.REPLICATION;
+        require(
+                isWatched || isPlain == (wanted.masters() == 1),
+                "masters must be " + (isPlain ? "1" : "3 to 100") + ", not " + wanted.masters());
+        LabOptions defaults = isWatched || isPlain ? SENTINELS : DEFAULT;
         return new LabOptions(
                 wanted.hosts(),
                 wanted.masters(),
@@ -115,6 +119,16 @@ public record LabOptions(
 
     private static int highestBasePort(int sentinels) {
         return sentinels > 0 ? HIGHEST_BASE_PORT - SENTINEL_PORT_OFFSET / 2 : HIGHEST_BASE_PORT;
+    }
+
+    /** Whether it is one master with its replicas, and no Sentinel. */
+    public boolean isPlainReplication() {
+        return sentinels == 0 && masters == 1;
+    }
+
+    /** Whether its servers run in cluster mode. */
+    public boolean isCluster() {
+        return sentinels == 0 && !isPlainReplication();
     }
 
     /** Names by which the Sentinels know the masters; none in a cluster. */

@@ -117,4 +117,9 @@ public final class SentinelFiles {
                         .count()
                 == options.masters();
     }
+
+    /** Whether a server is a master or has its link to one, by its answer to {@code INFO replication}. */
+    public static boolean isLinked(String info) {
+        return info.contains("role:master") || info.contains("master_link_status:up");
+    }
 }

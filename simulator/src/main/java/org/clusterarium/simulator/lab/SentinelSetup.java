@@ -5,12 +5,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
-/** Masters with replicas, which Sentinels watch. All are configured by files, which they rewrite when roles change. */
+/** Masters with replicas, and their Sentinels if there are any. All are configured by files, which they rewrite when roles change. */
 final class SentinelSetup implements LabSetup {
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final long POLL_MILLIS = 20;
@@ -70,17 +71,27 @@ final class SentinelSetup implements LabSetup {
         addresses.nodes().forEach(node -> identified.accept(node.address(), AddressId.of(node.address())));
         long deadline = System.nanoTime() + LIMIT_NANOS;
         for (Candidate sentinel : addresses.sentinels()) {
-            try (OperatorConnection connection = new OperatorConnection(sentinel.address(), transport)) {
-                identified.accept(sentinel.address(), identifySentinel(sentinel.address()));
-                String seen = connection.call("INFO", "sentinel").exact();
-                while (!files.isComplete(seen)) {
-                    if (System.nanoTime() > deadline) {
-                        throw new LabStartException("The Sentinels did not find each other in time: "
-                                + sentinel.address().hostAndPort() + " says " + seen);
-                    }
-                    TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-                    seen = connection.call("INFO", "sentinel").exact();
+            identified.accept(sentinel.address(), identifySentinel(sentinel.address()));
+            awaitInfo(sentinel.address(), "sentinel", files::isComplete, deadline);
+        }
+        if (options.isPlainReplication()) {
+            for (Candidate server : addresses.nodes()) {
+                awaitInfo(server.address(), "replication", SentinelFiles::isLinked, deadline);
+            }
+        }
+    }
+
+    private void awaitInfo(NodeAddress node, String section, Predicate<String> isReady, long deadlineNanos)
+            throws IOException, InterruptedException, LabStartException {
+        try (OperatorConnection connection = new OperatorConnection(node, transport)) {
+            String seen = connection.call("INFO", section).exact();
+            while (!isReady.test(seen)) {
+                if (System.nanoTime() > deadlineNanos) {
+                    throw new LabStartException(
+                            "The nodes did not find each other in time: " + node.hostAndPort() + " says " + seen);
                 }
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+                seen = connection.call("INFO", section).exact();
             }
         }
     }

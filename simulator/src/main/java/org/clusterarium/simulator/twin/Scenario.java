@@ -52,7 +52,7 @@ public record Scenario(
     public record NewDeployment(LabOptions options) implements Stage {
         @Override
         public long timeoutMillis() {
-            return options.nodeTimeoutMillis();
+            return options.isPlainReplication() ? 0 : options.nodeTimeoutMillis();
         }
 
         @Override

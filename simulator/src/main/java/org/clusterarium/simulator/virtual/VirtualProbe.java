@@ -135,17 +135,26 @@ final class VirtualProbe {
                         .thenAccept(this::learnSlots);
             }
         } else if (setup.masterNames().isEmpty()) {
-            all.forEach(this::askRole);
+            List<String> first = all.stream().map(NodeAddress::hostAndPort).toList();
+            simulation
+                    .nodes()
+                    .forEach(node -> askRole(
+                            node.address(), first.contains(node.address().hostAndPort())));
         } else {
             all.stream().filter(setup::isSentinel).forEach(this::askSentinel);
         }
     }
 
-    /** Asks a server whether it is the master. Without Sentinels, there is no other way to find the master. */
-    private void askRole(NodeAddress server) {
+    /**
+     * Asks a server whether it is the master. Without Sentinels, there is no other way to find the master.
+     *
+     * @param isFirst whether the lab began with it. A later server is a master before it joins, so it also needs a replication offset
+     */
+    private void askRole(NodeAddress server, boolean isFirst) {
         gateway.send(server, NodeCommand.of("ROLE")).thenAccept(reply -> {
             if (reply instanceof NodeReply.Array role
-                    && role.items().getFirst().text().orElse("").equals("master")) {
+                    && role.items().getFirst().text().orElse("").equals("master")
+                    && (isFirst || role.items().get(1) instanceof NodeReply.Int offset && offset.value() > 0)) {
                 Arrays.fill(owners, server);
             }
         });

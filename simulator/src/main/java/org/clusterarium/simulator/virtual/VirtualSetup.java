@@ -88,7 +88,7 @@ interface VirtualSetup {
             case Scenario.ClusterCopy copied -> new VirtualTwin(copied.twin());
             case Scenario.ReplicationCopy copied -> new VirtualGroups(new CopiedServers(copied.twin()));
             case Scenario.NewDeployment sized
-            when sized.options().sentinels() > 0 -> new VirtualGroups(new LabServers(sized.options()));
+            when !sized.options().isCluster() -> new VirtualGroups(new LabServers(sized.options()));
             case Scenario.NewDeployment sized -> new VirtualCluster(sized.options());
         };
     }
@@ -182,6 +182,11 @@ interface VirtualSetup {
 
         @Override
         public List<Condition> conditions() {
+            if (options.isPlainReplication()) {
+                return servers().stream()
+                        .map(server -> new Condition(server.address(), "replication", SentinelFiles::isLinked))
+                        .toList();
+            }
             return sentinels().stream()
                     .map(sentinel -> new Condition(sentinel.address(), "sentinel", files::isComplete))
                     .toList();

@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
@@ -94,6 +95,12 @@ public final class ProbeWorkload implements AutoCloseable {
     public static ProbeWorkload start(
             List<NodeAddress> sentinels, List<String> names, ProbeOptions options, LongSupplier nowMicros) {
         return new ProbeWorkload(List.of(), SlotLookup.throughSentinels(sentinels, names), options, nowMicros).begin();
+    }
+
+    /** Starts writing to the master among servers that have neither a cluster nor Sentinels; returns at once. */
+    public static ProbeWorkload startByRole(
+            Supplier<List<NodeAddress>> servers, ProbeOptions options, LongSupplier nowMicros) {
+        return new ProbeWorkload(List.of(), SlotLookup.byRole(servers), options, nowMicros).begin();
     }
 
     private ProbeWorkload begin() {

@@ -3,6 +3,7 @@ package org.clusterarium.simulator.workload;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.Supplier;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotRange;
 
@@ -37,6 +38,28 @@ interface SlotLookup {
                     connections.askSentinel(sentinel.hostAndPort(), names.get(i), master -> {
                         if (master instanceof InetSocketAddress at) {
                             routes.assign(share, at.getHostString() + ":" + at.getPort());
+                        }
+                    });
+                }
+            }
+        };
+    }
+
+    /**
+     * A lookup that asks every server for its role. A server that starts later is a master before it joins, so it also needs a replication offset.
+     *
+     * @param servers those that exist at the time of the call
+     */
+    static SlotLookup byRole(Supplier<List<NodeAddress>> servers) {
+        List<NodeAddress> first = servers.get();
+        return (routes, connections) -> {
+            for (NodeAddress server : servers.get()) {
+                RedisAsyncCommands<String, String> commands = connections.to(server.hostAndPort());
+                if (commands != null) {
+                    commands.role().thenAccept(role -> {
+                        if ("master".equals(role.getFirst())
+                                && (first.contains(server) || role.get(1) instanceof Long offset && offset > 0)) {
+                            routes.assign(ProbeKeys.share(0, 1), server.hostAndPort());
                         }
                     });
                 }

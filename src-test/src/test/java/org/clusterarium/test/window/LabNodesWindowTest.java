@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 import javafx.scene.control.ComboBox;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.operation.OperationPace;
@@ -22,6 +24,7 @@ import org.clusterarium.views.chaos.FaultItems;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -211,5 +214,90 @@ class LabNodesWindowTest {
                 TIMEOUT_SECONDS,
                 () -> window.text("operation-phase").contains("DONE"));
         window.click("operation-close");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void inPlainReplicationTheClientFindsAnAddedReplicaThatWasPromoted(boolean isSimulated) {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.REPLICATION, isSimulated, 2, 1, 1, 0, 5_000, 42));
+            awaitWritesTo(window, "A");
+            window.press("wizard.add-node");
+            window.awaitText("add-node-source", "Start a new Java node");
+            window.onFx(() -> ((ComboBox<?>) window.find("#add-node-host").getFirst())
+                    .getSelectionModel()
+                    .selectLast());
+            window.click("wizard-next");
+            window.click("add-node-role-replica-of-poorest");
+            apply(window);
+            await(window, "it has joined", () -> now(window).nodes().size() == 3);
+
+            Lab lab = window.get(() -> window.window()
+                    .moment()
+                    .deployment()
+                    .get()
+                    .orElseThrow()
+                    .lab()
+                    .orElseThrow());
+            lab.inject(new Fault.KillHost("host01"));
+            await(window, "writes fail", () -> now(window).probe().isDown());
+            window.press("show.state");
+            window.awaitText("doctor", "Promote a replica");
+            window.picture("lab-plain-killed-" + isSimulated);
+            window.onFx(() -> window.window()
+                    .selection()
+                    .node()
+                    .set(Optional.of(lab.nodes().getLast().id())));
+            window.press("wizard.failover");
+            begin(window);
+            window.type(
+                    "operation-confirm-name",
+                    window.get(() -> window.window()
+                            .moment()
+                            .deployment()
+                            .get()
+                            .orElseThrow()
+                            .name()));
+            window.click("operation-confirm-go");
+            finish(window);
+            awaitWritesTo(window, "A3");
+
+            window.press("healAll");
+            awaitWritesTo(window, "A");
+            finish(window);
+            window.picture("lab-plain-repaired-" + isSimulated);
+        }
+    }
+
+    private static void awaitWritesTo(ConnectedWindow window, String name) {
+        await(window, name + " alone takes the writes", () -> {
+            DeploymentSnapshot now = now(window);
+            return now.probe().acknowledged() > 0
+                    && !now.probe().isDown()
+                    && now.topology().masters().stream()
+                            .filter(master -> now.answers(master.id()))
+                            .map(master -> NodeNames.of(now).of(master.id()))
+                            .toList()
+                            .equals(List.of(name));
+        });
+    }
+
+    @Test
+    void theLastSentinelButOneCanLeave() {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.SENTINELS, true, 3, 1, 1, 2, 15_000, 42));
+            await(window, "both know each other", () -> knownSentinels(window).equals(List.of(2, 2)));
+            window.onFx(() -> window.window()
+                    .selection()
+                    .node()
+                    .set(Optional.of(now(window).sentinels().all().getLast().key())));
+            window.press("wizard.remove-node");
+            apply(window);
+            await(window, "one is left", () -> knownSentinels(window).equals(List.of(1)));
+        }
     }
 }

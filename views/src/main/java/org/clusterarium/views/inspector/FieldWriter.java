@@ -39,7 +39,7 @@ final class FieldWriter {
     Section describe(ClusterNode node, DeploymentSnapshot snapshot) {
         NodeNames names = NodeNames.of(snapshot);
         List<Field> fields = new ArrayList<>();
-        addIdentity(fields, node);
+        addIdentity(fields, node, snapshot);
         addRole(fields, node, snapshot, names);
         addLinks(fields, node, snapshot, names);
         addSlots(fields, node, names);
@@ -94,10 +94,12 @@ final class FieldWriter {
         return slots.ranges().stream().map(SlotRange::toString).collect(Collectors.joining(", "));
     }
 
-    private void addIdentity(List<Field> fields, ClusterNode node) {
+    private void addIdentity(List<Field> fields, ClusterNode node, DeploymentSnapshot snapshot) {
         fields.add(field("id", node.id().value()));
         fields.add(field("address", node.address().hostAndPort()));
-        fields.add(field("busPort", Integer.toString(node.address().busPort())));
+        if (snapshot.topology().has(Capability.BUS)) {
+            fields.add(field("busPort", Integer.toString(node.address().busPort())));
+        }
         if (!node.hostname().isEmpty()) {
             fields.add(field("hostname", node.hostname()));
         }
@@ -122,7 +124,9 @@ final class FieldWriter {
             fields.add(field("configEpoch", Long.toString(node.configEpoch())));
             fields.add(field("currentEpoch", Long.toString(snapshot.health().currentEpoch())));
         }
-        fields.add(field("busLink", messages.get(node.linkConnected() ? "link.up" : "link.down")));
+        if (snapshot.topology().has(Capability.BUS)) {
+            fields.add(field("busLink", messages.get(node.linkConnected() ? "link.up" : "link.down")));
+        }
     }
 
     /** Adds the fields about cluster bus links, if the node reports them. */

@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.BusLink;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.RecordedTimeline;
@@ -136,5 +138,25 @@ class InspectorViewModelTest {
         String text = inspector.slot().get().orElseThrow().asText();
 
         assertThat(text).isEqualTo("Slot 5600\nOwner: 02:6381\nState: does not answer\n");
+    }
+
+    @Test
+    void onlyANodeOfAClusterHasABus() {
+        SampleDeployment sample = new SampleDeployment(SampleDeployment.END + 1);
+        DeploymentSnapshot last = sample.timeline().snapshotAt(SampleDeployment.END);
+        ((RecordedTimeline) sample.timeline())
+                .append(new DeploymentSnapshot(
+                        SampleDeployment.END + 1,
+                        new ClusterTopology(Shape.REPLICATION, last.topology().nodes()),
+                        last.hosts(),
+                        last.nodes(),
+                        last.health(),
+                        last.probe()));
+        moment.deployment().set(Optional.of(sample));
+        selection.node().set(Optional.of(SampleDeployment.HOST01_6382));
+        assertThat(inspector.node().get().orElseThrow().asText()).doesNotContain("Bus port", "Bus link");
+
+        moment.seek(SampleDeployment.PROMOTION);
+        assertThat(inspector.node().get().orElseThrow().asText()).contains("Bus port", "Bus link");
     }
 }

@@ -95,11 +95,14 @@ public final class NewLabView extends StackPane {
         number("hosts", viewModel.hosts(), 1, MAX_HOSTS);
         Spinner<Integer> masters = number("masters", viewModel.masters(), 1, MAX_MASTERS);
         range(masters).minProperty().bind(viewModel.minMasters());
+        masters.disableProperty().bind(viewModel.kind().isEqualTo(NewLab.Kind.REPLICATION));
         number("replicas", viewModel.replicas(), 0, MAX_REPLICAS);
         Spinner<Integer> sentinels = number("sentinels", viewModel.sentinels(), 0, MAX_SENTINELS);
         range(sentinels).minProperty().bind(viewModel.minSentinels());
         sentinels.disableProperty().bind(viewModel.kind().map(chosen -> chosen != NewLab.Kind.SENTINELS));
-        field("timeout", spinner(viewModel.timeoutMillis(), MIN_MILLIS, MAX_MILLIS, MIN_MILLIS))
+        Spinner<Integer> timeout = spinner(viewModel.timeoutMillis(), MIN_MILLIS, MAX_MILLIS, MIN_MILLIS);
+        timeout.disableProperty().bind(masters.disableProperty());
+        field("timeout", timeout)
                 .textProperty()
                 .bind(viewModel
                         .kind()

@@ -33,9 +33,12 @@ public final class NewLabViewModel {
         this.start = start;
         kind.subscribe(chosen -> {
             // set the minimums first, or a spinner would reject a smaller value
-            minMasters.set(chosen == NewLab.Kind.SENTINELS ? 1 : 3);
+            minMasters.set(chosen == NewLab.Kind.SENTINELS || chosen == NewLab.Kind.REPLICATION ? 1 : 3);
             minSentinels.set(chosen == NewLab.Kind.SENTINELS ? 1 : 0);
             fill(chosen.defaults());
+            if (chosen == NewLab.Kind.SERVERS) {
+                simulated.set(false);
+            }
         });
     }
 

@@ -45,4 +45,12 @@ class NewLabViewModelTest {
         assertThat(lab.isOpen().get()).isFalse();
         assertThat(started).isEmpty();
     }
+
+    @Test
+    void emptyServersAreNeverShownAsSimulated() {
+        lab.simulated().set(true);
+        lab.kind().set(NewLab.Kind.SERVERS);
+
+        assertThat(lab.simulated().get()).isFalse();
+    }
 }

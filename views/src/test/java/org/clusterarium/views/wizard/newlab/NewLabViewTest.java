@@ -27,7 +27,8 @@ class NewLabViewTest {
 
     @Test
     void theUsualNumbersOfAKindReachTheFieldsAndStayThere() {
-        for (NewLab.Kind kind : List.of(NewLab.Kind.SENTINELS, NewLab.Kind.CLUSTER, NewLab.Kind.SENTINELS)) {
+        for (NewLab.Kind kind :
+                List.of(NewLab.Kind.SENTINELS, NewLab.Kind.CLUSTER, NewLab.Kind.SENTINELS, NewLab.Kind.REPLICATION)) {
             FxStage.onFx(() -> lab.kind().set(kind));
             assertThat(lab.masters().get()).isEqualTo(kind.defaults().masters());
             assertThat(FxStage.onFx(() -> ((Spinner<?>) view.lookup("#new-lab-masters")).getValue()))

@@ -65,12 +65,8 @@ public final class LabSession implements AutoCloseable {
         this.lab = lab;
         List<NodeAddress> sentinels =
                 lab.sentinels().stream().map(LabNode::address).toList();
-        ProbeOptions writes =
-                ProbeOptions.DEFAULT.onlyTo(server -> lab.reach(server) == Lab.Reach.OPEN, options.password());
         SecretSupplier secrets = node -> options.password().map(text -> NodeSecret.of("", text.toCharArray()));
-        this.probe = sentinels.isEmpty()
-                ? ProbeWorkload.start(lab.seeds(), writes, lab::nowMicros)
-                : ProbeWorkload.start(sentinels, options.masterNames(), writes, lab::nowMicros);
+        this.probe = startProbe(lab, options, sentinels);
         RecentCommands log = new RecentCommands(lab::nowMicros, "");
         ServerGateway gateway = gateway(lab, secrets, log);
         this.watch = sentinels.isEmpty()
@@ -118,6 +114,17 @@ public final class LabSession implements AutoCloseable {
             follower.poll();
             rest(quiet.isAt(lab.nowMicros()));
         });
+    }
+
+    private static ProbeWorkload startProbe(EmbeddedLab lab, LabOptions options, List<NodeAddress> sentinels) {
+        ProbeOptions writes =
+                ProbeOptions.DEFAULT.onlyTo(server -> lab.reach(server) == Lab.Reach.OPEN, options.password());
+        if (options.isPlainReplication()) {
+            return ProbeWorkload.startByRole(lab::seeds, writes, lab::nowMicros);
+        }
+        return sentinels.isEmpty()
+                ? ProbeWorkload.start(lab.seeds(), writes, lab::nowMicros)
+                : ProbeWorkload.start(sentinels, options.masterNames(), writes, lab::nowMicros);
     }
 
     private static ServerGateway gateway(EmbeddedLab lab, SecretSupplier secrets, RecentCommands log) {
