@@ -20,7 +20,6 @@ import org.clusterarium.model.topology.NodeId;
 
 /** Checks cluster membership: failed or unknown nodes, pending handshakes, broken bus links and wrong addresses. */
 public final class MembershipCheck {
-    private static final long MILLIS_PER_SECOND = 1_000;
 
     private final List<NodeView> views;
     private final ClusterTopology merged;
@@ -331,16 +330,13 @@ public final class MembershipCheck {
                 .orElse(0);
     }
 
-    /**
-     * The expected failover time in seconds: 1.5 node timeouts plus one second, rounded up; 0 if unknown.
-     * Measured on redis 7.0 and Valkey 9.1 with node timeouts of 1, 5 and 15 s: 1.4 to 2.4, 7.3 to 8.6 and 19.6 to 22.9 s.
-     */
+    /** The usual time until one of these replicas takes over; 0 if their node timeout is unknown. */
     private static long expectedFailoverSeconds(List<NodeId> replicas, ClusterObservation observation) {
         return replicas.stream()
                 .map(replica -> observation.settingsOf(replica))
                 .mapToLong(settings -> WriteCheck.number(settings, "cluster-node-timeout"))
                 .filter(timeout -> timeout > 0)
-                .map(timeout -> (timeout * 3 / 2 + MILLIS_PER_SECOND + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND)
+                .map(LossForecast::usualFailoverSeconds)
                 .max()
                 .orElse(0);
     }

@@ -68,6 +68,9 @@ public sealed interface Situation {
     /** Masters have failed, and no replica can take over. */
     record Abandoned(List<NodeId> masters, SlotSet slots) implements Situation {}
 
+    /** A replica has replaced this master, but without the slots that it had just got. */
+    record Orphaned(NodeId master, SlotSet slots) implements Situation {}
+
     /** No node has ever owned these slots, or the owner gave them up. */
     record Unassigned(SlotSet slots) implements Situation {}
 

@@ -59,6 +59,12 @@ final class SituationReader {
         if (rivals.slots().size() > 1) {
             return split(rivals);
         }
+        for (ClusterNode master : topology.masters()) {
+            SlotSet orphaned = shown.orphanedSlots(master);
+            if (!orphaned.isEmpty()) {
+                return new Situation.Orphaned(master.id(), orphaned);
+            }
+        }
         LossForecast forecast = LossForecast.of(shown, dead);
         if (!forecast.shards().isEmpty()) {
             return forecast.hasMajority() || !topology.has(Capability.ELECTION)

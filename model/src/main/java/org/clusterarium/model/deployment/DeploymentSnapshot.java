@@ -19,6 +19,7 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
+import org.clusterarium.model.topology.SlotSet;
 
 /**
  * A deployment at a moment: all that a view needs to draw it, immutable.
@@ -168,6 +169,28 @@ public record DeploymentSnapshot(
         return status != null
                 && status.reachable()
                 && WriteObstacle.PROVEN.stream().noneMatch(status.obstacles()::contains);
+    }
+
+    /** The slots that some nodes leave with a failed master, although a replica has replaced it. The replica had not heard of them, but may have their keys. */
+    public SlotSet orphanedSlots(ClusterNode master) {
+        if (!master.has(NodeFlag.FAIL)
+                || views.entrySet().stream().noneMatch(view -> hasReplaced(view.getKey(), view.getValue(), master))) {
+            return SlotSet.EMPTY;
+        }
+        SlotSet left = SlotSet.union(views.values().stream().map(view -> view.slotsOf(master.id())));
+        return left.isEmpty()
+                ? left
+                : left.minus(SlotSet.union(
+                        views.entrySet().stream().map(view -> view.getValue().slotsOf(view.getKey()))));
+    }
+
+    private static boolean hasReplaced(NodeId observer, ClusterTopology view, ClusterNode failed) {
+        return view.node(failed.id())
+                        .filter(seen -> seen.isMaster() && seen.slots().isEmpty())
+                        .isPresent()
+                && view.node(observer)
+                        .filter(self -> view.isServing(self) && self.configEpoch() > failed.configEpoch())
+                        .isPresent();
     }
 
     /** Whether other cluster nodes answer, and none of them knows this node. No node timeout runs for it then. */

@@ -15,7 +15,6 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
-import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -24,7 +23,7 @@ import org.clusterarium.model.topology.SlotSet;
  * outage is not known to be over until one has ended. Not thread-safe.
  */
 final class BrokenMoves {
-    /** The slots that were open during an outage, until a move of keys or a count without stray keys settles them. */
+    /** The slots that were open or orphaned during an outage, until a move of keys or a count without stray keys settles them. */
     private SlotSet slots = SlotSet.EMPTY;
 
     /** The slots that were open at the last survey. A running move has left them by the next one. */
@@ -55,9 +54,11 @@ final class BrokenMoves {
     /** Notes the verdict on the present. */
     void note(DeploymentSnapshot now, HealthState state) {
         isInOutage = state == HealthState.OUTAGE && !isRepairing;
-        if (isInOutage && hasOpenSlots(now)) {
-            needsCount = true;
-            slots = slots.plus(now.topology().markedSlots()).plus(orphanedSlots(now));
+        if (isInOutage) {
+            SlotSet orphaned = SlotSet.union(now.topology().masters().stream().map(now::orphanedSlots));
+            SlotSet broken = hasOpenSlots(now) ? orphaned.plus(now.topology().markedSlots()) : orphaned;
+            needsCount |= !broken.isEmpty();
+            slots = slots.plus(broken);
         }
         needsSurvey |= isInOutage && !slots.isEmpty();
         isSurveyAfterOutage &= !isInOutage;
@@ -177,14 +178,6 @@ final class BrokenMoves {
     private static boolean movesKeys(Plan plan) {
         return plan.steps().stream()
                 .anyMatch(step -> step instanceof PlanStep.MoveKeys || step instanceof PlanStep.MoveSlots);
-    }
-
-    /** The slots that any view leaves with a failed master whose replicas have left it. Its successor may have their keys, but not know of the slots. */
-    private static SlotSet orphanedSlots(DeploymentSnapshot now) {
-        return SlotSet.union(now.topology().masters().stream()
-                .filter(master -> master.has(NodeFlag.FAIL)
-                        && now.topology().replicasOf(master.id()).isEmpty())
-                .flatMap(master -> now.views().values().stream().map(view -> view.slotsOf(master.id()))));
     }
 
     private static boolean isUnreadable(Finding finding) {

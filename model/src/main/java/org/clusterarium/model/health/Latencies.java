@@ -72,10 +72,20 @@ public final class Latencies {
         answers.forEach((node, own) -> spreads.put(node, spread(own)));
         wasLate = spreads.values().stream().anyMatch(spread -> spread.worst() > QUICK_MICROS);
         remember(outliers(answers, Spread.of(spreads.values().stream().mapToLong(Spread::median))), spreads, nowMicros);
+        answers.forEach((node, own) -> spreads.put(node, shownSpread(node, own)));
         // for a hanging node, report how long the poll has waited: its earlier latencies are out of date
         byId(waits(polls, nowMicros), topology)
                 .forEach((node, micros) -> spreads.put(node, new Spread(micros, micros, micros)));
         latest = spreads;
+    }
+
+    /** Counts only the quickest answer of each second, because the commands of a survey wait for each other. The worst covers all for which a node is still called slow. */
+    private Spread shownSpread(NodeId node, List<Answer> answers) {
+        Map<Long, Long> quickest =
+                answers.stream().collect(Collectors.toMap(Answer::second, Answer::micros, Math::min));
+        Spread usual = Spread.of(quickest.values().stream().mapToLong(Long::longValue));
+        long remembered = recentlySlow.getOrDefault(node, new Slowness(0, 0)).micros();
+        return new Spread(usual.median(), usual.p95(), Math.max(spread(answers).worst(), remembered));
     }
 
     private static Map<String, List<Answer>> answers(List<CommandLog.Entry> polls) {

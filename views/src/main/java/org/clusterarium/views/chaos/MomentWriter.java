@@ -106,6 +106,7 @@ public final class MomentWriter {
                         list(it.masters(), names),
                         it.masters().size(),
                         slots(it.slots()));
+            case Situation.Orphaned it -> say("orphaned", names.of(it.master()), slots(it.slots()));
             case Situation.Unassigned it ->
                 say(it.slots().size() == HashSlot.COUNT ? "unassigned.all" : "unassigned", slots(it.slots()));
             case Situation.Met it -> say("met", quantities.count(it.servers()));

@@ -166,7 +166,9 @@ final class ReportWriter {
                                 && diagnosis.repair().isEmpty()
                                 && merged.has(Capability.SLOTS)
                                 && !isOperating))
-                .filter(isPossible);
+                .filter(isPossible)
+                // the operation may still bring these keys back
+                .filter(one -> !isOperating || !one.equals(FindingAction.Fix.GIVE_UP_SLOTS));
         // nothing needs to be given up unless the usual repair waits for a silent master
         boolean keepsAllKeys = hasRepairPlan
                 && action.equals(Optional.of(FindingAction.Fix.GIVE_UP_SLOTS))

@@ -12,10 +12,12 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.PlanWords;
 
@@ -27,12 +29,14 @@ public final class ConfirmView extends StackPane {
     private final Label what = Parts.paragraph("");
     private final VBox reasons = new VBox();
     private final Label question = Parts.paragraph("");
+    private final MomentViewModel moment;
     private final TextField name = new TextField();
     private final Button cancel;
     private final Button confirm;
     private final Subscription subscription;
 
-    public ConfirmView(OperationsViewModel model, Messages texts) {
+    public ConfirmView(OperationsViewModel model, MomentViewModel moment, Messages texts) {
+        this.moment = moment;
         this.model = model;
         this.texts = texts;
         setId("operation-confirm");
@@ -100,8 +104,11 @@ public final class ConfirmView extends StackPane {
                         : "");
     }
 
-    private static Function<NodeId, String> names(Plan plan) {
-        return id -> plan.node(id).map(node -> node.address().hostAndPort()).orElseGet(id::shortForm);
+    private Function<NodeId, String> names(Plan plan) {
+        LabNames labNames = new LabNames(moment.snapshot().get().hosts());
+        return id -> labNames.of(id)
+                .or(() -> plan.node(id).map(node -> node.address().hostAndPort()))
+                .orElseGet(id::shortForm);
     }
 
     private static Label reason(String text) {

@@ -159,7 +159,7 @@ final class WindowContent extends StackPane {
     /** Creates the confirmation dialog, which asks for a name, on first use. */
     private void confirm(Messages texts) {
         if (confirmation.isEmpty()) {
-            ConfirmView made = new ConfirmView(window.operations(), texts);
+            ConfirmView made = new ConfirmView(window.operations(), window.moment(), texts);
             getChildren().add(getChildren().indexOf(notice), made);
             made.takeFocus();
             confirmation = Optional.of(made);

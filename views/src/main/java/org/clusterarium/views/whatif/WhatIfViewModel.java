@@ -16,6 +16,7 @@ import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
+import org.clusterarium.model.check.LossForecast;
 import org.clusterarium.model.check.ProviderCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
@@ -44,7 +45,7 @@ public final class WhatIfViewModel {
     private static final String FULL_COVERAGE = "cluster-require-full-coverage";
     private static final String TIMEOUT = "cluster-node-timeout";
     private static final int DEFAULT_TIMEOUT_MILLIS = 15_000;
-    /** What the agreement on a failure and the election usually add to the timeout. */
+    /** What the agreement of Sentinels and their election usually add to {@code down-after-milliseconds}. */
     private static final int ELECTION_MILLIS = 1_500;
 
     /** How we know whether the cluster requires full coverage. */
@@ -130,14 +131,17 @@ public final class WhatIfViewModel {
         return timeoutMillis.getReadOnlyProperty();
     }
 
-    /** About how long a failover takes; empty until the servers have told their timeout. */
+    /** Within how long a failover usually ends; empty until the servers have told their timeout. */
     ReadOnlyObjectProperty<OptionalLong> pauseSeconds() {
         return pauseSeconds.getReadOnlyProperty();
     }
 
     private void setKnownTimeout(int millis) {
         timeoutMillis.set(millis);
-        pauseSeconds.set(OptionalLong.of(Math.round(((double) millis + ELECTION_MILLIS) / 1_000)));
+        pauseSeconds.set(OptionalLong.of(
+                moment.snapshot().get().sentinels().isEmpty()
+                        ? LossForecast.usualFailoverSeconds(millis)
+                        : Math.round(((double) millis + ELECTION_MILLIS) / 1_000)));
     }
 
     /** The names of the hosts that die in the forecast. */

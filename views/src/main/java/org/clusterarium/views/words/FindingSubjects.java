@@ -85,4 +85,14 @@ public final class FindingSubjects {
                 .anyMatch(finding -> finding instanceof MembershipFinding.StillFlagged back
                         && back.node().equals(node));
     }
+
+    /** The ending of the text key for a failed master that has brought the cluster down. A master that names other owners may still serve its slots. */
+    static String outageVariant(List<Finding> all) {
+        boolean isOnlyCutOff = all.stream().anyMatch(MembershipFinding.NetworkCut.class::isInstance)
+                && all.stream().noneMatch(MembershipFinding.NodeFailed.class::isInstance);
+        if (isOnlyCutOff) {
+            return ".cut";
+        }
+        return all.stream().anyMatch(SlotFinding.ViewsDisagree.class::isInstance) ? ".some" : ".all";
+    }
 }

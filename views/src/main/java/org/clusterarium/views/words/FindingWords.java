@@ -123,18 +123,13 @@ public final class FindingWords {
             case SlotFinding.SlotsOfFailedOwner slots
             when alike.size() == 1 && FindingSubjects.isBack(slots.owner(), all) -> ".back";
             // with full coverage, a master that is down stops the keys of all masters
-            case SlotFinding.SlotsOfFailedOwner _ when isDown -> areOnlyCutOff(all) ? ".cut" : ".all";
+            case SlotFinding.SlotsOfFailedOwner _ when isDown -> FindingSubjects.outageVariant(all);
             case SlotFinding.SlotsWithoutOwner _ when isDown -> ".all";
             case ServiceFinding.DiskRefused disk when disk.refusesWrites() -> ".outage";
-            // a failover that is hindered has no short text: its reason must be told
+            // the short text of a hindered failover must tell its reason
             case SentinelFinding.MasterDown down when alike.size() == 1 -> "." + down.hindrance();
             default -> "";
         };
-    }
-
-    private static boolean areOnlyCutOff(List<Finding> all) {
-        return all.stream().anyMatch(MembershipFinding.NetworkCut.class::isInstance)
-                && all.stream().noneMatch(MembershipFinding.NodeFailed.class::isInstance);
     }
 
     /**

@@ -61,6 +61,17 @@ class NodesViewModelTest {
     }
 
     @Test
+    void commandsThatWaitForEachOtherDoNotRaiseTheResponseTime() {
+        moment.deployment().set(Optional.of(remote));
+        ClusterNode idle = moment.snapshot().get().topology().nodes().getFirst();
+        for (int i = 0; i < 40; i++) {
+            answered(idle, i, 700 + 1_000 * i);
+        }
+
+        assertThat(row(idle.id()).p95Latency()).hasValue(700);
+    }
+
+    @Test
     void aNodeThatHangsShowsForHowLongItsQuestionIsOpen() {
         moment.deployment().set(Optional.of(remote));
         ClusterNode hung = moment.snapshot()

@@ -60,7 +60,7 @@ public final class LabArguments {
 
     /** @throws IllegalArgumentException if a value is out of its range */
     public LabOptions options() {
-        if (sentinels != null && sentinels == 0) {
+        if (sentinels != null && sentinels == 0 && masters == 1) {
             throw new IllegalArgumentException("Sentinels must be 1 to 50, not 0");
         }
         boolean hasSentinels = useSentinels || sentinels != null;

@@ -489,6 +489,35 @@ class UnfitSuccessorTest {
         source.send("MIGRATE", target.address().host(), port, "foo", "0", "5000");
     }
 
+    @Test
+    void theKeysOfASlotThatItsOldOwnerTakesBackEmptyAreAnOutage() {
+        try (TestDeployment cluster = TestDeployment.cluster(TestServer.REDIS_6, 3, 1);
+                RemoteSession session = open(cluster.server(1), journals);
+                FleetWatch fleet = new FleetWatch(name -> AlarmSuppression.NONE)) {
+            RedisProcess target = cluster.server(0);
+            String id = target.ask("CLUSTER", "MYID");
+            moveOneKey(cluster.server(2), target);
+            Await.until(
+                    "the replica has the key",
+                    () -> cluster.server(3).send("DBSIZE").equals(new NodeReply.Int(1)));
+            target.kill();
+            cluster.send(2, "FLUSHALL");
+            List.of(1, 2).forEach(master -> cluster.send(master, "CLUSTER", "SETSLOT", SLOT_OF_FOO, "NODE", id));
+            Await.until(
+                    "the slot is orphaned",
+                    () -> Situation.at(session.timeline(), session.nowMicros())
+                            .filter(Situation.Orphaned.class::isInstance)
+                            .isPresent());
+            fleet.watch(List.of(session));
+            Await.until("the outage is found", () -> has(fleet, SlotFinding.ClusterDown.class));
+
+            String source = cluster.server(2).ask("CLUSTER", "MYID");
+            List.of(2, 1).forEach(master -> cluster.send(master, "CLUSTER", "SETSLOT", SLOT_OF_FOO, "NODE", source));
+
+            Await.until("the key on the successor is found", () -> has(fleet, SlotFinding.KeysStranded.class));
+        }
+    }
+
     private static boolean has(FleetWatch fleet, Class<? extends Finding> kind) {
         return fleet.now().stream()
                 .flatMap(status -> status.verdict().health().findings().stream())
