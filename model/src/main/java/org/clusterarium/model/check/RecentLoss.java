@@ -1,7 +1,10 @@
 package org.clusterarium.model.check;
 
 import java.util.Comparator;
-import java.util.Optional;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.KeyLoss;
 import org.clusterarium.model.trace.StoryKind;
@@ -13,8 +16,9 @@ public final class RecentLoss {
 
     private RecentLoss() {}
 
-    /** The largest loss in the five minutes before this time of the deployment's clock. */
-    public static Optional<ReplicationFinding.MasterLostKeys> at(Timeline timeline, long nowMicros) {
+    /** The largest loss of each master in the five minutes before this time of the deployment's clock, the largest first. */
+    public static List<ReplicationFinding.MasterLostKeys> at(Timeline timeline, long nowMicros) {
+        Set<NodeId> named = new HashSet<>();
         return timeline.events(nowMicros - RECENT_MICROS, nowMicros + 1).stream()
                 .filter(event -> KeyLoss.after(event, timeline).isPresent())
                 // the story is expensive, but only it knows whether the master had been replaced before it came back
@@ -26,11 +30,13 @@ public final class RecentLoss {
                 .filter(step -> step.subject()
                         .flatMap(timeline.snapshotAt(nowMicros).topology()::node)
                         .isPresent())
-                .max(Comparator.comparingLong(step -> step.needed() - step.count()))
+                .sorted(Comparator.comparingLong(step -> step.count() - step.needed()))
+                .filter(step -> named.add(step.subject().orElseThrow()))
                 .map(step -> new ReplicationFinding.MasterLostKeys(
                         step.subject().orElseThrow(),
                         step.count(),
                         step.needed(),
-                        step.kind() == StoryKind.PROMOTED_EMPTY));
+                        step.kind() == StoryKind.PROMOTED_EMPTY))
+                .toList();
     }
 }

@@ -111,6 +111,12 @@ public record DeploymentSnapshot(
         return all;
     }
 
+    /** Whether the node had any key at its last answer. */
+    public boolean hasKeys(NodeId node) {
+        NodeStatus status = nodes.get(node);
+        return status != null && status.keys() > 0;
+    }
+
     /** Whether the node is a master that answers writes with MISCONF, even if Sentinels have replaced it. */
     public boolean isStoppedByDisk(NodeId node) {
         NodeStatus status = nodes.get(node);

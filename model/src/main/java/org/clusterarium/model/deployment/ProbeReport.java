@@ -1,6 +1,7 @@
 package org.clusterarium.model.deployment;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ public record ProbeReport(
         OptionalLong lost,
         List<Outage> outages,
         @RecordCodec.Unsaved List<Target> targets) {
+    /** The last writes to the masters of one host lie within this time. */
+    private static final long TOGETHER_MICROS = 500_000;
+
     public static final ProbeReport NONE = new ProbeReport(0, 0, OptionalLong.empty(), List.of());
 
     public ProbeReport {
@@ -77,6 +81,26 @@ public record ProbeReport(
         public long micros(long nowMicros) {
             return Math.max(0, toMicros.orElse(nowMicros) - fromMicros);
         }
+    }
+
+    /** Like {@link #interruptions}, but those that last and began together are one, as when a host with two masters dies. It counts from the latest start. */
+    public List<Interruption> joinedInterruptions() {
+        List<Interruption> all = new ArrayList<>(interruptions());
+        List<Interruption> running = all.stream()
+                .filter(one -> one.toMicros().isEmpty())
+                .sorted(Comparator.comparingLong(Interruption::fromMicros))
+                .toList();
+        List<Interruption> together = running.stream()
+                .filter(one -> one.fromMicros() - running.getFirst().fromMicros() <= TOGETHER_MICROS)
+                .toList();
+        if (together.size() > 1) {
+            all.removeAll(together);
+            all.add(new Interruption(
+                    SlotSet.union(together.stream().map(Interruption::slots)),
+                    together.getLast().fromMicros(),
+                    OptionalLong.empty()));
+        }
+        return all;
     }
 
     /** The time since which no slot takes a write, if the slots failed one group after the other. Empty otherwise. */

@@ -46,6 +46,9 @@ final class BrokenMoves {
     /** Whether those findings stay, because an operation moves keys, or no survey has shown its result. Its marks hide them from surveys meanwhile. */
     private boolean isRepairing;
 
+    /** The time of the last snapshot that was searched for orphaned slots. */
+    private long searchedMicros;
+
     private boolean isInOutage;
     private boolean isSurveyAfterOutage;
     private boolean isMovingKeys;
@@ -54,14 +57,20 @@ final class BrokenMoves {
     /** Notes the verdict on the present. */
     void note(DeploymentSnapshot now, HealthState state) {
         isInOutage = state == HealthState.OUTAGE && !isRepairing;
-        if (isInOutage) {
-            SlotSet orphaned = SlotSet.union(now.topology().masters().stream().map(now::orphanedSlots));
-            SlotSet broken = hasOpenSlots(now) ? orphaned.plus(now.topology().markedSlots()) : orphaned;
-            needsCount |= !broken.isEmpty();
-            slots = slots.plus(broken);
+        if (now.timeMicros() != searchedMicros) {
+            searchedMicros = now.timeMicros();
+            noteBroken(SlotSet.union(now.topology().masters().stream().map(now::orphanedSlots)));
+        }
+        if (isInOutage && hasOpenSlots(now)) {
+            noteBroken(now.topology().markedSlots());
         }
         needsSurvey |= isInOutage && !slots.isEmpty();
         isSurveyAfterOutage &= !isInOutage;
+    }
+
+    private void noteBroken(SlotSet broken) {
+        needsCount |= !broken.isEmpty();
+        slots = slots.plus(broken);
     }
 
     /** @param begun empty at the end of an operation */

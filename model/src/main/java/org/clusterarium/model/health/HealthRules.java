@@ -77,9 +77,8 @@ public final class HealthRules {
         evidence.polled
                 .filter(polled -> hasUnexplainedRefusal(findings, polled))
                 .ifPresent(any -> findings.add(new ServiceFinding.LabClientRefused()));
-        evidence.polled
-                .flatMap(polled -> RecentLoss.at(polled.timeline(), polled.now().timeMicros()))
-                .ifPresent(findings::addFirst);
+        evidence.polled.ifPresent(polled ->
+                findings.addAll(0, RecentLoss.at(polled.timeline(), polled.now().timeMicros())));
         evidence.polled.ifPresent(polled -> LastCopies.find(polled.now(), polled.timeline()).stream()
                 .filter(copy -> !findings.contains(copy))
                 .forEach(findings::addFirst));

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -103,7 +104,8 @@ public record PlanStaleness(List<Difference> differences) {
     }
 
     /**
-     * Returns a copy that also blocks by what polls show: a restart during a plan with premises, a repair by another tool, or a silent end of a move.
+     * Returns a copy that also blocks by what polls show: a restart during a plan with premises, a repair by another tool, new keys that it would delete, or a silent end of a move.
+     * It also reports a target that refuses writes.
      *
      * @param then the survey of the plan
      */
@@ -114,14 +116,21 @@ public record PlanStaleness(List<Difference> differences) {
                         .filter(NodeStatus::reachable)
                         .map(NodeStatus::runId)
                         .orElse(""));
-        Stream<Difference> changes = Stream.concat(
-                        restarts.stream(), Premises.slotsClosedSince(plan, then.topology(), now).stream())
+        Stream<Difference> changes = Stream.of(
+                        restarts,
+                        Premises.slotsClosedSince(plan, then.topology(), now),
+                        Premises.keysWrittenSince(plan, then, now))
+                .flatMap(List::stream)
                 .map(reason -> new Difference(true, reason));
         Stream<Difference> silent = plan.moves().stream()
                 .flatMap(move -> Stream.of(move.source(), move.target()))
                 .filter(node -> now.nodes().containsKey(node) && !now.answers(node))
                 .map(node -> difference(true, PlanObstacle.UNREACHABLE, node));
-        return new PlanStaleness(Stream.of(differences.stream(), changes, silent)
+        Stream<Difference> refusing = plan.moves().stream()
+                .map(SlotMove::target)
+                .filter(now.refusals()::containsKey)
+                .map(target -> difference(false, PlanObstacle.REFUSES_WRITES_NOW, target));
+        return new PlanStaleness(Stream.of(differences.stream(), changes, silent, refusing)
                 .flatMap(some -> some)
                 .distinct()
                 .toList());

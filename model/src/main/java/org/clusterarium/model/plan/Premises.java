@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.parse.NodeInfo;
@@ -117,6 +118,17 @@ public final class Premises {
                         .filter(closed -> !closed.isEmpty())
                         .map(closed -> Reason.of(PlanObstacle.CLOSED_SINCE, master.id(), closed))
                         .stream())
+                .toList();
+    }
+
+    /** Names the masters that a plan makes replicas, and that have got their first keys since its survey. Its preview does not warn of their loss. */
+    static List<Reason> keysWrittenSince(Plan plan, ClusterPicture then, DeploymentSnapshot now) {
+        return plan.steps().stream()
+                .flatMap(step -> step instanceof PlanStep.Replicate it && plan.kind() == PlanKind.REPLICATE
+                        ? then.topology().node(it.node()).stream()
+                        : Stream.empty())
+                .filter(node -> node.isMaster() && then.factsOf(node.id()).keys() == 0 && now.hasKeys(node.id()))
+                .map(node -> Reason.of(PlanObstacle.KEYS_SINCE, node.id()))
                 .toList();
     }
 

@@ -34,6 +34,9 @@ public final class SplitBrain {
     }
 
     private static Stream<TraceEvent.Promoted> unwatchedPromotions(DeploymentSnapshot shown, Timeline timeline) {
+        if (!isUnwatched(shown)) {
+            return Stream.empty();
+        }
         return timeline.events(Long.MIN_VALUE, shown.timeMicros() + 1).stream()
                 .filter(TraceEvent.Promoted.class::isInstance)
                 .map(TraceEvent.Promoted.class::cast)
@@ -78,8 +81,19 @@ public final class SplitBrain {
                         .map(master -> List.of(server, master)));
     }
 
+    /** The other master that a returning server meets: the one that Sentinels name or, without them, the other side of an earlier promotion. */
+    static Optional<NodeId> rivalOf(NodeId server, long backMicros, Timeline timeline) {
+        return masterBySentinels(server, timeline.snapshotAt(backMicros))
+                .or(() -> timeline.snapshots(backMicros, backMicros + POLL_MICROS).stream()
+                        .filter(poll -> poll.answers(server))
+                        .findFirst()
+                        .flatMap(poll -> unwatched(poll, timeline))
+                        .filter(promoted -> server.equals(promoted.node()) || server.equals(promoted.formerMaster()))
+                        .map(promoted -> server.equals(promoted.node()) ? promoted.formerMaster() : promoted.node()));
+    }
+
     /** The master under which a Sentinel that answers lists the server as a replica. */
-    static Optional<NodeId> masterBySentinels(NodeId server, DeploymentSnapshot snapshot) {
+    private static Optional<NodeId> masterBySentinels(NodeId server, DeploymentSnapshot snapshot) {
         return snapshot.sentinels().all().stream()
                 .filter(SentinelReports.SentinelReport::answers)
                 .flatMap(sentinel -> sentinel.masters().stream())

@@ -206,7 +206,7 @@ final class StoryBuilder {
         absent.running(node);
         Optional<NodeId> successor = successorOf(node)
                 // the node may have been replaced before this story began
-                .or(() -> SplitBrain.masterBySentinels(node, timeline.snapshotAt(event.timeMicros())))
+                .or(() -> SplitBrain.rivalOf(node, event.timeMicros(), timeline))
                 .filter(master -> !master.equals(node) && !before.topology().has(Capability.BUS));
         if (!absent.isAwaited(node) && successor.isEmpty()) {
             addKeyLoss(event);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -19,6 +20,10 @@ import org.clusterarium.model.check.PlacementFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServerStates;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
@@ -287,5 +292,25 @@ class OutsideClusterTest {
                 .contains(new Risk.StaleSuccessor(id(1), id(2), 167_000));
         assertThat(risks(lost, FailoverPlanner.plan(lost, new FailoverRequest(MASTER, Optional.empty(), false))))
                 .noneMatch(Risk.StaleSuccessor.class::isInstance);
+    }
+
+    @Test
+    void aPlanForAnEmptyMasterIsBlockedOnceItHasKeys() {
+        ClusterTopology split = new ClusterTopology(
+                Shape.REPLICATION,
+                List.of(server(0, Optional.empty()), server(1, Optional.empty()), server(2, Optional.of(id(1)))));
+        ClusterPicture warned = picture(split);
+        Map<NodeId, ServerState> facts = new HashMap<>(warned.facts());
+        facts.put(MASTER, warned.factsOf(MASTER).withoutKeys(MASTER));
+        ClusterPicture empty = new ClusterPicture(split, warned.hosts(), facts, warned.figures());
+        Plan plan = ReplicatePlanner.plan(empty, MASTER, Optional.of(id(1)));
+        NodeStatus written = new NodeStatus(
+                MASTER, ProcessState.UNKNOWN, true, 1, 3_000, 1_000, 0, 0, OptionalLong.empty(), true, "", false);
+        DeploymentSnapshot now = new DeploymentSnapshot(
+                1, split, List.of(), Map.of(MASTER, written), DeploymentSnapshot.EMPTY.health(), ProbeReport.NONE);
+        PlanStaleness fresh = new PlanStaleness(List.of());
+
+        assertThat(fresh.withPolls(plan, empty, now).isBlocking()).isTrue();
+        assertThat(fresh.withPolls(plan, warned, now).isBlocking()).isFalse();
     }
 }

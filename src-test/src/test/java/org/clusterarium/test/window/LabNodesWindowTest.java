@@ -264,7 +264,17 @@ class LabNodesWindowTest {
             finish(window);
             awaitWritesTo(window, "A3");
 
-            window.press("healAll");
+            window.press("show.chaos");
+            lab.inject(new Fault.BootHost("host01"));
+            window.awaitText("story", "Split brain");
+            lab.inject(new Fault.KillHost("host01"));
+            Await.until(
+                    "a new story begins",
+                    TIMEOUT_SECONDS,
+                    () -> !window.text("story").contains("Split brain"));
+            lab.inject(new Fault.BootHost("host01"));
+            window.awaitText("story", "Split brain");
+            window.click("heal-all");
             awaitWritesTo(window, "A");
             finish(window);
             window.picture("lab-plain-repaired-" + isSimulated);

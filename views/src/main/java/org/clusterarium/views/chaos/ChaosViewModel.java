@@ -171,7 +171,7 @@ public final class ChaosViewModel {
         Optional<FailoverStory> story = moment.timeline().flatMap(timeline -> FailoverStory.whole(timeline, now));
         ProbeReport probe = snapshot.probe();
         Optional<ProbeReport.Interruption> total = probe.combinedOutage();
-        List<ProbeReport.Interruption> shown = probe.interruptions().stream()
+        List<ProbeReport.Interruption> shown = probe.joinedInterruptions().stream()
                 .filter(outage -> outage.toMicros().isEmpty() || outage.micros(now) >= MIN_OUTAGE_MICROS)
                 .filter(outage ->
                         story.isEmpty() || stillMatters(outage, story.get().startMicros()))
@@ -183,7 +183,8 @@ public final class ChaosViewModel {
                 shown.stream().filter(outage -> outage.toMicros().isEmpty()).findFirst();
         List<ChaosReport.Stopwatch> outages = shown.stream()
                 .map(outage -> new ChaosReport.Stopwatch(
-                        total.filter(any -> longest.equals(Optional.of(outage)))
+                        total.filter(all -> longest.equals(Optional.of(outage))
+                                        && !all.slots().equals(outage.slots()))
                                 .map(all -> formatter.outage(outage, all, now))
                                 .orElseGet(() -> formatter.outage(outage, now)),
                         outage.toMicros().isEmpty()))

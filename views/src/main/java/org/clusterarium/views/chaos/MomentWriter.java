@@ -50,7 +50,8 @@ public final class MomentWriter {
                                 slots(it.slots()))
                         : write(situation, names))
                 .orElseGet(() -> groups.write(timeline, shown, nowMicros, names));
-        return RecentLoss.at(timeline, nowMicros)
+        return RecentLoss.at(timeline, nowMicros).stream()
+                .findFirst()
                 .map(loss -> lostKeys(loss, names))
                 .map(loss -> new MomentSentence(new MomentSentence(loss, state.now()).whole(), state.next()))
                 .orElse(state);

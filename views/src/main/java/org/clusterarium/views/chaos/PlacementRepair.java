@@ -48,7 +48,7 @@ final class PlacementRepair {
         this.onFailure = onFailure;
     }
 
-    /** Whether the repair would make a node a master again, or return a replica to its shard. */
+    /** Whether the repair would end a split brain, make a node a master again, or return a replica to its shard. */
     static boolean isNeeded(DeploymentSnapshot snapshot, Optional<Timeline> past) {
         LabNames names = firstRoles(snapshot, past);
         // the Sentinels have replaced such a master, and will make it a replica
@@ -56,6 +56,8 @@ final class PlacementRepair {
                 .anyMatch(master ->
                         names.beganAsMaster(master.id()) && snapshot.sentinels().haveReplaced(master));
         return isReplaced
+                || past.flatMap(timeline -> SplitBrain.unwatched(snapshot, timeline))
+                        .isPresent()
                 || !displaced(snapshot, names).isEmpty()
                 || !strays(snapshot, names).isEmpty();
     }

@@ -64,11 +64,20 @@ final class FindingActions {
             case SlotFinding.MigrationTargetLost _ -> Optional.of(FindingAction.Fix.GIVE_UP_SLOTS);
             case SlotFinding.StrayKeys _, SlotFinding.KeysStranded _, SlotFinding.KeysHidden _ ->
                 Optional.of(FindingAction.Fix.BRING_BACK_KEYS);
+            case SlotFinding.SlotsWithoutOwner _ when isUnformed() -> openWizard(WizardKind.CREATE, Optional.empty());
             case SlotFinding.CopiesHidden _ -> Optional.of(FindingAction.Fix.DELETE_COPIES);
             case SlotFinding.ReplicaEpochOld f -> failOver(f.master());
             case SlotFinding.ImportRepeats f -> send(f.node(), "CLUSTER MIGRATION CANCEL", "ID " + f.task());
             default -> Optional.empty();
         };
+    }
+
+    /** Whether no server has a slot or knows another, so that there is no cluster to repair yet. */
+    private boolean isUnformed() {
+        return cluster.assignedSlots().isEmpty()
+                && observation.stream()
+                        .flatMap(known -> known.views().stream())
+                        .allMatch(view -> view.topology().nodes().size() == 1);
     }
 
     private Optional<FindingAction> ofMembers(MembershipFinding finding) {

@@ -65,7 +65,7 @@ public final class HealthWords {
                         || finding instanceof ReplicationFinding.LastCopy
                                 && verdict.health().state() == HealthState.UNKNOWN)
                 .findFirst()
-                .map(findings(names::of)::what)
+                .map(urgent -> describeUrgent(urgent, verdict, names))
                 .orElseGet(() -> describeWorstFindings(verdict, names));
         boolean isWork = verdict.isOperating() || verdict.suppression().workUntilMicros() > 0;
         if (verdict.health().state() == HealthState.MAINTENANCE && isWork) {
@@ -78,6 +78,17 @@ public final class HealthWords {
         return found.isEmpty() && verdict.health().isProvided()
                 ? findings(names::of).meaning(verdict.health())
                 : found;
+    }
+
+    /** Also counts the other masters that have lost keys, because each shard needs a rescue of its own. */
+    private String describeUrgent(Finding urgent, HealthVerdict verdict, NodeNames names) {
+        String what = findings(names::of).what(urgent);
+        long losses = verdict.health().findings().stream()
+                .filter(ReplicationFinding.MasterLostKeys.class::isInstance)
+                .count();
+        return urgent instanceof ReplicationFinding.MasterLostKeys && losses > 1
+                ? texts.get("health.more", what, losses - 1)
+                : what;
     }
 
     /** Whether keys are missing, clients cannot log in or write, or no failover is possible, which matters more than any other risk. */
@@ -138,6 +149,10 @@ public final class HealthWords {
                 .filter(finding -> finding.state()
                         == verdict.health().findings().getFirst().state())
                 .collect(Collectors.groupingBy(Finding::getClass, LinkedHashMap::new, Collectors.toList()));
+        if (kinds.containsKey(SlotFinding.SlotsOfFailedOwner.class)) {
+            // a master that is known to be down has both findings
+            kinds.remove(MembershipFinding.MasterSilent.class);
+        }
         List<String> reasons = kinds.values().stream()
                 .map(alike -> words.brief(alike, verdict.health().findings())
                         .map(brief -> withShare(brief, alike, verdict, names.topology())))

@@ -1,10 +1,14 @@
 package org.clusterarium.views.lesson;
 
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.clusterarium.model.lesson.Experiment;
+import org.clusterarium.model.lesson.ExperimentDriver;
 import org.clusterarium.model.lesson.ExperimentRun;
+import org.clusterarium.views.lesson.Lesson.Page;
 import org.clusterarium.views.words.Messages;
 
 /** A lesson as one HTML file for the participants: all pages, the right answers, the results of the experiments, and a picture. */
@@ -93,5 +97,18 @@ final class Handout {
 
     private void appendEscaped(String text) {
         html.append(text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
+    }
+
+    /** The outcomes of the experiments that are done, in the order of their pages. */
+    static List<Outcome> outcomes(Lesson lesson, Map<Experiment, ExperimentDriver> runs) {
+        List<Outcome> outcomes = new ArrayList<>();
+        for (Page page : lesson.pages()) {
+            page.experiment()
+                    .map(runs::get)
+                    .filter(driver -> driver.run().isDone())
+                    .ifPresent(driver -> outcomes.add(
+                            new Outcome(page, driver.result(), driver.run().typed())));
+        }
+        return outcomes;
     }
 }

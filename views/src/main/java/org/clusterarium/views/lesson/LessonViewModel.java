@@ -379,17 +379,8 @@ public final class LessonViewModel {
      * @param picture of the lab, as PNG
      */
     public Optional<String> handout(Messages texts, byte[] picture) {
-        return lesson.get().map(given -> {
-            List<Handout.Outcome> outcomes = new ArrayList<>();
-            for (Page one : given.pages()) {
-                one.experiment()
-                        .filter(made -> run(made).filter(ExperimentRun::isDone).isPresent())
-                        .map(runs::get)
-                        .ifPresent(made -> outcomes.add(new Handout.Outcome(
-                                one, made.result(), made.run().typed())));
-            }
-            return new Handout(texts, this::withAddresses).write(given, outcomes, picture);
-        });
+        Handout handout = new Handout(texts, this::withAddresses);
+        return lesson.get().map(given -> handout.write(given, Handout.outcomes(given, runs), picture));
     }
 
     /** Starts an experiment. */
@@ -466,6 +457,11 @@ public final class LessonViewModel {
             return;
         }
         untilRefreshMicros = REFRESH_MICROS;
+        if (isRunning() && !isOpen(lab.get())) {
+            // the user has ended the lab, so the experiment would wait for ever
+            close();
+            return;
+        }
         // rebuild the page when an address becomes known; {s1} detects Sentinels, which appear after the lab
         List<String> commands = new ArrayList<>(List.of(withAddresses("{s1}")));
         lesson.get()

@@ -37,12 +37,14 @@ final class ClusterChanges {
     static boolean isSame(DeploymentSnapshot now, DeploymentSnapshot before) {
         ClusterTopology one = now.topology();
         ClusterTopology other = before.topology();
-        boolean same = one.nodes().size() == other.nodes().size();
+        boolean same =
+                one.nodes().size() == other.nodes().size() && now.refusals().equals(before.refusals());
         for (int i = 0; same && i < one.nodes().size(); i++) {
             ClusterNode a = one.nodes().get(i);
             ClusterNode b = other.nodes().get(i);
             same = a.id().equals(b.id())
                     && process(now, a.id()).equals(process(before, a.id()))
+                    && now.hasKeys(a.id()) == before.hasKeys(a.id())
                     && a.flags().equals(b.flags())
                     && a.masterId().equals(b.masterId())
                     && a.configEpoch() == b.configEpoch()

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.check.StatusLight;
@@ -41,6 +43,7 @@ final class ServerActors {
     private final Map<NodeId, Refusal> refusals;
     private final Map<NodeId, Integer> plannedSlotGain = new HashMap<>();
     private final Map<NodeId, Integer> movingSlotGain = new HashMap<>();
+    private final Map<NodeId, Phrase> findingNotes = new HashMap<>();
     private boolean showsStopwatch;
 
     ServerActors(Moment moment, Focus focus, RecentEvents events, SceneWords words) {
@@ -50,8 +53,28 @@ final class ServerActors {
         snapshot = moment.snapshot();
         rivals = RivalOwners.of(snapshot);
         refusals = Refusal.at(moment);
+        moment.findings().forEach(this::noteFinding);
         focus.planned().forEach(move -> addSlotGain(move, plannedSlotGain));
         moment.moving().forEach(move -> addSlotGain(move, movingSlotGain));
+    }
+
+    /** Keeps the troubles of a running node that only a check finds. */
+    private void noteFinding(Finding finding) {
+        switch (finding) {
+            case ReplicationFinding.MasterLostKeys it ->
+                findingNotes.put(it.master(), words.phrase(Token.WARN, "note.lostKeys"));
+            case ReplicationFinding.ReplicaLacksKeys it ->
+                findingNotes.put(it.replica(), words.phrase(Token.WARN, "note.lacksKeys"));
+            case MembershipFinding.SlowNode it ->
+                findingNotes.putIfAbsent(it.node(), words.phrase(Token.WARN, "note.slow"));
+            default -> {}
+        }
+    }
+
+    /** The note of a node without a failure or an election. A finding replaces only a routine figure. */
+    private Phrase usualNote(ClusterNode node) {
+        Phrase note = node.isReplica() ? replicaNote(node) : masterNote(node);
+        return note.ink() == Token.MUTED ? findingNotes.getOrDefault(node.id(), note) : note;
     }
 
     private static void addSlotGain(SlotMove move, Map<NodeId, Integer> gain) {
@@ -108,9 +131,7 @@ final class ServerActors {
                 isDown(node),
                 node.slots(),
                 role(node),
-                troubleNote(node)
-                        .or(() -> electionNote(node))
-                        .orElseGet(() -> node.isReplica() ? replicaNote(node) : masterNote(node)),
+                troubleNote(node).or(() -> electionNote(node)).orElseGet(() -> usualNote(node)),
                 timer(node));
     }
 

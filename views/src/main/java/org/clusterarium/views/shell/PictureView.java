@@ -6,6 +6,7 @@ import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.Label;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
@@ -50,6 +51,7 @@ final class PictureView extends StackPane {
     private final HBox pair;
     private final VBox pictures;
     private final SectionsView tables;
+    private final Label writeCounts = Parts.label("", "write-counts");
     private final Subscription updates;
     private Optional<OtherFutureView> other = Optional.empty();
 
@@ -88,7 +90,8 @@ final class PictureView extends StackPane {
                                 : ContentDisplay.LEFT));
         Hint.explain(toTables, toTables.getText());
         topology.addAtEnd(unfold, slotMap.keyField(), toTables);
-        tables = new SectionsView(Place.TABLES, context, viewSwitchButton("topology", "mdi2g-graph-outline", texts));
+        tables = new SectionsView(
+                Place.TABLES, context, writeCounts, viewSwitchButton("topology", "mdi2g-graph-outline", texts));
         tables.getStyleClass().addAll("panel", "tables");
         pair = Parts.row("pictures", half(topology));
         pair.setPrefHeight(0);
@@ -181,6 +184,7 @@ final class PictureView extends StackPane {
     void draw() {
         if (tables.isVisible()) {
             tables.draw();
+            writeCounts.setText(topology.writeCounts());
             return;
         }
         topology.renderFrame();

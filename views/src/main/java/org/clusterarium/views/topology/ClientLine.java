@@ -61,6 +61,11 @@ public record ClientLine(List<String> wordings, boolean hasLost) {
                         whole,
                         counts + " · " + lostBrief,
                         roundedCounts + " · " + lostBrief,
+                        texts.get(
+                                        "client.writes.short",
+                                        quantities.brief(probe.acknowledged()),
+                                        quantities.brief(probe.refused()))
+                                + " · " + lostBrief,
                         lostBrief,
                         ""),
                 hasLost || isDoomed));

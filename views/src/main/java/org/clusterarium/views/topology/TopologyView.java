@@ -21,12 +21,14 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.CanvasStack;
 import org.clusterarium.views.control.FrameTimer;
 import org.clusterarium.views.control.FrameView;
 import org.clusterarium.views.control.LabelPlacer.Box;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.operation.DragViewModel;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.Motion;
@@ -105,6 +107,19 @@ public final class TopologyView extends VBox implements FrameView {
     /** In a presentation, the buttons that change the view are hidden. */
     public void setPresented(boolean presented) {
         header.showTools(!presented);
+    }
+
+    /** The acknowledged, refused and lost writes of a lab's client, for a page that covers the picture; empty if no client writes. */
+    public String writeCounts() {
+        MomentViewModel moment = viewModel.moment();
+        boolean isCut = moment.timeline()
+                .filter(past -> !LastingFaults.at(past, moment.timeMicros().get())
+                        .cutOff()
+                        .isEmpty())
+                .isPresent();
+        return ClientLine.of(moment.snapshot().get(), isCut, moment.lostBefore(), messages)
+                .map(line -> line.wordings().getFirst())
+                .orElse("");
     }
 
     /** Whether anything moved in the last frame. */

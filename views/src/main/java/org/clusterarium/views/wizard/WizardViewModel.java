@@ -20,6 +20,7 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
@@ -169,9 +170,18 @@ public final class WizardViewModel {
                 && currentPreview.get().draft() instanceof WizardDraft.Problem;
         if (isRefused
                 && !(roles(surveyedAt).equals(roles(now))
+                        && linked(surveyedAt).equals(linked(now))
                         && surveyedAt.sentinels().isAlike(now.sentinels()))) {
             refresh();
         }
+    }
+
+    /** The nodes that answer and, if they are replicas, have their link. */
+    private static Set<NodeId> linked(DeploymentSnapshot snapshot) {
+        return snapshot.nodes().values().stream()
+                .filter(node -> node.reachable() && node.masterLinkUp())
+                .map(NodeStatus::id)
+                .collect(Collectors.toSet());
     }
 
     /** The master of each node that is up; empty for a master. */

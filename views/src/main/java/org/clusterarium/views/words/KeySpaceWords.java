@@ -35,8 +35,17 @@ public final class KeySpaceWords {
         return report.prefixes().stream()
                 .filter(prefix -> !prefix.name().isEmpty())
                 .findFirst()
-                .map(prefix -> texts.get("largest.prefix", pattern(prefix.name()), share(prefix.bytes(), report)))
+                .map(prefix -> texts.get(
+                        isOutweighed(prefix, report) ? "largest.prefix.minor" : "largest.prefix",
+                        pattern(prefix.name()),
+                        share(prefix.bytes(), report)))
                 .orElseGet(() -> texts.get(report.all().keys() == 0 ? "none" : "mixed"));
+    }
+
+    /** Whether a single key, or the keys without a prefix, take more memory. */
+    private static boolean isOutweighed(KeyGroup prefix, KeyReport report) {
+        return report.prefixes().stream().anyMatch(other -> other.bytes() > prefix.bytes())
+                || report.largest().stream().anyMatch(key -> key.bytes() > prefix.bytes());
     }
 
     public String largestKey(KeyReport report) {

@@ -114,6 +114,9 @@ public final class Quantities {
         }
         // whole seconds: tenths would suggest more precision than an estimate has
         String min = time.minMillis() < 9_950 ? Math.round(time.minMillis() / 1e3) + " s" : duration(time.minMillis());
+        if (min.equals(max)) {
+            return max;
+        }
         int unit = min.lastIndexOf(' ');
         return (max.endsWith(min.substring(unit)) ? min.substring(0, unit) : min) + "–" + max;
     }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class LessonViewModelTest {
     private final List<Object> asked = new ArrayList<>();
+    private boolean isLabOpen = true;
     private Executor windowThread = Runnable::run;
     private final MomentViewModel moment = new MomentViewModel();
     private final SampleDeployment sample = new SampleDeployment(SampleDeployment.KILL - 1_000_000);
@@ -37,7 +38,7 @@ class LessonViewModelTest {
 
                 @Override
                 public boolean canEnd(Deployment deployment) {
-                    return true;
+                    return isLabOpen;
                 }
 
                 @Override
@@ -260,5 +261,20 @@ class LessonViewModelTest {
         assertThat(lesson.problem().get()).isEmpty();
         lesson.turnPage(-5);
         assertThat(lesson.page().get()).isZero();
+    }
+
+    @Test
+    void noExperimentWaitsForALabThatTheUserHasEnded() {
+        lesson.open(given());
+        moment.deployment().set(Optional.of(sample));
+        lesson.turnPage(1);
+        lesson.begin(lesson.current().experiment().orElseThrow());
+        lesson.pulse(1_000_000);
+        assertThat(lesson.lesson().get()).isPresent();
+
+        isLabOpen = false;
+        lesson.pulse(1_000_000);
+
+        assertThat(lesson.lesson().get()).isEmpty();
     }
 }

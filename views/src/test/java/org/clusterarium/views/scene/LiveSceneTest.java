@@ -18,6 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -329,5 +331,18 @@ class LiveSceneTest {
         picture.moment().seekEvent(PROMOTION);
 
         assertThat(picture.scene(SCREEN).isSwinging()).isFalse();
+    }
+
+    @Test
+    void whatOnlyACheckFindsStandsBesideItsNode() {
+        picture.setChecks(
+                () -> List.of(
+                        new ReplicationFinding.MasterLostKeys(HOST01_6381, 0, 9, false),
+                        new MembershipFinding.SlowNode(HOST03_6381, 800),
+                        new ReplicationFinding.ReplicaLacksKeys(HOST01_6382, HOST02_6381, 1, 9)),
+                OptionalLong::empty);
+
+        assertThat(Stream.of(HOST01_6381, HOST03_6381, HOST01_6382).map(node -> told(at(KILL - 1), node)))
+                .containsExactly("master, has lost keys", "master, slow", "replica, lacks keys");
     }
 }

@@ -250,7 +250,22 @@ public final class OperationRun implements AutoCloseable {
         Rights.require(
                 next,
                 Stream.concat(recovery.preparation().stream(), steps.stream()).toList());
+        if (recovery.canResume()) {
+            recovery.steps().forEach(advice -> doubtPartialForget(advice, now));
+        }
         return attempt(next, one -> one.resume(recovery));
+    }
+
+    /** A node that has failed since the preview misses CLUSTER FORGET, and tells the others of the removed node when it returns. */
+    private void doubtPartialForget(StepAdvice advice, ClusterTopology now) {
+        if (advice.step().step() instanceof PlanStep.Forget planned
+                && advice.resumeAs() instanceof PlanStep.Forget revised) {
+            planned.by().stream()
+                    .filter(node ->
+                            !revised.by().contains(node) && now.node(node).isPresent())
+                    .forEach(node -> markUnverified(
+                            advice.step().number(), Reason.of(PlanObstacle.CHECK_NOT_FORGOTTEN, node, planned.node())));
+        }
     }
 
     /** What each step needs to be resumed now, and the rollback plan. */

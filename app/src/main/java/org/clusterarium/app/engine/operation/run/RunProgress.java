@@ -28,6 +28,8 @@ final class RunProgress implements OperationListener {
     private static final long MIN_OVERDUE_NANOS = 1_000_000_000L;
     /** Slots arrive in batches, so a new pace shows only after this time. */
     private static final long NEW_PACE_NANOS = 1_000_000_000L;
+    /** At first, many slots are open and few have arrived. An early estimate needs this share of the rest. */
+    private static final double MIN_SAMPLE_SHARE = 0.1;
 
     private final Supplier<OperationState> state;
     private final OperationListener listener;
@@ -105,7 +107,7 @@ final class RunProgress implements OperationListener {
         if (last == null || last.slots() != progress.slots() || last.travelling() != progress.travelling()) {
             lastSlotNanos = clock.getAsLong();
             lastMoveNanos = lastSlotNanos;
-        } else if (last.keys() != progress.keys()) {
+        } else if (last.keys() != progress.keys() || progress.slots() == 0 && !isMoving(last)) {
             lastMoveNanos = clock.getAsLong();
         }
         if (progress.slots() + progress.travelling() == 0 && progress.keys() == 0) {
@@ -122,6 +124,11 @@ final class RunProgress implements OperationListener {
         if (last != null && !last.awaited().equals(awaited)) {
             progressed(last.awaiting(awaited));
         }
+    }
+
+    private static boolean isMoving(Progress progress) {
+        return progress.state().steps(StepStatus.BEGUN).stream()
+                .anyMatch(step -> step.move().isPresent());
     }
 
     private Progress withEarlier(Progress progress) {
@@ -164,7 +171,7 @@ final class RunProgress implements OperationListener {
         int done = Math.min(all, last.slots() + last.foundSlots());
         long keys = past.keys() + (isRunning ? last.keys() : 0);
         boolean isStalled = isRunning
-                && done > 0
+                && (done > 0 || isMoving(last))
                 && done < all
                 && !last.waitsForPerson()
                 && clock.getAsLong() - lastMoveNanos > STALL_NANOS;
@@ -191,7 +198,8 @@ final class RunProgress implements OperationListener {
         long runsForNanos = clock.getAsLong() - since.nanos();
         double moved = last.slots() + last.travelling() - since.slots();
         boolean isPaceNew = since.slots() > 0 && runsForNanos < NEW_PACE_NANOS;
-        if (moved <= 0 || isPaceNew || last.waitsForPerson()) {
+        boolean isStarting = moved < left * MIN_SAMPLE_SHARE && runsForNanos < STALL_NANOS;
+        if (moved <= 0 || isPaceNew || isStarting || last.waitsForPerson()) {
             return OptionalLong.empty();
         }
         double nanos = runsForNanos / moved * (left - last.travelling());

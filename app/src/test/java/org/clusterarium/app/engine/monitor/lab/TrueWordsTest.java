@@ -385,4 +385,30 @@ class TrueWordsTest {
                 .map(TraceEvent::timeMicros)
                 .toList();
     }
+
+    @Test
+    void eachMasterThatHasLostItsKeysHasAFinding() {
+        VirtualLab lab = form(new LabOptions(3, 3, 0, 7000, 2_000));
+        // the first keys have not reached the disk yet
+        lab.inject(new Fault.KillHost("host02"));
+        play(lab, new Fault.KillHost("host01"), 5);
+        play(lab, new Fault.BootHost("host01"), 1);
+        play(lab, new Fault.BootHost("host02"), 20);
+
+        assertThat(standing(lab).health().findings())
+                .filteredOn(ReplicationFinding.MasterLostKeys.class::isInstance)
+                .hasSize(2);
+    }
+
+    @Test
+    void mastersThatDieTogetherAreCountedOnceAndHaveOneStopwatch() {
+        VirtualLab lab = form(new LabOptions(3, 6, 1, 7000, 5_000));
+        play(lab, new Fault.KillHost("host02"), 3);
+
+        assertThat(new HealthWords(Locale.ENGLISH, ZoneOffset.UTC).reason(standing(lab), NodeNames.of(lab.latest())))
+                .containsOnlyOnce("2 masters");
+        assertThat(lab.latest().probe().joinedInterruptions())
+                .extracting(outage -> outage.slots().size())
+                .containsExactly(16_384 - lab.latest().health().coveredSlots().size());
+    }
 }

@@ -10,9 +10,11 @@ import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.ReshardPlanner;
 import org.clusterarium.model.plan.ReshardPlanner.ReshardRequest;
 import org.clusterarium.model.topology.NodeId;
@@ -20,10 +22,11 @@ import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A move on real servers whose target restarts without its keys. */
+/** Operations on real servers, one of which restarts or dies during a pause. */
 class RestartedTargetTest {
     @Test
     void theMoveIsNotCalledVerified(@TempDir Path folder) {
@@ -55,6 +58,40 @@ class RestartedTargetTest {
 
             assertThat(TestOperations.now(operations).state().unverifiedReasons())
                     .containsExactly(Reason.of(PlanObstacle.CHECK_TARGET_RESTARTED, target));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aRemovalThatADeadNodeHasMissedIsNotCalledVerified(@TempDir Path folder) {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 1);
+                RemoteSession session = TestOperations.open(folder, cluster.addresses())) {
+            for (int i = 0; i < 2_000; i++) {
+                cluster.send(2, "SET", "key" + i, "value");
+            }
+            Operations operations = session.operations().orElseThrow();
+            NodeId leaving = new NodeId(cluster.server(2).ask("CLUSTER", "MYID"));
+            NodeId dead = new NodeId(cluster.server(3).ask("CLUSTER", "MYID"));
+            Plan plan = RemoveNodePlanner.plan(
+                    done(operations.inspection().survey(Set.of())).picture(),
+                    new RemoveNodePlanner.RemoveNodeRequest(leaving, Measure.SLOTS, false, false));
+            session.switchMode(ConnectionMode.OPERATE, "");
+            done(operations.start(plan, new OperationPace(20)));
+            Await.until(
+                    "some keys have moved", () -> TestOperations.now(operations).movedKeys() > 0);
+            operations.pause();
+            TestOperations.awaitPhase(operations, OperationPhase.PAUSED);
+
+            cluster.server(3).kill();
+            Await.until(
+                    "it has failed",
+                    () -> cluster.server(0).ask("CLUSTER", "NODES").contains("slave,fail "));
+            operations.setPace(OperationPace.FULL);
+            operations.resume();
+            TestOperations.awaitPhase(operations, OperationPhase.DONE);
+
+            assertThat(TestOperations.now(operations).state().unverifiedReasons())
+                    .contains(Reason.of(PlanObstacle.CHECK_NOT_FORGOTTEN, dead, leaving));
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class RunProgressTest {
     private static final int ALL = 10;
 
-    private final OperationState state = state();
+    private OperationState state = state();
     private final List<OperationListener.Progress> told = new ArrayList<>();
     private long nanos;
     private final RunProgress progress = new RunProgress(() -> state, told::add, () -> nanos);
@@ -85,6 +86,19 @@ class RunProgressTest {
 
         report(4, 0, 101);
         assertThat(now().awaited()).isEmpty();
+    }
+
+    @Test
+    void aMoveCanStandStillBeforeItsFirstSlot() {
+        progress.attemptStarted();
+        report(0, 0, 0);
+        nanos += TimeUnit.SECONDS.toNanos(30);
+        state = state.after(new OperationEvent.Begun(0));
+        report(0, 0, 0);
+        assertThat(now().awaited()).isEmpty();
+
+        nanos += TimeUnit.SECONDS.toNanos(6);
+        assertThat(now().awaited()).contains(Reason.of(PlanObstacle.NOTHING_MOVES));
     }
 
     @Test
