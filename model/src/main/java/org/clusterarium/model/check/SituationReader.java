@@ -1,6 +1,8 @@
 package org.clusterarium.model.check;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -98,7 +100,13 @@ final class SituationReader {
         NodeId older = byEpoch.getFirst();
         boolean isCutOff = topology.node(older).filter(shown::isCutOff).isPresent();
         Writes writes = isCutOff ? Writes.REFUSED : shown.health().ok() ? Writes.ACCEPTED : Writes.UNKNOWN;
-        return new Situation.Split(older, byEpoch.getLast(), rivals.disputed(), writes);
+        // after a move, the old master can have several rivals
+        SlotSet own = rivals.slots().getOrDefault(older, SlotSet.EMPTY);
+        Map.Entry<NodeId, SlotSet> rival = rivals.slots().entrySet().stream()
+                .skip(1)
+                .max(Comparator.comparingInt(other -> other.getValue().and(own).size()))
+                .orElseThrow();
+        return new Situation.Split(older, rival.getKey(), rival.getValue().and(own), writes);
     }
 
     /** The situation when masters are lost. A running failover takes precedence over shards that cannot recover. */

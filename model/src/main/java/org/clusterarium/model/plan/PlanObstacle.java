@@ -241,7 +241,7 @@ public enum PlanObstacle {
     IMPORT_EVICTS(
             "{0} has room for {1} MB, but the import would bring about {2} MB. With its maxmemory-policy it would delete keys. Give it more memory"),
     TARGET_EVICTED(
-            "{0} has evicted keys ({1}) while it got new ones. They are gone from the cluster. Give it more memory"),
+            "{0} has evicted keys (at least {1}) while it got new ones. They are gone from the cluster. Give it more memory"),
     AOF_PENDING("node {0} is still writing its append-only file"),
     CHECKED_REWRITE("CONFIG REWRITE has saved the value (nodes: {0})"),
     CHECKED_NO_REWRITE("CONFIG REWRITE has failed on {0}, so a restart brings the old value back there: {1}"),
@@ -377,6 +377,7 @@ public enum PlanObstacle {
     LOST_NODE_ANSWERS("{0} answers again, but this plan was made while it was down"),
     ROLE_CHANGED("{0} has changed its role since the plan was made"),
     KEYS_SINCE("{0} was empty when the plan was made. It has keys now, which the plan would delete"),
+    EMPTIED_SINCE("{0} has lost all its keys since the plan was made"),
     REFUSES_WRITES_NOW("{0} refuses writes now"),
     RESTARTED_SINCE("{0} has restarted since the plan was made, and may have other data now"),
     OPENED_SINCE("{0} has opened slots since the plan was made: {1}"),

@@ -132,6 +132,19 @@ public final class Premises {
                 .toList();
     }
 
+    /** Names the future masters that have lost all their keys since the survey of a plan. Their new replicas would delete the last copies. */
+    static List<Reason> keysLostSince(Plan plan, ClusterPicture then, DeploymentSnapshot now) {
+        return plan.steps().stream()
+                .flatMap(step -> step instanceof PlanStep.Replicate it
+                                && plan.kind() == PlanKind.REPLICATE
+                                && now.hasKeys(it.node())
+                        ? Stream.of(it.master())
+                        : Stream.empty())
+                .filter(master -> then.factsOf(master).keys() > 0 && now.answers(master) && !now.hasKeys(master))
+                .map(master -> Reason.of(PlanObstacle.EMPTIED_SINCE, master))
+                .toList();
+    }
+
     private static SlotSet repairedSlots(Plan plan) {
         return plan.steps().stream()
                 .map(step -> step instanceof PlanStep.CloseSlots close ? close.slots() : SlotSet.EMPTY)

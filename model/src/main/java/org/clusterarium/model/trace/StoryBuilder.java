@@ -208,7 +208,9 @@ final class StoryBuilder {
                 // the node may have been replaced before this story began
                 .or(() -> SplitBrain.rivalOf(node, event.timeMicros(), timeline))
                 .filter(master -> !master.equals(node) && !before.topology().has(Capability.BUS));
-        if (!absent.isAwaited(node) && successor.isEmpty()) {
+        // without Sentinels, either of two masters may be the one that clients use
+        boolean mayServe = successor.isEmpty() || successorOf(node).isEmpty() && SplitBrain.isUnwatched(before);
+        if (!absent.isAwaited(node) && mayServe) {
             addKeyLoss(event);
         }
         successor.ifPresent(master -> addSplitBrain(node, master, event));

@@ -312,5 +312,13 @@ class OutsideClusterTest {
 
         assertThat(fresh.withPolls(plan, empty, now).isBlocking()).isTrue();
         assertThat(fresh.withPolls(plan, warned, now).isBlocking()).isFalse();
+
+        NodeStatus flushed = new NodeStatus(
+                id(1), ProcessState.UNKNOWN, true, 1, 0, 1_000, 0, 0, OptionalLong.empty(), true, "", false);
+        DeploymentSnapshot later = new DeploymentSnapshot(
+                2, split, List.of(), Map.of(MASTER, written, id(1), flushed), now.health(), ProbeReport.NONE);
+        assertThat(fresh.withPolls(plan, warned, later).isBlocking())
+                .as("the other master is empty now")
+                .isTrue();
     }
 }

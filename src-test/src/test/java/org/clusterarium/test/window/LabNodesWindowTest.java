@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -308,6 +309,23 @@ class LabNodesWindowTest {
             window.press("wizard.remove-node");
             apply(window);
             await(window, "one is left", () -> knownSentinels(window).equals(List.of(1)));
+        }
+    }
+
+    @Test
+    void theFindingOfEmptyServersOpensTheWizardThatCreatesACluster() {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(NewLab.Kind.SERVERS.defaults());
+            await(window, "all servers answer", () -> now(window).nodes().size() == 6);
+            window.press("show.state");
+            window.awaitText("doctor", "Create a cluster");
+
+            window.onFx(() -> ((Button) window.find(".doctor-action").getFirst()).fire());
+
+            Await.until("the wizard is open", () -> window.isShown("wizard-next"));
+            window.picture("lab-create-from-finding");
         }
     }
 }

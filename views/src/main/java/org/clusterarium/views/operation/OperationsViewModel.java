@@ -14,6 +14,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import org.clusterarium.model.deployment.ConnectionMode;
+import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.UnfinishedOperation;
 import org.clusterarium.model.plan.Plan;
@@ -32,6 +33,8 @@ import org.clusterarium.views.operation.Confirmation.Verb;
 public final class OperationsViewModel {
     /** How long a typed deployment name also confirms further plans, in microseconds. */
     static final long TYPED_MICROS = 300_000_000;
+    /** Apply surveys real servers again if the figures of the preview are older than this. */
+    private static final long FRESH_FIGURES_MICROS = 3_000_000;
 
     private final MomentViewModel moment;
     private final LatestRequest startRequest;
@@ -167,7 +170,39 @@ public final class OperationsViewModel {
         }
         StagedPlan plan = staged.staged().get().orElseThrow();
         moment.resumeSimulation();
-        runAfterConfirmation(Verb.APPLY, plan.plan(), plan.dangers(), this::begin);
+        boolean hasOldFigures = moment.deployment()
+                .get()
+                .filter(shown ->
+                        shown.remote().isPresent() && staged.isSurveyBefore(shown.nowMicros() - FRESH_FIGURES_MICROS))
+                .isPresent();
+        moment.inspection()
+                .filter(any -> hasOldFigures && plan.dependsOnFigures())
+                .ifPresentOrElse(servers -> applyAfterSurvey(plan.plan(), servers), this::confirmAndBegin);
+    }
+
+    /** Clients may have filled a server while the user read the plan. A new harm then needs consent, and the confirmation has the present numbers. */
+    private void applyAfterSurvey(Plan plan, Inspection servers) {
+        starting.set(true);
+        startRequest.await(
+                servers.survey(Set.of()),
+                seen -> {
+                    starting.set(false);
+                    if (staged.staged().get().map(StagedPlan::plan).equals(Optional.of(plan))) {
+                        staged.reassess(seen);
+                        confirmAndBegin();
+                    }
+                },
+                failure -> {
+                    starting.set(false);
+                    staged.showProblem(StagingProblem.of(StagingProblem.Kind.SURVEY_FAILED, failure));
+                });
+    }
+
+    private void confirmAndBegin() {
+        staged.staged()
+                .get()
+                .filter(any -> obstacleToApply().isEmpty())
+                .ifPresent(plan -> runAfterConfirmation(Verb.APPLY, plan.plan(), plan.dangers(), this::begin));
     }
 
     private boolean hasNoRisk() {

@@ -65,6 +65,11 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
         return !plan.movedSlots().minus(byServers).isEmpty();
     }
 
+    /** Whether its risks depend on how many keys and how much free memory the servers have. */
+    boolean dependsOnFigures() {
+        return !plan.moves().isEmpty() || plan.kind() == Plan.PlanKind.REPLICATE;
+    }
+
     /** How long it takes at a pace. */
     Estimate time(OperationPace pace) {
         long keysMillis = pace.isLimited() ? preview.movedKeys().orElse(0) * 1_000 / pace.keysPerSecond() : 0;

@@ -404,6 +404,19 @@ public final class StagedPlanViewModel {
         show(now.map(plan -> StagedPlan.of(plan, seen.picture(), moment.moveRates())));
     }
 
+    boolean isSurveyBefore(long micros) {
+        return survey.filter(seen -> seen.timeMicros() < micros).isPresent();
+    }
+
+    /** Judges the staged plan by a newer survey. A move keeps its preview, which has the scan of its keys, unless it has a new harm. */
+    void reassess(ClusterSurvey seen) {
+        StagedPlan shown = staged.get().orElseThrow();
+        StagedPlan fresh = StagedPlan.of(shown.plan(), seen.picture(), moment.moveRates());
+        if (shown.plan().moves().isEmpty() || !shown.harms().containsAll(fresh.harms())) {
+            show(Optional.of(fresh));
+        }
+    }
+
     private void show(Optional<StagedPlan> plan) {
         compared = DeploymentSnapshot.EMPTY;
         staged.set(plan);

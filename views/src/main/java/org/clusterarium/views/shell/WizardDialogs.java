@@ -10,8 +10,10 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.StackPane;
 import javafx.util.Subscription;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -78,7 +80,7 @@ final class WizardDialogs extends StackPane {
                 .get()
                 .flatMap(Deployment::remote)
                 .map(connection -> connection.settings().seeds())
-                .orElse(List.of());
+                .orElseGet(() -> emptyLabServers(window.moment().snapshot().get()));
         open(WizardCatalog.creation(servers, language));
     }
 
@@ -199,5 +201,15 @@ final class WizardDialogs extends StackPane {
 
     private Optional<NodeId> selectedNode() {
         return window.selection().node().get();
+    }
+
+    /** The servers of a lab that has no cluster yet. */
+    private static List<NodeAddress> emptyLabServers(DeploymentSnapshot now) {
+        boolean isUnformed = now.topology().has(Capability.SLOTS)
+                && now.topology().assignedSlots().isEmpty();
+        return now.topology().nodes().stream()
+                .filter(any -> isUnformed)
+                .map(node -> node.address().withoutBus())
+                .toList();
     }
 }
