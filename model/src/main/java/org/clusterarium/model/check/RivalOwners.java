@@ -30,6 +30,7 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
             SlotSet own = view.getValue()
                     .node(view.getKey())
                     .filter(node -> node.isMaster() && (status == null || status.reachable()))
+                    .filter(node -> !snapshot.isRejoining(node.id()))
                     // while a slot moves, both ends claim it for a moment
                     .map(node -> node.slots().minus(node.markedSlots()))
                     .orElse(SlotSet.EMPTY);
@@ -50,10 +51,14 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
     /**
      * Whether a shared claim is only a slot migration. Masters never answer at the same instant, so one can still claim slots that the other already has.
      * All claimants must see each other as live masters; those settle a claim with their next message. That excludes a failover that the old master has missed.
-     * It is also no rivalry if the old master has stepped down since its answer.
+     * It is also no rivalry if the old master has stepped down since its answer, or has just started and takes no writes yet.
      */
     static boolean isHandover(DeploymentSnapshot snapshot, Collection<NodeId> claimants) {
         return hasOlderSteppedDown(snapshot, claimants)
+                || claimants.stream()
+                                .filter(node -> !snapshot.isRejoining(node))
+                                .count()
+                        < 2
                 || claimants.stream()
                         .allMatch(claimant -> seesAsMasters(
                                 snapshot.views().getOrDefault(claimant, ClusterTopology.EMPTY), claimants));
@@ -120,10 +125,11 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
         return slots.values().stream().reduce(SlotSet.EMPTY, SlotSet::plus);
     }
 
-    /** The slots with several owners, without those whose outdated owner is cut off and so refuses commands. The newer owner alone serves those. */
+    /** The slots with several owners, without those whose outdated owner refuses commands, as it does when it is cut off. The newer owner alone serves those. */
     public SlotSet writtenTwice(DeploymentSnapshot snapshot) {
         return slots.entrySet().stream()
                 .filter(rival -> isOutdated(rival.getKey())
+                        && !snapshot.saysClusterDown(rival.getKey())
                         && snapshot.topology()
                                 .node(rival.getKey())
                                 .filter(snapshot::isCutOff)

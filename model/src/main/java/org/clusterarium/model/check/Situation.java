@@ -27,7 +27,7 @@ public sealed interface Situation {
             ACCEPTED,
             /** The older master has noticed that it reaches no majority, and refuses writes. */
             REFUSED,
-            /** Some node refuses commands, as a master does for two seconds after its start. */
+            /** One of the two, or another node, refuses writes for another reason. */
             UNKNOWN
         }
     }

@@ -99,13 +99,15 @@ final class SituationReader {
         List<NodeId> byEpoch = List.copyOf(rivals.slots().keySet());
         NodeId older = byEpoch.getFirst();
         boolean isCutOff = topology.node(older).filter(shown::isCutOff).isPresent();
-        Writes writes = isCutOff ? Writes.REFUSED : shown.health().ok() ? Writes.ACCEPTED : Writes.UNKNOWN;
+
         // after a move, the old master can have several rivals
         SlotSet own = rivals.slots().getOrDefault(older, SlotSet.EMPTY);
         Map.Entry<NodeId, SlotSet> rival = rivals.slots().entrySet().stream()
                 .skip(1)
                 .max(Comparator.comparingInt(other -> other.getValue().and(own).size()))
                 .orElseThrow();
+        boolean bothWrite = shown.health().ok() && shown.acceptsWrites(older) && shown.acceptsWrites(rival.getKey());
+        Writes writes = isCutOff ? Writes.REFUSED : bothWrite ? Writes.ACCEPTED : Writes.UNKNOWN;
         return new Situation.Split(older, rival.getKey(), rival.getValue().and(own), writes);
     }
 

@@ -174,6 +174,7 @@ public record DeploymentSnapshot(
         NodeStatus status = nodes.get(node);
         return status != null
                 && status.reachable()
+                && !saysClusterDown(node)
                 && WriteObstacle.PROVEN.stream().noneMatch(status.obstacles()::contains);
     }
 
@@ -214,6 +215,21 @@ public record DeploymentSnapshot(
     public boolean isCutOff(ClusterNode node) {
         ClusterTopology own = views.get(node.id());
         return node.has(NodeFlag.FAIL) && answers(node.id()) && own != null && !own.hasMajority();
+    }
+
+    /** Whether the node claims slots, but answers their commands with CLUSTERDOWN. */
+    public boolean saysClusterDown(NodeId node) {
+        NodeStatus status = nodes.get(node);
+        return status != null && status.obstacles().contains(WriteObstacle.CLUSTER_DOWN);
+    }
+
+    /** Whether a master refuses commands although it sees no failure. It does so after its start, to hear first whether it was replaced. */
+    public boolean isRejoining(NodeId node) {
+        return saysClusterDown(node)
+                && Stream.ofNullable(views.get(node))
+                        .anyMatch(own -> own.hasMajority()
+                                && own.assignedSlots().equals(SlotSet.ALL)
+                                && own.owners().stream().noneMatch(owner -> owner.has(NodeFlag.FAIL)));
     }
 
     /** A node as it describes itself; as the merged topology does if its own view is unknown. */

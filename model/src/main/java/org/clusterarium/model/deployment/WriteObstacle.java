@@ -38,7 +38,9 @@ public enum WriteObstacle {
     LOGIN,
 
     /** No user may read keys: NOPERM. INFO alone cannot show this. */
-    ACL_READS;
+    ACL_READS,
+    /** A master with slots says {@code cluster_state:fail}: CLUSTERDOWN. It also does so for two seconds after its start. Only snapshots have this. */
+    CLUSTER_DOWN;
 
     /** The obstacles that are sure to stop writes. */
     public static final List<WriteObstacle> PROVEN =

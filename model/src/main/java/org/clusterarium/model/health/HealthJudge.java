@@ -14,6 +14,7 @@ import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.SnapshotCheck;
@@ -52,6 +53,9 @@ public final class HealthJudge {
     /** For each server, the latest survey that has read its settings. */
     private final Map<NodeId, SurveyResult> lastRead = new HashMap<>();
 
+    /** The stray keys of the latest survey. They stay when it is forgotten, because counting them again takes seconds. */
+    private List<Finding> strayKeys = List.of();
+
     private final BrokenMoves brokenMoves;
 
     /** Creates a judge for which no {@link Monitor} surveys the servers. */
@@ -69,6 +73,7 @@ public final class HealthJudge {
                 .filter(before -> found.survey().timeMicros() - before.timeMicros() <= MAX_SURVEY_GAP_MICROS)
                 .map(ClusterSurvey::observation);
         lastSurvey = Optional.of(new Surveyed(then, found, earlier));
+        strayKeys = found.strayKeys();
         ClusterObservation seen = found.survey().observation();
         lastRead.keySet()
                 .removeIf(node -> then.topology().node(node).isEmpty()
@@ -194,6 +199,9 @@ public final class HealthJudge {
 
     private void rememberOrRecall(List<Finding> findings, long micros, boolean isPresent) {
         if (isPresent) {
+            if (lastSurvey.isEmpty()) {
+                strayKeys.stream().filter(known -> !findings.contains(known)).forEach(findings::add);
+            }
             brokenMoves.addTo(findings);
             outages.note(micros, findings);
         } else {
@@ -223,10 +231,12 @@ public final class HealthJudge {
         // stay unsure if no server was ever seen, so that such a deployment does not count as healthy
         boolean isUnsure = isSilent || now.nodes().isEmpty();
         Health.Circumstances usual = Health.Circumstances.of(suppression, now.timeMicros(), isUnsure);
+        // no operation cuts the network
+        boolean isPlanned = underWay.isPresent()
+                && effective.findings().stream().noneMatch(MembershipFinding.NetworkCut.class::isInstance);
         Health health = Health.of(
                 effective.findings(),
-                new Health.Circumstances(
-                        isUnsure, usual.acceptedKinds(), usual.inMaintenance() || underWay.isPresent()));
+                new Health.Circumstances(isUnsure, usual.acceptedKinds(), usual.inMaintenance() || isPlanned));
         // report maintenance during the whole operation, so that the state does not flip with each passing risk
         boolean showsMaintenance = health.state() == HealthState.HEALTHY && underWay.isPresent();
         return new HealthVerdict(

@@ -16,6 +16,7 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.observe.MemberViews.MajorityView;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.Capability;
@@ -153,7 +154,7 @@ public final class SnapshotAssembler {
                 .map(NodeStatus::runId)
                 .filter(info.runId()::equals)
                 .orElse(info.runId());
-        return new NodeStatus(
+        NodeStatus status = new NodeStatus(
                 node.id(),
                 process,
                 true,
@@ -168,6 +169,10 @@ public final class SnapshotAssembler {
                 info.synchronising(),
                 info.obstacles(),
                 runId);
+        boolean isClusterDown = observation.shape().has(Capability.SLOTS)
+                && !observation.cluster().ok()
+                && observation.self().filter(self -> !self.slots().isEmpty()).isPresent();
+        return isClusterDown ? status.with(WriteObstacle.CLUSTER_DOWN) : status;
     }
 
     private static NodeStatus silent(NodeId id, ProcessState process, @Nullable NodeStatus before) {

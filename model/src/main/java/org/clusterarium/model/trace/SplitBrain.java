@@ -117,7 +117,9 @@ public final class SplitBrain {
         ClusterTopology old = snapshot.views().getOrDefault(former, ClusterTopology.EMPTY);
         SlotSet taken =
                 snapshot.views().getOrDefault(successor, ClusterTopology.EMPTY).slotsOf(successor);
-        return snapshot.answers(former) && !old.slotsOf(former).and(taken).isEmpty();
+        return snapshot.answers(former)
+                && !snapshot.isRejoining(former)
+                && !old.slotsOf(former).and(taken).isEmpty();
     }
 
     private static boolean bothWrite(NodeId one, NodeId other, DeploymentSnapshot snapshot) {

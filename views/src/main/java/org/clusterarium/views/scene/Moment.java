@@ -130,10 +130,21 @@ public record Moment(
     /** The moves under way, each with only the range whose keys move now. Slots move in ascending order. */
     List<SlotMove> flowing() {
         return moving.stream()
+                .filter(move -> !isCut(move))
                 .flatMap(move -> move.slots().ranges().stream()
                         .limit(1)
                         .map(range -> new SlotMove(move.source(), move.target(), SlotSet.of(range))))
                 .toList();
+    }
+
+    /** Whether a network partition keeps the keys of a move from their target. */
+    private boolean isCut(SlotMove move) {
+        return snapshot.topology()
+                .node(move.source())
+                .flatMap(source -> snapshot.topology()
+                        .node(move.target())
+                        .filter(target -> isCut(source.address(), target.address())))
+                .isPresent();
     }
 
     /** Whether a network partition lies between the hosts of these two addresses. */

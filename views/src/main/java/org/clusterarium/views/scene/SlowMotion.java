@@ -25,6 +25,9 @@ public final class SlowMotion {
     /** A moment this soon after the sending of a message shows that message. */
     private static final long JUST_SENT_MICROS = 50_000;
 
+    /** The share of its way that a vote has gone when the candidate counts it. It is still visible there. */
+    private static final double ARRIVING = 0.95;
+
     /** When a message was really sent, and from when to when the picture shows it. */
     record Flight(long sentMicros, long leavesMicros, long arrivesMicros) {
         /** The time of the message clock at which the picture, having waited for this flight, reaches a later moment. */
@@ -43,12 +46,15 @@ public final class SlowMotion {
                 .reduce(messageMicros, Math::min);
     }
 
-    /** The message clock's time for a displayed moment: a message just sent is half way, and earlier ones have arrived. Never earlier than the moment. */
+    /** The message clock's time for a displayed moment: a message just sent is half way, a counted vote is arriving, and earlier ones have arrived. Never earlier than the moment. */
     public static long messageTime(Timeline timeline, long momentMicros) {
+        boolean isCounted = timeline.events(momentMicros - JUST_SENT_MICROS, momentMicros + 1).stream()
+                .anyMatch(TraceEvent.VoteCounted.class::isInstance);
+        double progress = isCounted ? ARRIVING : 0.5;
         return flights(timeline, momentMicros).stream()
                 .max(Comparator.comparingLong(Flight::arrivesMicros).thenComparingLong(Flight::sentMicros))
                 .map(last -> momentMicros - last.sentMicros() < JUST_SENT_MICROS
-                        ? (last.leavesMicros() + last.arrivesMicros()) / 2
+                        ? last.leavesMicros() + (long) (progress * (last.arrivesMicros() - last.leavesMicros()))
                         : last.caughtUpMicros(momentMicros))
                 .map(micros -> Math.max(micros, momentMicros))
                 .orElse(momentMicros);

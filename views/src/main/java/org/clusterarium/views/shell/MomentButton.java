@@ -78,6 +78,7 @@ final class MomentButton extends Button {
                 switch (pills.moment()) {
                     case LIVE -> "mdi2r-record";
                     case SILENT -> "mdi2l-lan-disconnect";
+                    case DELAYED -> "mdi2t-timer-sand";
                     case SLOWED -> "mdi2m-motion-play-outline";
                     case REPLAY -> "mdi2h-history";
                     case PAUSED -> "mdi2p-pause";
@@ -86,7 +87,7 @@ final class MomentButton extends Button {
                 this,
                 switch (pills.moment()) {
                     case LIVE, SILENT -> Tone.MUTED;
-                    case SLOWED, REPLAY, PAUSED -> Tone.INFO;
+                    case DELAYED, SLOWED, REPLAY, PAUSED -> Tone.INFO;
                 });
     }
 

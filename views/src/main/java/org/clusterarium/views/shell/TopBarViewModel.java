@@ -1,6 +1,7 @@
 package org.clusterarium.views.shell;
 
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
@@ -8,6 +9,7 @@ import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -19,6 +21,8 @@ public final class TopBarViewModel {
         LIVE,
         /** Live, but no node replies. */
         SILENT,
+        /** Live, but even the newest answer is old, as on an overloaded computer. */
+        DELAYED,
         /** Time waits for the messages of an election, or while a step is explained. */
         SLOWED,
         REPLAY,
@@ -39,6 +43,9 @@ public final class TopBarViewModel {
             ConnectionLabel label,
             double replaySpeed) {}
 
+    /** The longest regular pause between two polls is 3 s. */
+    private static final long MAX_ANSWER_AGE_MICROS = 5_000_000;
+
     private final MomentViewModel moment;
     private final ReadOnlyObjectWrapper<Pills> pills = new ReadOnlyObjectWrapper<>();
     private final Subscription updates;
@@ -48,6 +55,9 @@ public final class TopBarViewModel {
         pills.set(current());
         updates = Subscription.combine(
                 moment.snapshot().subscribe(value -> update()),
+                moment.timeMicros()
+                        .map(micros -> TimeUnit.MICROSECONDS.toSeconds(micros.longValue()))
+                        .subscribe(second -> update()),
                 moment.live().subscribe(value -> update()),
                 moment.playing().subscribe(value -> update()),
                 moment.waiting().subscribe(value -> update()),
@@ -92,6 +102,18 @@ public final class TopBarViewModel {
         if (!moment.live().get()) {
             return MomentKind.REPLAY;
         }
-        return SnapshotCheck.isSilent(moment.snapshot().get()) ? MomentKind.SILENT : MomentKind.LIVE;
+        if (SnapshotCheck.isSilent(moment.snapshot().get())) {
+            return MomentKind.SILENT;
+        }
+        return isDelayed() ? MomentKind.DELAYED : MomentKind.LIVE;
+    }
+
+    private boolean isDelayed() {
+        return moment.snapshot().get().nodes().values().stream()
+                .filter(NodeStatus::reachable)
+                .mapToLong(NodeStatus::asOfMicros)
+                .max()
+                .stream()
+                .anyMatch(newest -> moment.timeMicros().get() - newest > MAX_ANSWER_AGE_MICROS);
     }
 }

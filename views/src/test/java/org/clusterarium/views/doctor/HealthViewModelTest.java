@@ -19,13 +19,16 @@ import org.clusterarium.model.check.Health;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.Monitor;
+import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -237,5 +240,22 @@ class HealthViewModelTest {
 
         checks.getFirst().run();
         assertThat(state()).as("the check from before the kill does not count").isEqualTo(HealthState.OUTAGE);
+    }
+
+    @Test
+    void knownStrayKeysStayUntilTheSurveyAfterAPlanHasEnded() {
+        Monitor monitor = new Monitor(sample, Runnable::run);
+        DeploymentSnapshot now = sample.timeline().snapshotAt(SampleDeployment.START);
+        ClusterSurvey survey = port.survey(Set.of()).toCompletableFuture().join();
+        Finding stray = new SlotFinding.StrayKeys(SampleDeployment.HOST02_6381, SlotSet.ofSlots(List.of(3)), 1);
+        monitor.judge().acceptSurvey(now, new SurveyResult(survey, true, List.of(stray), Optional.empty()));
+
+        monitor.forgetSurvey(Optional.empty());
+        assertThat(monitor.judge().diagnose(now, sample, true, Map.of()).findings())
+                .contains(stray);
+
+        monitor.judge().acceptSurvey(now, SurveyResult.brief(survey));
+        assertThat(monitor.judge().diagnose(now, sample, true, Map.of()).findings())
+                .doesNotContain(stray);
     }
 }

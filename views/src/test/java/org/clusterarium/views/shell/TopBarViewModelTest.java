@@ -31,4 +31,15 @@ class TopBarViewModelTest {
         moment.togglePlaying();
         assertThat(topBar.pills().get().moment()).isEqualTo(MomentKind.REPLAY);
     }
+
+    @Test
+    void oldAnswersAreNotCalledLive() {
+        SampleDeployment sample = new SampleDeployment(SampleDeployment.END);
+        moment.deployment().set(Optional.of(sample));
+
+        sample.setNow(SampleDeployment.END + 10_000_000);
+        moment.pulse(0);
+
+        assertThat(topBar.pills().get().moment()).isEqualTo(MomentKind.DELAYED);
+    }
 }

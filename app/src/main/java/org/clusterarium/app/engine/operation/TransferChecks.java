@@ -98,6 +98,7 @@ final class TransferChecks {
                                 AOF_MISSING,
                                 ACL,
                                 ACL_READS,
+                                CLUSTER_DOWN,
                                 BUSY,
                                 LOGIN -> PlanObstacle.WRITES_PAUSED;
                     },

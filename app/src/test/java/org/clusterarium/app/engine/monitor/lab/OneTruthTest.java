@@ -21,12 +21,15 @@ import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.LabNode;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.chaos.MomentWriter;
@@ -35,7 +38,10 @@ import org.clusterarium.views.scene.Figure;
 import org.clusterarium.views.scene.Focus;
 import org.clusterarium.views.scene.LiveScene;
 import org.clusterarium.views.scene.Moment;
+import org.clusterarium.views.scene.Motion;
+import org.clusterarium.views.scene.ParticlePositions;
 import org.clusterarium.views.scene.Ribbons;
+import org.clusterarium.views.scene.SlowMotion;
 import org.clusterarium.views.scene.Viewport;
 import org.clusterarium.views.slotmap.OwnershipMap;
 import org.clusterarium.views.slotmap.SlotState;
@@ -258,5 +264,73 @@ class OneTruthTest {
                     .as("What if, " + moment)
                     .isEqualTo(isServed || situation instanceof Situation.Refused);
         }
+    }
+
+    @Test
+    void aBootedMasterThatTakesNoWritesYetIsNoSplitBrain() {
+        inject(new Fault.KillHost("host02"), 8);
+        long boot = lab.nowMicros();
+        lab.inject(new Fault.BootHost("host02"));
+        for (int poll = 0; poll < 100; poll++) {
+            lab.refresh();
+            lab.runFor(STEP / 5);
+        }
+
+        compare();
+
+        List<DeploymentSnapshot> polls = lab.timeline().snapshots(boot, Long.MAX_VALUE);
+        assertThat(polls)
+                .as("the old claim")
+                .anyMatch(poll -> poll.views().entrySet().stream()
+                                .filter(own ->
+                                        !own.getValue().slotsOf(own.getKey()).isEmpty())
+                                .count()
+                        == 4);
+        assertThat(seen).doesNotContain(Situation.Split.class);
+        assertThat(polls)
+                .flatMap(poll -> SnapshotCheck.check(poll, ClusterObservation.of(poll)))
+                .noneMatch(finding -> finding.state() == HealthState.OUTAGE);
+        assertThat(FailoverStory.latest(lab.timeline(), lab.nowMicros())
+                        .orElseThrow()
+                        .steps())
+                .noneMatch(step -> step.kind() == StoryKind.SPLIT_BRAIN);
+    }
+
+    @Test
+    void aVoteThatTheStoryCountsHasReachedItsCandidate() {
+        inject(new Fault.KillHost("host02"), 8);
+        long counted = lab.timeline().events(0, Long.MAX_VALUE).stream()
+                .filter(TraceEvent.VoteCounted.class::isInstance)
+                .findFirst()
+                .orElseThrow()
+                .timeMicros();
+
+        // the request takes one flight, and the vote a second one
+        assertThat((SlowMotion.messageTime(lab.timeline(), counted) - counted)
+                        / (double) ParticlePositions.LABELLED_FLIGHT_MICROS)
+                .isBetween(1.9, 2.0);
+    }
+
+    @Test
+    void noKeysFlowAcrossACut() {
+        List<ClusterNode> masters = lab.latest().topology().masters();
+        SlotMove move = new SlotMove(
+                masters.get(0).id(), masters.get(1).id(), masters.get(0).slots());
+        assertThat(flowingKeys(move)).isPositive();
+
+        inject(new Fault.Partition(List.of(lab.latest().hostNames().get(move.target()))), 0);
+
+        assertThat(flowingKeys(move)).isZero();
+    }
+
+    private int flowingKeys(SlotMove move) {
+        Moment moment = Moment.of(lab, lab.nowMicros(), ShardNumbering.EMPTY)
+                .with(Set.of(), List.of(), OptionalLong.empty(), List.of(move));
+        Motion motion = new Motion(
+                new LiveScene(moment, Focus.NONE, new Viewport(1280, 520, Locale.ENGLISH, false, false)),
+                lab.nowMicros());
+        int timers = motion.sprites().size();
+        motion.addMigratingKeys();
+        return motion.sprites().size() - timers;
     }
 }
