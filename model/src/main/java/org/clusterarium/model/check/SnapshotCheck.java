@@ -146,7 +146,7 @@ public final class SnapshotCheck {
         List<NodeId> refusing = topology.masters().stream()
                 .filter(master -> now.answers(master.id())
                         && !master.has(NodeFlag.FAIL)
-                        && !master.has(NodeFlag.PFAIL)
+                        && (!master.has(NodeFlag.PFAIL) || now.saysClusterDown(master.id()))
                         && !master.slots().minus(covered).isEmpty())
                 .map(ClusterNode::id)
                 .toList();
@@ -165,7 +165,13 @@ public final class SnapshotCheck {
                     return;
                 }
                 boolean hadNoMasterFinding = findings.removeIf(ServiceFinding.NoMaster.class::isInstance);
-                if (hadNoMasterFinding && !findings.contains(new MembershipFinding.NotAsked(server))) {
+                // an old master may still answer, but the Sentinels send no client there
+                boolean isUnreported = hadNoMasterFinding
+                        || topology.masters().stream().map(ClusterNode::id).anyMatch(now::answers)
+                                && findings.stream()
+                                        .noneMatch(finding -> finding instanceof SentinelFinding.MasterDown down
+                                                && down.master().equals(name));
+                if (isUnreported && !findings.contains(new MembershipFinding.NotAsked(server))) {
                     findings.add(WatchedServerCheck.down(reports, name, leading.master()));
                 }
             });

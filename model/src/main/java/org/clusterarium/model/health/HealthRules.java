@@ -56,6 +56,9 @@ public final class HealthRules {
     /** The client of a lab finds a new master within this time. */
     private static final long CLIENT_RETRY_MICROS = 2_500_000;
 
+    /** Sentinels connect to a server that has returned within this time. Until then, its address is not to blame. */
+    private static final long RECONNECT_MICROS = 3_000_000;
+
     private HealthRules() {}
 
     /** Returns all findings, in the order of the checks. {@link Health#of} sorts them and gives the state. */
@@ -222,6 +225,8 @@ public final class HealthRules {
                                 && !polled.now().answers(node)));
         findings.removeIf(finding -> finding instanceof PlacementFinding.MasterWithoutReplica lone
                 && isFormerMaster(lone.master(), polled.now()));
+        findings.removeIf(finding -> finding instanceof SentinelFinding.OutOfReach unreached
+                && hasReturnedWithin(RECONNECT_MICROS, unreached.server(), polled));
         applyLabPartition(findings, polled.now(), polled.timeline());
     }
 
@@ -326,13 +331,18 @@ public final class HealthRules {
                         .node(node)
                         .filter(one -> now.topology().has(Capability.BUS) && !now.isCutOff(one))
                         .isPresent()
-                && polled.timeline().events(now.timeMicros() - FAIL_UNDO_MICROS, now.timeMicros() + 1).stream()
-                        .anyMatch(event -> event instanceof TraceEvent.Answering back
-                                        && back.answers()
-                                        && back.node().equals(node)
-                                || event instanceof TraceEvent.ProcessChanged change
-                                        && change.state() == ProcessState.RUNNING
-                                        && change.node().equals(node));
+                && hasReturnedWithin(FAIL_UNDO_MICROS, node, polled);
+    }
+
+    private static boolean hasReturnedWithin(long micros, NodeId node, HealthEvidence.Polled polled) {
+        long now = polled.now().timeMicros();
+        return polled.timeline().events(now - micros, now + 1).stream()
+                .anyMatch(event -> event instanceof TraceEvent.Answering back
+                                && back.answers()
+                                && back.node().equals(node)
+                        || event instanceof TraceEvent.ProcessChanged change
+                                && change.state() == ProcessState.RUNNING
+                                && change.node().equals(node));
     }
 
     /** Reports a lab's network partition before its nodes notice it. Drops failure findings about nodes that are merely on the other side. */

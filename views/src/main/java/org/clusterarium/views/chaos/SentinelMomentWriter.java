@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.clusterarium.model.check.StatusLight;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.AddressId;
@@ -12,6 +13,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
 import org.clusterarium.model.topology.FailoverOutlook.Obstacle;
 import org.clusterarium.model.topology.InstanceReport.DownState;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.FailoverStory;
@@ -53,7 +55,7 @@ final class SentinelMomentWriter {
         }
         Optional<ClusterNode> lost = shown.topology().masters().stream()
                 .filter(master -> !shown.answers(master.id())
-                        && !shown.topology().replicasOf(master.id()).isEmpty())
+                        && (!shown.topology().replicasOf(master.id()).isEmpty() || isNamedBySentinels(master, shown)))
                 // a master that refuses the polls still runs, and only Sentinels would replace it
                 .filter(master -> !shown.refusals().containsKey(master.id())
                         || !shown.sentinels().isEmpty())
@@ -78,6 +80,16 @@ final class SentinelMomentWriter {
                     : new MomentSentence(cut, served(shown, masters, names).now());
         }
         return served(shown, masters, names);
+    }
+
+    private static boolean isNamedBySentinels(ClusterNode master, DeploymentSnapshot shown) {
+        return namedMasters(shown.sentinels()).anyMatch(master.id()::equals);
+    }
+
+    private static Stream<NodeId> namedMasters(SentinelReports reports) {
+        return reports.masterNames().stream()
+                .flatMap(name -> reports.leading(name).stream())
+                .map(opinion -> AddressId.of(opinion.master().instance().address()));
     }
 
     private static boolean hasMaster(Set<String> hosts, DeploymentSnapshot shown) {
@@ -117,9 +129,7 @@ final class SentinelMomentWriter {
                         .flatMap(sentinel -> sentinel.masters().stream())
                         .anyMatch(watched -> watched.has(master.address())));
         String key = isKnown ? "moment.group.split.next" : "moment.group.split.unknown";
-        return reports.masterNames().stream()
-                .flatMap(name -> reports.leading(name).stream())
-                .map(opinion -> AddressId.of(opinion.master().instance().address()))
+        return namedMasters(reports)
                 .findFirst()
                 .map(named -> messages.get(key, names.of(named)))
                 .orElse(reports.isEmpty() ? "" : messages.get("moment.group.split.unasked"));

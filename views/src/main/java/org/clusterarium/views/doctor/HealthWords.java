@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.Health.HealthState;
@@ -35,6 +36,10 @@ import org.clusterarium.views.words.TroubleWords;
 /** The state of a deployment in a word, and its reason in one line. */
 public final class HealthWords {
     private static final int MAX_REASONS = 2;
+
+    /** A capitalized word that is no name. It cannot follow "and". */
+    private static final Pattern SENTENCE_START = Pattern.compile("(?!Sentinel)[A-Z][a-z]");
+
     private static final int MAX_LISTED = 2;
 
     private final Messages texts;
@@ -164,7 +169,9 @@ public final class HealthWords {
                         .findFirst()
                         .map(alike -> withShare(describeFirst(alike, words), alike, verdict, names.topology()))
                         .orElse("")
-                : String.join(texts.get("health.and"), reasons);
+                : String.join(
+                        texts.get(SENTENCE_START.matcher(reasons.getLast()).lookingAt() ? "health.stop" : "health.and"),
+                        reasons);
     }
 
     /** Describes the first finding, and counts further outages so that it does not look like the only one. */
