@@ -41,8 +41,10 @@ final class SituationReader {
     private final Set<NodeId> dead;
     private final List<StoryStep> steps;
     private final List<String> cutOff;
+    private final Timeline timeline;
 
     SituationReader(Timeline timeline, DeploymentSnapshot shown, long now) {
+        this.timeline = timeline;
         this.shown = shown;
         this.now = now;
         topology = shown.topology();
@@ -87,6 +89,10 @@ final class SituationReader {
         List<NodeId> refusing = List.copyOf(shown.refusals().keySet());
         if (!refusing.isEmpty()) {
             return new Situation.ReadOnly(refusing);
+        }
+        int timingOut = ClientTimeouts.slots(shown, timeline).size();
+        if (timingOut > 0) {
+            return new Situation.Refused(timingOut);
         }
         return topology.owners().stream()
                 .flatMap(owner -> SlotCheck.lostTargets(owner, topology).stream())

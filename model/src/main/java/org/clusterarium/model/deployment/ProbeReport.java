@@ -70,6 +70,13 @@ public record ProbeReport(
                 .toList();
     }
 
+    /** The slots that have taken no write from this moment on, in microseconds of the deployment's clock. */
+    public SlotSet refusedSince(long micros) {
+        return SlotSet.union(outages.stream()
+                .filter(outage -> outage.toMicros().isEmpty() && outage.fromMicros() <= micros)
+                .map(outage -> SlotSet.of(outage.slots())));
+    }
+
     /**
      * All slots that took no write in one period. While slots move, they can be thousands of ranges.
      *

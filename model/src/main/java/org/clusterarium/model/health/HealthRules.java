@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.BestPracticeCheck;
+import org.clusterarium.model.check.ClientTimeouts;
 import org.clusterarium.model.check.ClusterObservation;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.FenceCheck;
@@ -52,9 +53,6 @@ public final class HealthRules {
 
     /** A cluster takes back the FAIL of a master with slots after twice the node timeout, which is 15 s by default. */
     private static final long FAIL_UNDO_MICROS = 30_000_000;
-
-    /** The client of a lab finds a new master within this time. */
-    private static final long CLIENT_RETRY_MICROS = 2_500_000;
 
     /** Sentinels connect to a server that has returned within this time. Until then, its address is not to blame. */
     private static final long RECONNECT_MICROS = 3_000_000;
@@ -148,15 +146,21 @@ public final class HealthRules {
                 : finding);
     }
 
-    /** Whether a lab's client has been refused for a while, although all nodes run and nothing else is found or has happened. A changed ACL does that. */
+    /** Whether a lab's client has been refused for a while, and no other finding says so. */
     private static boolean hasUnexplainedRefusal(List<Finding> findings, HealthEvidence.Polled polled) {
-        DeploymentSnapshot now = polled.now();
-        long sinceMicros = now.timeMicros() - CLIENT_RETRY_MICROS;
-        return now.probe().outages().stream()
-                        .anyMatch(outage -> outage.toMicros().isEmpty() && outage.fromMicros() <= sinceMicros)
-                && findings.stream()
+        return findings.stream()
                         .noneMatch(finding ->
                                 finding.state() == HealthState.OUTAGE || finding.state() == HealthState.UNKNOWN)
+                && (isRefusedInCalm(polled)
+                        || !ClientTimeouts.slots(polled.now(), polled.timeline())
+                                .isEmpty());
+    }
+
+    /** Whether the client is refused although all nodes run and nothing has happened. A changed ACL does that. */
+    private static boolean isRefusedInCalm(HealthEvidence.Polled polled) {
+        DeploymentSnapshot now = polled.now();
+        long sinceMicros = now.timeMicros() - ClientTimeouts.RETRY_MICROS;
+        return !now.probe().refusedSince(sinceMicros).isEmpty()
                 && now.nodes().keySet().stream().allMatch(now::answers)
                 && polled.timeline().events(sinceMicros, now.timeMicros() + 1).stream()
                         // a followed key has events all the time

@@ -3,6 +3,7 @@ package org.clusterarium.views.doctor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.check.ClientTimeouts;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MembershipFinding;
 import org.clusterarium.model.check.ReplicationFinding;
@@ -44,6 +45,7 @@ final class LabRepairs {
                     ReplicationFinding.SplitMasters _,
                     SentinelFinding.Disagree _,
                     SentinelFinding.CutOff _ -> connect();
+            case ServiceFinding.LabClientRefused _, MembershipFinding.LinkDown _ -> repairLine();
             case ServiceFinding.DiskRefused f -> freeDisk(f.node());
             case ServiceFinding.AofRewriteFailed f -> freeDisk(f.node());
             case SlotFinding.SlotsOfFailedOwner _,
@@ -60,7 +62,11 @@ final class LabRepairs {
     }
 
     private Optional<FindingAction> connect() {
-        return faults.cutOff().isEmpty() ? Optional.empty() : heal(new Fault.HealPartition(), "action.connect", "");
+        return faults.cutOff().isEmpty() ? repairLine() : heal(new Fault.HealPartition(), "action.connect", "");
+    }
+
+    private Optional<FindingAction> repairLine() {
+        return ClientTimeouts.cause(faults).flatMap(Fault::healedBy).flatMap(repair -> heal(repair, "action.line", ""));
     }
 
     /** Starts the first of these nodes that is killed or paused, or else connects the hosts. */

@@ -148,27 +148,31 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         return all;
     }
 
-    /** Ends a stuck failover when all servers are well again. After SENTINEL RESET, the Sentinels publish no event for that. */
+    /** Ends a failover without a promotion when all servers are well again. No event tells that after SENTINEL RESET, or after an election that a repair has overtaken. */
     private static List<Phase> withUntoldRecovery(List<Phase> phases, Timeline timeline) {
         Phase stuck = phases.getLast();
-        if (stuck.kind != Kind.STUCK) {
+        boolean isOvertaken = stuck.kind.isFailoverPhase()
+                && stuck.kind.compareTo(Kind.SUSPECTED) >= 0
+                && stuck.kind != Kind.PROMOTED
+                && phases.stream().anyMatch(phase -> phase.kind == Kind.REPAIRED);
+        if (stuck.kind != Kind.STUCK && !isOvertaken) {
             return phases;
         }
         return timeline.snapshots(stuck.fromMicros + Timeline.FIRST_POLLS_MICROS, stuck.toMicros).reversed().stream()
-                .takeWhile(Phase::isWellOutsideCluster)
+                .takeWhile(poll -> (isOvertaken || !poll.topology().has(Capability.BUS)) && isWell(poll))
                 .map(DeploymentSnapshot::timeMicros)
                 .reduce((later, earlier) -> earlier)
                 .map(back -> Stream.concat(
                                 phases.stream().limit(phases.size() - 1),
                                 Stream.of(
-                                        new Phase(Kind.STUCK, stuck.fromMicros, back),
+                                        new Phase(stuck.kind, stuck.fromMicros, back),
                                         new Phase(Kind.BACK, back, stuck.toMicros)))
                         .toList())
                 .orElse(phases);
     }
 
-    private static boolean isWellOutsideCluster(DeploymentSnapshot poll) {
-        return !poll.topology().has(Capability.BUS)
+    private static boolean isWell(DeploymentSnapshot poll) {
+        return !lacksSlots(poll)
                 && !poll.topology().masters().isEmpty()
                 && poll.sentinels().all().stream().allMatch(SentinelReports.SentinelReport::answers)
                 && poll.topology().nodes().stream()

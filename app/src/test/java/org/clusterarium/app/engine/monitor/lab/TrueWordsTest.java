@@ -411,4 +411,38 @@ class TrueWordsTest {
                 .extracting(outage -> outage.slots().size())
                 .containsExactly(16_384 - lab.latest().health().coveredSlots().size());
     }
+
+    @Test
+    void aClientThatTimesOutOnASlowLineIsAnOutage() {
+        for (LabOptions options : List.of(LabOptions.DEFAULT, LabOptions.SENTINELS)) {
+            VirtualLab lab = form(options);
+
+            play(lab, new Fault.SlowLine("host01", 600_000, 700_000, 0), 4);
+            assertThat(headline(lab)).isEqualTo("The client of this lab cannot write");
+            assertThat(new MomentWriter(Locale.ENGLISH)
+                            .write(lab.timeline(), lab.nowMicros())
+                            .whole())
+                    .doesNotContain("All slots are served");
+
+            play(lab, new Fault.HealAll(), 5);
+            assertThat(standing(lab).health().state()).isNotEqualTo(HealthState.OUTAGE);
+        }
+    }
+
+    @Test
+    void anElectionThatARepairOvertakesDoesNotLastForEver() {
+        VirtualLab lab = VirtualLab.form(new VirtualLab.Options("test", CLUSTER, 190));
+        lab.inject(new Fault.SlowDisk("host02", 3 * SECOND));
+        lab.runFor(9_600_000);
+        lab.inject(new Fault.PauseNode(new NodeId("26fa57ce54460c8d3c87d399a226e9d3426539aa")));
+        lab.runFor(4_200_000);
+        lab.inject(new Fault.SlowLine("host02", 300_000, 900_000, 200_000));
+        lab.runFor(10_600_000);
+
+        play(lab, new Fault.HealAll(), 9);
+
+        assertThat(Phase.of(lab.timeline(), lab.nowMicros()))
+                .map(Phase::kind)
+                .endsWith(Phase.Kind.ELECTION, Phase.Kind.BACK);
+    }
 }
