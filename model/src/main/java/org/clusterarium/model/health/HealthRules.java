@@ -54,8 +54,8 @@ public final class HealthRules {
     /** A cluster takes back the FAIL of a master with slots after twice the node timeout, which is 15 s by default. */
     private static final long FAIL_UNDO_MICROS = 30_000_000;
 
-    /** Sentinels connect to a server that has returned within this time. Until then, its address is not to blame. */
-    private static final long RECONNECT_MICROS = 3_000_000;
+    /** Polls and Sentinels reach a server within this time after its return. */
+    private static final long FIRST_ANSWER_MICROS = 3_000_000;
 
     private HealthRules() {}
 
@@ -230,7 +230,7 @@ public final class HealthRules {
         findings.removeIf(finding -> finding instanceof PlacementFinding.MasterWithoutReplica lone
                 && isFormerMaster(lone.master(), polled.now()));
         findings.removeIf(finding -> finding instanceof SentinelFinding.OutOfReach unreached
-                && hasReturnedWithin(RECONNECT_MICROS, unreached.server(), polled));
+                && hasReturnedWithin(FIRST_ANSWER_MICROS, unreached.server(), polled));
         applyLabPartition(findings, polled.now(), polled.timeline());
     }
 
@@ -279,6 +279,9 @@ public final class HealthRules {
         return switch (finding) {
             case MembershipFinding.NodeFailed down
             when hasJustReturned(down.node(), polled) -> new MembershipFinding.StillFlagged(down.node());
+            // A replaced master has no replica left that would report it as down until its first answer.
+            case MembershipFinding.NotAsked silent
+            when isStarting(silent.node(), polled) -> new MembershipFinding.NodeFailed(silent.node(), List.of());
             // The polls can see the promotion before the Sentinels report it.
             case SentinelFinding.MasterDown down
             when down.hindrance() == FailoverOutlook.Obstacle.NONE && hasPromoted(down, polled.now()) ->
@@ -325,6 +328,15 @@ public final class HealthRules {
                         master -> Stream.ofNullable(now.nodes().get(master.id()))
                                 .noneMatch(status -> !status.reachable() && status.asOfMicros() > 0))
                 .hasMajority();
+    }
+
+    /** Whether a lab has just booted or resumed a server outside a cluster, which does not answer yet. */
+    private static boolean isStarting(NodeId node, HealthEvidence.Polled polled) {
+        DeploymentSnapshot now = polled.now();
+        return !now.answers(node)
+                && !now.topology().has(Capability.BUS)
+                && polled.timeline().snapshots(now.timeMicros() - FIRST_ANSWER_MICROS, now.timeMicros()).stream()
+                        .anyMatch(before -> before.process(node).isHalted());
     }
 
     /** Whether a node was seen to come back a short while ago, and is in touch with the cluster. */
