@@ -242,7 +242,9 @@ public final class OperationsViewModel {
             // Unless the plan is dangerous, skip the name for an undo, which is often urgent.
             // Also skip it if it was typed recently: users who type it all the time stop reading.
             boolean isUndo = verb == Verb.ROLL_BACK || plan.kind() == Plan.PlanKind.UNDO;
-            boolean needsName = dangerous || (!isUndo && deployment.nowMicros() >= nameValidUntilMicros);
+            // A lab has no data that is worth the typing.
+            boolean needsName = deployment.lab().isEmpty()
+                    && (dangerous || (!isUndo && deployment.nowMicros() >= nameValidUntilMicros));
             typedName.set("");
             confirmation.set(Optional.of(
                     new Confirmation(verb, plan, deployment.name(), production, dangers, needsName, action)));
