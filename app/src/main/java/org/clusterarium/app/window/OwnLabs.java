@@ -111,15 +111,15 @@ public final class OwnLabs implements Labs, AutoCloseable {
      */
     static String name(LabOptions options, DeploymentSnapshot now, Messages texts) {
         boolean runs = !now.nodes().isEmpty();
-        if (options.isPlainReplication()) {
+        int sentinels = now.sentinels().all().size();
+        if (options.isPlainReplication() && sentinels == 0) {
             return texts.get("lab.replication", 1, 0, runs ? now.nodes().size() : options.nodes());
         }
-        if (options.sentinels() > 0) {
-            int sentinels = now.sentinels().all().size();
+        if (!options.isCluster()) {
             return texts.get("lab.sentinels", options.masters(), sentinels > 0 ? sentinels : options.sentinels());
         }
         return texts.get(
-                options.isFormed() ? "lab.cluster" : "lab.servers",
+                options.isFormed() || !now.topology().assignedSlots().isEmpty() ? "lab.cluster" : "lab.servers",
                 runs ? now.nodes().size() : options.nodes(),
                 runs ? hostsInUse(now) : options.hosts());
     }

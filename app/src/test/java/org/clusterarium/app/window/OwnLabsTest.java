@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
+import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowViewModel;
+import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
 
 class OwnLabsTest {
@@ -62,6 +65,21 @@ class OwnLabsTest {
             window.switchLanguage();
             assertThat(original.name()).contains("1 个主节点，1 个 Sentinel");
             assertThat(copy.name()).contains(original.name()).doesNotContain("Copy of");
+        }
+    }
+
+    @Test
+    void emptyServersAreCalledAClusterOnceTheyHaveSlots() {
+        try (OwnLabs labs = new OwnLabs(window)) {
+            LabOptions empty = LabOptions.of(new NewLab(NewLab.Kind.SERVERS, true, 3, 3, 1, 0, 2_000, 7));
+            labs.start(new NewLab(NewLab.Kind.CLUSTER, true, 3, 3, 1, 0, 2_000, 7));
+            Await.until("the simulation is shown", this::isShown);
+            DeploymentSnapshot formed =
+                    window.deployments().getFirst().timeline().snapshotAt(Long.MAX_VALUE);
+            Messages texts = labs.running().texts();
+
+            assertThat(OwnLabs.name(empty, DeploymentSnapshot.EMPTY, texts)).startsWith("6 empty servers");
+            assertThat(OwnLabs.name(empty, formed, texts)).isEqualTo(texts.get("lab.cluster", 6, 3));
         }
     }
 }
