@@ -14,6 +14,7 @@ import org.clusterarium.views.console.ConsoleViewModel.State;
 import org.clusterarium.views.words.CommandWords;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.Quantities;
+import org.clusterarium.views.words.TroubleWords;
 
 /** The output of the console as text, and its questions. */
 final class ConsoleWords {
@@ -57,6 +58,9 @@ final class ConsoleWords {
     }
 
     private String text(NodeReply reply, boolean isJson) {
+        if (reply instanceof NodeReply.Unreachable lost && !isJson) {
+            return texts.get("reply.missing", new TroubleWords(texts.locale()).detail(lost.reason()));
+        }
         String text = isJson ? ReplyText.json(reply, "\n") : ReplyText.of(reply).replace("\r\n", "\n");
         return text.length() <= MAX_CHARACTERS
                 ? text

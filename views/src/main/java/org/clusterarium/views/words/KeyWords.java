@@ -107,6 +107,8 @@ public final class KeyWords {
                 "problem." + refused.problem(),
                 refused.details().stream()
                         .map(detail -> detail instanceof Integer slot ? quantities.count(slot) : detail)
+                        .map(detail ->
+                                detail instanceof String text ? new TroubleWords(texts.locale()).detail(text) : detail)
                         .toArray());
     }
 

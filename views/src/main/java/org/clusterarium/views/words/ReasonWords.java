@@ -65,6 +65,7 @@ public final class ReasonWords {
                 case Integer number -> quantities.count(number);
                 case Long number -> quantities.count(number);
                 case Reason reason -> of(reason);
+                case String text -> new TroubleWords(texts.locale()).detail(text);
                 case List<?> several
                 when several.stream().allMatch(Reason.class::isInstance) ->
                     several.stream()

@@ -29,7 +29,13 @@ public final class TroubleWords {
 
     /** The problem and its remedy in one paragraph, with the underlying error message if there is one. */
     public String full(Trouble trouble) {
-        String detailText = trouble.detail().isBlank() ? "" : " (" + trouble.detail() + ")";
+        String detailText = trouble.detail().isBlank() ? "" : " (" + detail(trouble.detail()) + ")";
         return what(trouble) + detailText + " " + remedy(trouble.kind());
+    }
+
+    /** Translates this program's own words for a missing reply, which replies and journals keep in English. Other texts stay as they are. */
+    public String detail(String text) {
+        String key = "detail." + text.replace(' ', '_');
+        return text.contains(" ") && texts.has(key) ? texts.get(key) : text;
     }
 }

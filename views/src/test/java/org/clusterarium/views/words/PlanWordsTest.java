@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.plan.Balance;
 import org.clusterarium.model.plan.Balance.MoveReason;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
@@ -14,11 +16,13 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.SampleDeployment;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,5 +88,14 @@ class PlanWordsTest {
                 assertThat(words.load(plan, NODE).isPresent()).isEqualTo(measure != Measure.SLOTS);
             }
         }
+    }
+
+    @Test
+    void theCauseOfAMissingReplyIsTranslated() {
+        Reason cause = Reason.fromReply(new NodeReply.Unreachable("the process does not run", TroubleKind.REFUSED));
+
+        assertThat(new ReasonWords(Locale.SIMPLIFIED_CHINESE, id -> "A")
+                        .of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, NODE, cause)))
+                .isEqualTo("节点 A 不应答：进程未运行");
     }
 }
