@@ -16,6 +16,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.serverlog.LoggedSentinels;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
@@ -83,7 +84,9 @@ public final class StoryFormatter {
     private static Stream<NodeId> nodes(StoryStep step) {
         Optional<NodeId> hit =
                 step.fault().filter(Fault.OfNode.class::isInstance).map(fault -> ((Fault.OfNode) fault).node());
-        return Stream.of(step.subject(), step.actor(), hit).flatMap(Optional::stream);
+        Optional<NodeId> told =
+                step.news().flatMap(ParsedSentinelEvent::subject).map(AddressId::of);
+        return Stream.of(step.subject(), step.actor(), hit, told).flatMap(Optional::stream);
     }
 
     private List<StorySentence> sentences(

@@ -90,6 +90,7 @@ public final class EventsViewModel {
         if (marks.size() > MAX_MARKS) {
             marks.subList(0, marks.size() - MAX_MARKS).clear();
         }
+        marks.replaceAll(mark -> mark.explainedBy(deployment.timeline()));
         words.nameNodesAsIn(
                 deployment.timeline().snapshotAt(readUntilMicros),
                 deployment.past().addresses());

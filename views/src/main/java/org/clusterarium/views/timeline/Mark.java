@@ -11,6 +11,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.views.words.NodeNames;
 
 /**
  * An event, shown on the lane of the node that caused or experienced it.
@@ -19,6 +20,18 @@ import org.clusterarium.model.trace.TraceEvent;
  * @param detail a number that belongs to it: epoch, votes, microseconds; 0 for none
  */
 public record Mark(long timeMicros, MarkKind kind, NodeId lane, Optional<NodeId> other, long detail) {
+    /** A fault and the end of its process are recorded within this time of each other. */
+    private static final long NEAR_MICROS = 1_000_000;
+
+    /** Tells a removal from a kill, which are the same event: no fault has ended the process, and its node is gone by now. */
+    Mark explainedBy(Timeline timeline) {
+        boolean isRemoval = kind == MarkKind.KILLED
+                && !NodeNames.of(timeline.snapshotAt(Long.MAX_VALUE)).isKnown(lane)
+                && timeline.events(timeMicros - NEAR_MICROS, timeMicros + NEAR_MICROS).stream()
+                        .noneMatch(TraceEvent.FaultInjected.class::isInstance);
+        return isRemoval ? new Mark(timeMicros, MarkKind.REMOVED, lane, other, detail) : this;
+    }
+
     /** Returns a copy at another time. */
     Mark at(long otherMicros) {
         return new Mark(otherMicros, kind, lane, other, detail);

@@ -5,6 +5,7 @@ import org.clusterarium.views.theme.Token;
 /** Kinds of events on the lanes: a colour and a shape each. */
 public enum MarkKind {
     KILLED(Token.DANGER, Shape.CROSS),
+    REMOVED(Token.INFO, Shape.CROSS),
     PAUSED(Token.WARN, Shape.SQUARE),
     RUNNING(Token.OK, Shape.TRIANGLE),
     SILENT(Token.DANGER, Shape.CROSS),

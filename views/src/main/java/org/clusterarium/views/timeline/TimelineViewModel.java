@@ -307,6 +307,7 @@ public final class TimelineViewModel {
                                     window.fromMicros() - EXPLAINED_WITHIN_MICROS,
                                     window.toMicros() + EXPLAINED_WITHIN_MICROS))
                     .stream()
+                    .map(mark -> mark.explainedBy(history.timeline()))
                     .collect(Collectors.groupingBy(Mark::lane));
             List<Lane> lanes = new ArrayList<>();
             history.changes().forEach((node, changes) -> {
@@ -365,7 +366,7 @@ public final class TimelineViewModel {
 
         private static boolean explains(MarkKind kind, LaneState.Phase phase) {
             return switch (phase) {
-                case KILLED -> kind == MarkKind.KILLED;
+                case KILLED -> kind == MarkKind.KILLED || kind == MarkKind.REMOVED;
                 case PAUSED -> kind == MarkKind.PAUSED;
                 case MASTER -> kind == MarkKind.PROMOTED || kind == MarkKind.RUNNING;
                 case REPLICA -> kind == MarkKind.REPLICA || kind == MarkKind.RUNNING;

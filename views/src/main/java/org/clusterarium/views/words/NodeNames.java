@@ -122,7 +122,10 @@ public final class NodeNames {
 
     /** Returns a copy with the names that nodes had in an earlier snapshot, for those that are gone. */
     public NodeNames with(DeploymentSnapshot earlier) {
-        Map<NodeId, String> all = new LinkedHashMap<>(of(earlier).names);
+        NodeNames then = of(earlier);
+        Map<NodeId, String> all = new LinkedHashMap<>(then.names);
+        // events name a Sentinel by its address
+        earlier.sentinels().all().forEach(one -> all.put(AddressId.of(one.address()), then.of(one.key())));
         all.putAll(names);
         return new NodeNames(all, snapshot);
     }
