@@ -1,6 +1,7 @@
 package org.clusterarium.views.shell;
 
 import java.util.List;
+import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
@@ -11,6 +12,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.views.control.Parts;
+import org.clusterarium.views.control.TabStops;
 import org.clusterarium.views.words.Messages;
 
 /** What a window without a deployment offers, beside a live picture: start a lab, connect to servers, open a lesson. */
@@ -55,6 +57,12 @@ final class StartView extends HBox {
         window.program().get().ifPresent(program -> {
             Button lab = new Button();
             lab.getStyleClass().addAll("accent", "start-main");
+            // only while no other control has the focus: Enter in a dialog must not start a lab behind it
+            lab.defaultButtonProperty()
+                    .bind(lab.sceneProperty()
+                            .flatMap(Scene::focusOwnerProperty)
+                            .map(owner -> TabStops.isWithin(owner, lab))
+                            .orElse(false));
             add("lab", lab, program.startLab());
             program.showcase().get().thenAccept(played -> window.onWindowThread(() -> picture.show(played)));
         });
