@@ -31,7 +31,7 @@ public interface Lab {
         return CompletableFuture.failedFuture(new IllegalStateException("This lab starts no further nodes"));
     }
 
-    /** Starts a Sentinel that watches nothing yet, as {@link #startNode} starts a server. Only a lab with Sentinels can do that. */
+    /** Starts a Sentinel that watches nothing yet, as {@link #startNode} starts a server. A cluster cannot do that. */
     default CompletionStage<NodeAddress> startSentinel(String host) {
         return CompletableFuture.failedFuture(new IllegalStateException("This lab starts no further Sentinels"));
     }

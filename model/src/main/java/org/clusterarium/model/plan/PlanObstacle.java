@@ -254,6 +254,7 @@ public enum PlanObstacle {
     OPERATION_RUNS("An operation is running. Pause or cancel it first"),
     ONLY_FOR_LABS("Mode LAB is only for labs on this computer"),
     NO_SENTINEL("No Sentinel answers"),
+    NO_MASTER_TO_WATCH("The first Sentinel needs exactly one master, but {0} masters answer"),
     NO_SUCH_OPTION("No server has an option {0}"),
     ONLY_UNREACHED(
             "Nothing was changed. These nodes cannot be asked for their value, and no other node needs the change: {0}"),

@@ -8,8 +8,10 @@ import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.topology.AddressId;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.InstanceReport.DownState;
 import org.clusterarium.model.topology.MasterReport;
+import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ReplicaReport;
@@ -18,6 +20,12 @@ import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 
 /** Plans changes to the Sentinels themselves, applied to all of them. Failovers are planned by {@link FailoverPlanner}. */
 public final class SentinelPlanner {
+    /** The name by which the Sentinels of a lab know its first master. */
+    public static final String FIRST_NAME = "mymaster";
+
+    /** The quorum is that of three Sentinels, because the later ones copy these settings. */
+    private static final MonitorSettings FIRST_SETTINGS = new MonitorSettings(2, 5_000, 10_000, 1);
+
     private static final String PASSWORD = "auth-pass";
     private static final String QUORUM = "quorum";
 
@@ -74,6 +82,9 @@ public final class SentinelPlanner {
 
     /** Plans that a new Sentinel monitors every master, with the settings of the existing Sentinels. They discover it by its hello messages. */
     public static Plan add(ClusterPicture picture, NodeAddress sentinel) {
+        if (picture.watching().reports().masterNames().isEmpty()) {
+            return addFirst(picture, sentinel);
+        }
         SentinelPlanner planner = new SentinelPlanner(picture, PlanKind.ADD_NODE);
         for (String name : planner.reports.masterNames()) {
             planner.reports.leading(name).ifPresent(opinion -> planner.watch(opinion.master(), sentinel));
@@ -81,13 +92,28 @@ public final class SentinelPlanner {
         return planner.plan.build();
     }
 
+    private static Plan addFirst(ClusterPicture picture, NodeAddress sentinel) {
+        List<ClusterNode> masters = picture.topology().masters().stream()
+                .filter(master -> picture.facts().containsKey(master.id()))
+                .toList();
+        if (masters.size() != 1) {
+            throw new RefusedException(PlanObstacle.NO_MASTER_TO_WATCH, masters.size());
+        }
+        PlanBuilder plan = PlanBuilder.of(PlanKind.ADD_NODE, picture);
+        watch(plan, FIRST_NAME, masters.getFirst().address(), FIRST_SETTINGS, sentinel);
+        return plan.build();
+    }
+
     private void watch(MasterReport master, NodeAddress sentinel) {
-        NodeAddress server = master.instance().address().withoutBus();
-        plan.add(new SentinelStep.Monitor(
-                master.name(), server, master.settings().quorum(), sentinel));
-        master.settings().byOption().forEach((option, value) -> {
+        watch(plan, master.name(), master.instance().address(), master.settings(), sentinel);
+    }
+
+    private static void watch(
+            PlanBuilder plan, String name, NodeAddress master, MonitorSettings settings, NodeAddress sentinel) {
+        plan.add(new SentinelStep.Monitor(name, master.withoutBus(), settings.quorum(), sentinel));
+        settings.byOption().forEach((option, value) -> {
             if (!option.equals(QUORUM)) {
-                plan.add(new SentinelStep.Set(master.name(), option, value, value, sentinel));
+                plan.add(new SentinelStep.Set(name, option, value, value, sentinel));
             }
         });
     }

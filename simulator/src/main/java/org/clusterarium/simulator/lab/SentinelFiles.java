@@ -7,13 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.plan.ReplicaPlacementPlanner.Candidate;
+import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.Host;
 import org.clusterarium.model.topology.MasterReport.MonitorSettings;
 import org.clusterarium.model.topology.NodeAddress;
 
 /** Generates the initial configuration files for a lab of masters, replicas and Sentinels. */
 public final class SentinelFiles {
-    private static final String NAME = "mymaster";
+    private static final String NAME = SentinelPlanner.FIRST_NAME;
     /** The {@code failover-timeout} of all masters of a lab. */
     public static final long FAILOVER_TIMEOUT_MILLIS = 10_000;
 

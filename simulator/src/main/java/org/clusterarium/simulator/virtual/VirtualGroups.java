@@ -29,6 +29,7 @@ import org.clusterarium.simulator.twin.ReplicationTwin;
 
 /** Sets up a simulation of masters with replicas, and the Sentinels that watch them. */
 final class VirtualGroups implements VirtualSetup {
+    private static final int USUAL_SENTINEL_PORT = 26_379;
     private static final Pattern OWN_ID = Pattern.compile("(?m)^sentinel myid ([0-9a-f]{40})$");
 
     private final ServerGroups groups;
@@ -83,10 +84,7 @@ final class VirtualGroups implements VirtualSetup {
 
     @Override
     public int addSentinel(Set<Integer> taken) {
-        if (sentinelPorts.isEmpty()) {
-            return VirtualSetup.super.addSentinel(taken);
-        }
-        int port = Collections.max(sentinelPorts);
+        int port = sentinelPorts.isEmpty() ? USUAL_SENTINEL_PORT : Collections.max(sentinelPorts);
         while (taken.contains(port)) {
             port++;
         }

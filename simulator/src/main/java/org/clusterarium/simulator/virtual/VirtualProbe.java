@@ -14,10 +14,12 @@ import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.simulator.engine.SimulatedNode;
 import org.clusterarium.simulator.engine.Simulation;
 import org.clusterarium.simulator.workload.ProbeKeys;
 import org.clusterarium.simulator.workload.ProbeLedger;
@@ -49,6 +51,7 @@ final class VirtualProbe {
     private long lastWriteNumber;
     private long refreshedMicros;
     private int nextAsked;
+    private boolean hasSentinelAnswered;
     /** Whether the slot map needs a refresh, because a write was redirected or refused. */
     private boolean isOutdated;
 
@@ -135,13 +138,22 @@ final class VirtualProbe {
                         .thenAccept(this::learnSlots);
             }
         } else if (setup.masterNames().isEmpty()) {
-            List<String> first = all.stream().map(NodeAddress::hostAndPort).toList();
-            simulation
-                    .nodes()
-                    .forEach(node -> askRole(
-                            node.address(), first.contains(node.address().hostAndPort())));
+            askPlainReplication(all.stream().map(NodeAddress::hostAndPort).toList());
         } else {
-            all.stream().filter(setup::isSentinel).forEach(this::askSentinel);
+            all.stream().filter(setup::isSentinel).forEach(sentinel -> askSentinel(sentinel, setup.masterNames()));
+        }
+    }
+
+    /** Prefers Sentinels that were added later, because a master that they have replaced may still claim its role. */
+    private void askPlainReplication(List<String> first) {
+        boolean asksRoles = !hasSentinelAnswered;
+        hasSentinelAnswered = false;
+        for (SimulatedNode node : simulation.nodes()) {
+            if (setup.isSentinel(node.address())) {
+                askSentinel(node.address(), List.of(SentinelPlanner.FIRST_NAME));
+            } else if (asksRoles) {
+                askRole(node.address(), first.contains(node.address().hostAndPort()));
+            }
         }
     }
 
@@ -193,8 +205,7 @@ final class VirtualProbe {
     }
 
     /** Asks a Sentinel for the masters' addresses, as clients do. Sentinels that cannot be reached from outside do not reply. */
-    private void askSentinel(NodeAddress sentinel) {
-        List<String> names = setup.masterNames();
+    private void askSentinel(NodeAddress sentinel, List<String> names) {
         for (int i = 0; i < names.size(); i++) {
             SlotRange share = ProbeKeys.share(i, names.size());
             gateway.send(sentinel, NodeCommand.of("SENTINEL", "GET-MASTER-ADDR-BY-NAME", names.get(i)))
@@ -206,6 +217,7 @@ final class VirtualProbe {
                                     Integer.parseInt(
                                             answer.items().getLast().text().orElseThrow()));
                             Arrays.fill(owners, share.first(), share.last() + 1, address);
+                            hasSentinelAnswered = true;
                         }
                     });
         }

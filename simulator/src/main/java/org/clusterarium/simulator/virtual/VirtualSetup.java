@@ -44,7 +44,7 @@ interface VirtualSetup {
      * Chooses the port of a further Sentinel, which watches nothing yet.
      *
      * @param taken ports of all nodes
-     * @throws IllegalStateException if the simulation has no Sentinels
+     * @throws IllegalStateException if the simulation is a cluster
      */
     default int addSentinel(Set<Integer> taken) {
         throw new IllegalStateException("This lab has no Sentinels");

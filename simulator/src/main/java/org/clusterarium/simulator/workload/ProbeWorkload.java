@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.clusterarium.model.deployment.ProbeReport;
+import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.jspecify.annotations.Nullable;
@@ -97,10 +98,23 @@ public final class ProbeWorkload implements AutoCloseable {
         return new ProbeWorkload(List.of(), SlotLookup.throughSentinels(sentinels, names), options, nowMicros).begin();
     }
 
-    /** Starts writing to the master among servers that have neither a cluster nor Sentinels; returns at once. */
+    /**
+     * Starts writing to the master of plain replication; returns at once.
+     *
+     * @param sentinels those that watch it by now. They are preferred, because a master that they have replaced may still claim its role
+     */
     public static ProbeWorkload startByRole(
-            Supplier<List<NodeAddress>> servers, ProbeOptions options, LongSupplier nowMicros) {
-        return new ProbeWorkload(List.of(), SlotLookup.byRole(servers), options, nowMicros).begin();
+            Supplier<List<NodeAddress>> servers,
+            Supplier<List<NodeAddress>> sentinels,
+            ProbeOptions options,
+            LongSupplier nowMicros) {
+        SlotLookup byRole = SlotLookup.byRole(servers);
+        SlotLookup lookup = (routes, connections) -> {
+            List<NodeAddress> watching = sentinels.get();
+            (watching.isEmpty() ? byRole : SlotLookup.throughSentinels(watching, List.of(SentinelPlanner.FIRST_NAME)))
+                    .refresh(routes, connections);
+        };
+        return new ProbeWorkload(List.of(), lookup, options, nowMicros).begin();
     }
 
     private ProbeWorkload begin() {

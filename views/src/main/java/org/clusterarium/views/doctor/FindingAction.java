@@ -34,6 +34,9 @@ public sealed interface FindingAction {
 
     /** Opens a wizard, with a node chosen. */
     record Wizard(WizardKind kind, Optional<NodeId> node, String key) implements FindingAction {
+        public static final Wizard ADD_SENTINEL =
+                new Wizard(WizardKind.ADD_NODE, Optional.empty(), "action.addSentinel");
+
         /** Creates the action with the usual text of this wizard. */
         public Wizard(WizardKind kind, Optional<NodeId> node) {
             this(kind, node, "action." + kind);

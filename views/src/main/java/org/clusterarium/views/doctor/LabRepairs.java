@@ -16,7 +16,6 @@ import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.model.trace.LastingFaults;
-import org.clusterarium.views.wizard.catalog.WizardKind;
 import org.clusterarium.views.words.FindingSubjects;
 import org.clusterarium.views.words.NodeNames;
 
@@ -38,8 +37,10 @@ final class LabRepairs {
             case SentinelFinding.Silent f -> revive(List.of(f.sentinel()));
             case SentinelFinding.QuorumLost _, SentinelFinding.MajorityLost _ ->
                 revive(now.sentinels().all().stream().map(SentinelReport::key).toList());
-            case SentinelFinding.Few _, SentinelFinding.Even _ ->
-                Optional.of(new FindingAction.Wizard(WizardKind.ADD_NODE, Optional.empty()));
+            case SentinelFinding.Few _, SentinelFinding.Even _, ReplicationFinding.NoAutomaticFailover _ ->
+                Optional.of(FindingAction.Wizard.ADD_SENTINEL);
+            case SentinelFinding.QuorumTooHigh f
+            when f.sentinels() == 1 -> Optional.of(FindingAction.Wizard.ADD_SENTINEL);
             case SlotFinding.ClusterDown _,
                     SlotFinding.SlotsClaimedTwice _,
                     ReplicationFinding.SplitMasters _,

@@ -127,6 +127,10 @@ final class WizardDialogs extends StackPane {
                                 host.or(() -> Optional.of(WizardCatalog.NEW_HOST))));
     }
 
+    void addSentinel() {
+        open(WizardCatalog.newSentinel(language));
+    }
+
     /** Opens the wizard that rebalances the masters by a measure. */
     void rebalance(Measure by) {
         open(new RebalanceViewModel(Optional.of(by), language));

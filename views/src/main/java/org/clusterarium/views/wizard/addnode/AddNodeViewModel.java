@@ -36,7 +36,7 @@ public final class AddNodeViewModel extends WizardRequest {
     /** A placeholder for a host's name, which makes the lab add a new host. */
     public static final String NEW_HOST = "+";
 
-    /** The kind of node that a lab with Sentinels starts. */
+    /** The kind of node that a lab without a cluster starts. */
     public enum Kind {
         SERVER,
         SENTINEL
@@ -64,7 +64,7 @@ public final class AddNodeViewModel extends WizardRequest {
     private final NodeChoice master;
     private final AddressInputParser addresses;
     private final ObjectProperty<Kind> kind = new SimpleObjectProperty<>(Kind.SERVER);
-    private final BooleanProperty isSentinelLab = new SimpleBooleanProperty();
+    private final BooleanProperty canStartSentinel = new SimpleBooleanProperty();
     private final Optional<String> wantedHost;
     private final Optional<NodeId> wantedMaster;
     private Optional<LabHosts> lab = Optional.empty();
@@ -100,7 +100,7 @@ public final class AddNodeViewModel extends WizardRequest {
                     .map(port -> new LabHosts(port, surveyed.picture().topology(), surveyed.hosts()));
             lab.ifPresent(this::offer);
         }
-        isSentinelLab.set(!surveyed.labSentinels().isEmpty());
+        canStartSentinel.set(lab.isPresent() && !surveyed.picture().topology().has(Capability.BUS));
         if (!roles().contains(role.get())) {
             role.set(Role.REPLICA_OF_POOREST);
         }
@@ -209,14 +209,22 @@ public final class AddNodeViewModel extends WizardRequest {
         return kind;
     }
 
-    /** Whether {@link #kind()} can be chosen: a lab with Sentinels starts the node. */
+    /** Whether {@link #kind()} can be chosen: a lab without a cluster starts the node. */
     public ObservableValue<Boolean> hasKinds() {
-        return isSentinelLab.and(source.isEqualTo(Source.JAVA_NODE));
+        return canStartSentinel.and(source.isEqualTo(Source.JAVA_NODE));
     }
 
     /** Whether the new node is a Sentinel, which has no further choices. */
     public boolean isSentinel() {
         return source.get() == Source.JAVA_NODE && kind.get() == Kind.SENTINEL;
+    }
+
+    /** Whether no Sentinel exists whose settings a new one could copy. */
+    public boolean isUnwatched() {
+        return subject()
+                .filter(surveyed ->
+                        surveyed.picture().watching().reports().masterNames().isEmpty())
+                .isPresent();
     }
 
     /** How one of {@link #hosts()} is shown. */

@@ -52,4 +52,11 @@ public final class WizardCatalog {
     public static WizardRequest creation(List<NodeAddress> servers, Locale language) {
         return new CreateViewModel(servers, language);
     }
+
+    /** Creates the request of the wizard that adds a node, with a Sentinel chosen. */
+    public static WizardRequest newSentinel(Locale language) {
+        AddNodeViewModel request = new AddNodeViewModel(Optional.empty(), Optional.empty(), language);
+        request.kind().set(AddNodeViewModel.Kind.SENTINEL);
+        return request;
+    }
 }

@@ -102,7 +102,7 @@ public final class WizardForms {
             return;
         }
         if (request.isSentinel()) {
-            form.sentence("explain.sentinel");
+            form.sentence(request.isUnwatched() ? "explain.firstSentinel" : "explain.sentinel");
             return;
         }
         form.choice("role", request.roles(), request.role());

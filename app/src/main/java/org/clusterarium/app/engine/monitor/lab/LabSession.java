@@ -66,10 +66,9 @@ public final class LabSession implements AutoCloseable {
         List<NodeAddress> sentinels =
                 lab.sentinels().stream().map(LabNode::address).toList();
         SecretSupplier secrets = node -> options.password().map(text -> NodeSecret.of("", text.toCharArray()));
-        this.probe = startProbe(lab, options, sentinels);
         RecentCommands log = new RecentCommands(lab::nowMicros, "");
         ServerGateway gateway = gateway(lab, secrets, log);
-        this.watch = sentinels.isEmpty()
+        this.watch = options.isCluster()
                 ? Optional.empty()
                 : Optional.of(new SentinelWatch(
                         new SentinelWatch.Sources(sentinels, Optional::empty),
@@ -79,6 +78,7 @@ public final class LabSession implements AutoCloseable {
                         lab::nowMicros,
                         lab.timeline()::append,
                         this::refresh));
+        this.probe = startProbe(options, sentinels);
         this.cluster = new ClusterSession(
                 new ClusterSession.Identity(
                         name, DeploymentKind.EMBEDDED_LAB, Optional.of(new Faults()), lab.timeline(), log),
@@ -116,11 +116,11 @@ public final class LabSession implements AutoCloseable {
         });
     }
 
-    private static ProbeWorkload startProbe(EmbeddedLab lab, LabOptions options, List<NodeAddress> sentinels) {
+    private ProbeWorkload startProbe(LabOptions options, List<NodeAddress> sentinels) {
         ProbeOptions writes =
                 ProbeOptions.DEFAULT.onlyTo(server -> lab.reach(server) == Lab.Reach.OPEN, options.password());
         if (options.isPlainReplication()) {
-            return ProbeWorkload.startByRole(lab::seeds, writes, lab::nowMicros);
+            return ProbeWorkload.startByRole(lab::seeds, this::watchingSentinels, writes, lab::nowMicros);
         }
         return sentinels.isEmpty()
                 ? ProbeWorkload.start(lab.seeds(), writes, lab::nowMicros)
@@ -189,6 +189,13 @@ public final class LabSession implements AutoCloseable {
                     .join();
         }
         return session;
+    }
+
+    private List<NodeAddress> watchingSentinels() {
+        return sentinelReports().all().stream()
+                .filter(one -> one.answers() && !one.masters().isEmpty())
+                .map(SentinelReport::address)
+                .toList();
     }
 
     private SentinelReports sentinelReports() {
@@ -267,7 +274,12 @@ public final class LabSession implements AutoCloseable {
 
         @Override
         public CompletionStage<NodeAddress> startSentinel(String host) {
-            return lab.startSentinel(host);
+            return lab.startSentinel(host).thenApply(address -> {
+                if (watchingSentinels().isEmpty()) {
+                    watch.ifPresent(known -> known.add(address.withoutBus()));
+                }
+                return address;
+            });
         }
 
         @Override

@@ -4,7 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -52,6 +54,7 @@ public final class SentinelWatch implements AutoCloseable {
     private final Runnable changed;
     private final Map<NodeId, Subscription> subscriptions = new LinkedHashMap<>();
     private final BlockingQueue<Boolean> wakeUps = new LinkedBlockingQueue<>(1);
+    private final Queue<NodeAddress> added = new ConcurrentLinkedQueue<>();
     private final VoteOrder votes = new VoteOrder();
     private final Thread thread;
     private volatile SentinelReports latest = SentinelReports.EMPTY;
@@ -108,6 +111,12 @@ public final class SentinelWatch implements AutoCloseable {
     /** Returns the latest reports of the Sentinels; empty while none was found. */
     public SentinelReports latest() {
         return latest;
+    }
+
+    /** Also polls a new Sentinel, which no other one would list. */
+    public void add(NodeAddress sentinel) {
+        added.add(sentinel);
+        wakeUps.offer(true);
     }
 
     private void run() {
@@ -168,6 +177,9 @@ public final class SentinelWatch implements AutoCloseable {
     }
 
     private void pollSentinels() {
+        while (!added.isEmpty()) {
+            latest = survey.ofPrompt(List.of(added.remove()), latest);
+        }
         if (!latest.isEmpty()) {
             latest = survey.ofPrompt(unlisted, latest).with(trials);
             checkSentinelRightsIfDue();
