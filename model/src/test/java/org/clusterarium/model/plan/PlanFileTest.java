@@ -104,7 +104,7 @@ class PlanFileTest {
         ClusterTopology smaller = topology.with(topology.nodes().stream()
                 .filter(node -> !node.id().equals(id(6)))
                 .toList());
-        assertBlocked(plan, smaller, "has left the cluster");
+        assertBlocked(plan, smaller, "has left the deployment");
         ClusterTopology other =
                 new ClusterTopology(Shape.CLUSTER, List.of(Clusters.node(70, 1, Optional.empty(), SlotSet.ALL)));
         assertBlocked(plan, other, "another cluster");

@@ -54,7 +54,7 @@ class TroubleWindowTest {
             long staged = now(window);
             Await.until("the window has asked again", TIMEOUT_SECONDS, () -> now(window) > staged + 2_000_000);
 
-            assertThat(window.text("staged-plan")).doesNotContain("cluster changed");
+            assertThat(window.text("staged-plan")).doesNotContain("nodes changed");
             window.click("operation-apply");
             window.awaitText("operation-phase", "DONE");
             cluster.awaitAgreement();

@@ -20,8 +20,6 @@ import org.clusterarium.model.preview.PlanPreview.MovePreview;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.DetailsScroll;
 import org.clusterarium.views.control.Parts;
-import org.clusterarium.views.control.Pill;
-import org.clusterarium.views.control.Pill.Tone;
 import org.clusterarium.views.plan.PlanPreviewView;
 import org.clusterarium.views.plan.PlanStory;
 
@@ -174,9 +172,7 @@ final class StagedBody {
     private Region risks(StagedPlan plan, PlanPreviewView preview, PlanStory story) {
         VBox box = Parts.column("plan-list");
         for (PlanStaleness.Difference difference : plan.staleness().differences()) {
-            Pill pill = new Pill(words.get("staged.stale"), difference.blocking() ? Tone.DANGER : Tone.WARN);
-            Label text = Parts.paragraph(words.reason(difference.reason()));
-            box.getChildren().addAll(pill, text);
+            box.getChildren().add(Parts.paragraph(words.reason(difference.reason())));
         }
         // for a stale plan, do not say that there are no risks: the cluster has changed since the checks
         if (box.getChildren().isEmpty() || !story.warnings().isEmpty()) {
