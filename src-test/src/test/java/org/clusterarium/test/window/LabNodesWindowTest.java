@@ -3,12 +3,15 @@ package org.clusterarium.test.window;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
+import javafx.scene.control.ListView;
 import org.clusterarium.app.window.OwnLabs;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
@@ -23,6 +26,7 @@ import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.views.chaos.FaultItems;
 import org.clusterarium.views.chaos.LabControl;
+import org.clusterarium.views.timeline.EventsViewModel;
 import org.clusterarium.views.words.NodeNames;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -253,14 +257,9 @@ class LabNodesWindowTest {
                     .set(Optional.of(lab.nodes().getLast().id())));
             window.press("wizard.failover");
             begin(window);
-            window.type(
-                    "operation-confirm-name",
-                    window.get(() -> window.window()
-                            .moment()
-                            .deployment()
-                            .get()
-                            .orElseThrow()
-                            .name()));
+            window.node("operation-confirm-go");
+            assertThat(window.isShown("operation-confirm-name")).isFalse();
+            window.picture("lab-plain-confirm");
             window.click("operation-confirm-go");
             finish(window);
             awaitWritesTo(window, "A3");
@@ -326,6 +325,148 @@ class LabNodesWindowTest {
 
             Await.until("the wizard is open", () -> window.isShown("wizard-next"));
             window.picture("lab-create-from-finding");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void plainReplicationGetsSentinelsThatReplaceItsMaster(boolean isSimulated) {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.REPLICATION, isSimulated, 3, 1, 2, 0, 5_000, 42));
+            awaitWritesTo(window, "A");
+            for (int count : List.of(1, 2, 3)) {
+                window.press("show.state");
+                window.awaitText("doctor", "Add a Sentinel");
+                window.picture("lab-sentinel-missing-" + count);
+                window.onFx(() -> window.find(".doctor-action").stream()
+                        .map(Button.class::cast)
+                        .filter(button -> button.getText().startsWith("Add a Sentinel"))
+                        .findFirst()
+                        .orElseThrow()
+                        .fire());
+                window.awaitText("add-node-source", "Start a new Java node");
+                window.click("wizard-next");
+                Await.until("the second page is shown", TIMEOUT_SECONDS, () -> !window.isShown("add-node-host"));
+                window.picture("lab-sentinel-wizard-" + count);
+                apply(window);
+                await(
+                        window,
+                        "all know each other",
+                        () -> knownSentinels(window).equals(Collections.nCopies(count, count)));
+            }
+            window.awaitText("health-state", "Healthy");
+
+            window.press("show.chaos");
+            inject(window, new Fault.KillHost("host01"));
+            await(window, "writes fail", () -> now(window).probe().isDown());
+            await(window, "writes work again", () -> !now(window).probe().isDown());
+            window.awaitText("story", "voted for");
+            window.picture("lab-first-sentinels-" + isSimulated);
+        }
+    }
+
+    private static void inject(ConnectedWindow window, Fault fault) {
+        window.onFx(() -> window.window()
+                .moment()
+                .deployment()
+                .get()
+                .flatMap(Deployment::lab)
+                .orElseThrow()
+                .inject(fault));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRemovedSentinelKeepsItsNameAndWasNotKilled(boolean isSimulated) {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.SENTINELS, isSimulated, 3, 1, 2, 3, 5_000, 42));
+            awaitWritesTo(window, "A");
+            await(window, "all know each other", () -> knownSentinels(window).equals(List.of(3, 3, 3)));
+            NodeId last =
+                    window.get(() -> now(window).sentinels().all().getLast().key());
+            inject(window, new Fault.KillNode(last));
+            window.awaitText("story", "Sentinel S3");
+            inject(window, new Fault.BootNode(last));
+            window.awaitText("health-state", "Healthy");
+            window.onFx(() -> window.window().selection().node().set(Optional.of(last)));
+            window.press("wizard.remove-node");
+            apply(window);
+            await(window, "it is gone", () -> now(window).sentinels().all().size() == 2);
+
+            window.press("show.chaos");
+            window.picture("lab-sentinel-removed");
+            assertThat(window.text("story")).contains("Sentinel S3").doesNotContainPattern(":[0-9]{5}");
+            window.press("show.events");
+            window.picture("lab-removed-events");
+            await(
+                    window,
+                    "only the fault is a kill",
+                    () -> ((ListView<?>) window.find("#events-list").getFirst())
+                            .getItems().stream()
+                                    .map(entry -> ((EventsViewModel.Entry) entry).text())
+                                    .toList()
+                                    .containsAll(List.of("S3: stopped and removed", "S3: killed")));
+        }
+    }
+
+    @Test
+    void anOutdatedPlanSaysSoOnce() {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.REPLICATION, true, 3, 1, 2, 0, 5_000, 42));
+            awaitWritesTo(window, "A");
+            window.press("wizard.failover");
+            window.click("wizard-next");
+            window.node("operation-apply");
+            Lab lab = window.get(() -> window.window()
+                    .moment()
+                    .deployment()
+                    .get()
+                    .flatMap(Deployment::lab)
+                    .orElseThrow());
+            lab.removeNode(lab.nodes().getLast().address());
+            window.awaitText("operation-strip", "nodes changed");
+            window.picture("lab-plan-outdated");
+            assertThat(window.text("operation-strip"))
+                    .containsOnlyOnce("nodes changed")
+                    .doesNotContain("cluster");
+        }
+    }
+
+    @Test
+    void theStateStaysKnownWhenAReplacedMasterBoots() {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.REPLICATION, false, 3, 1, 2, 0, 5_000, 42));
+            awaitWritesTo(window, "A");
+            List<String> states = new CopyOnWriteArrayList<>();
+            window.onFx(() -> window.window()
+                    .health()
+                    .verdict()
+                    .subscribe(verdict -> verdict.ifPresent(
+                            known -> states.add(known.health().state().name()))));
+            inject(window, new Fault.KillHost("host01"));
+            window.awaitText("health-state", "Outage");
+            window.press("wizard.failover");
+            begin(window);
+            window.click("operation-confirm-go");
+            finish(window);
+
+            // a poll must fall between the start of the process and its first answer
+            for (int boot = 0; boot < 8; boot++) {
+                window.awaitText("health-state", "At risk");
+                inject(window, new Fault.BootHost("host01"));
+                window.awaitText("health-state", "Outage");
+                inject(window, new Fault.KillHost("host01"));
+            }
+
+            assertThat(states).doesNotContain("UNKNOWN");
         }
     }
 }
