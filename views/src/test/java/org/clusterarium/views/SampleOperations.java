@@ -41,7 +41,9 @@ import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SlotHoldings;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.EmptyNode;
+import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
@@ -505,5 +507,16 @@ public final class SampleOperations implements Operations, Inspection {
     @Override
     public Inspection inspection() {
         return this;
+    }
+
+    /** An orderly failover to a replica of the sample, planned before anything has died. */
+    public static Plan failoverTo(NodeId replica) {
+        ClusterTopology start = SampleScript.snapshot(SampleDeployment.START).topology();
+        NodeId master = start.node(replica).flatMap(ClusterNode::masterId).orElseThrow();
+        return new Plan(
+                Plan.PlanKind.FAILOVER,
+                DeploymentIdentity.of(start),
+                List.of(),
+                List.of(new PlanStep.Failover(replica, master, FailoverMode.ORDERLY)));
     }
 }

@@ -104,7 +104,7 @@ public record PlanStaleness(List<Difference> differences) {
     }
 
     /**
-     * Returns a copy that also blocks by what polls show: a restart during a plan with premises, a repair by another tool, new keys that it would delete, or a silent end of a move.
+     * Returns a copy that also blocks by what polls show: a restart during a plan with premises, a repair by another tool, new keys that it would delete, or a silent end of a move or candidate of a failover.
      * It also reports a target that refuses writes.
      *
      * @param then the survey of the plan
@@ -123,8 +123,11 @@ public record PlanStaleness(List<Difference> differences) {
                         Premises.keysLostSince(plan, then, now))
                 .flatMap(List::stream)
                 .map(reason -> new Difference(true, reason));
-        Stream<Difference> silent = plan.moves().stream()
-                .flatMap(move -> Stream.of(move.source(), move.target()))
+        Stream<NodeId> candidates = plan.steps().stream()
+                .filter(any -> plan.kind() == PlanKind.FAILOVER)
+                .flatMap(step -> step instanceof PlanStep.Failover it ? Stream.of(it.replica()) : Stream.empty());
+        Stream<Difference> silent = Stream.concat(
+                        candidates, plan.moves().stream().flatMap(move -> Stream.of(move.source(), move.target())))
                 .filter(node -> now.nodes().containsKey(node) && !now.answers(node))
                 .map(node -> difference(true, PlanObstacle.UNREACHABLE, node));
         Stream<Difference> refusing = plan.moves().stream()

@@ -78,6 +78,10 @@ public final class HealthViewModel {
     private boolean isChecking;
     private final LatestRequest backgroundCheck;
     private boolean isOperating;
+
+    /** Whether an operation has ended, and the survey of its result has not. Polls alone miss most risks, so they do not prove "Healthy". */
+    private boolean awaitsSurvey;
+
     private boolean isVisible;
     private long sinceJudgedMicros;
 
@@ -176,6 +180,7 @@ public final class HealthViewModel {
         blocked.pulse(elapsedWallMicros, answers.wasLate());
         if (isOperating != operation.get().isPresent()) {
             isOperating = !isOperating;
+            awaitsSurvey = !isOperating;
             judgedSnapshot = Optional.empty();
             monitor.ifPresent(known -> known.forgetSurvey(operation.get()));
         }
@@ -238,7 +243,8 @@ public final class HealthViewModel {
             if (hasEnded || known.isSurveying() != diagnosisState.get().isExamining()) {
                 diagnosisState.set(new State(diagnosisState.get().diagnosis(), known.isSurveying(), known.failure()));
             }
-            if (hasEnded) {
+            if (hasEnded || awaitsSurvey && !known.isSurveying()) {
+                awaitsSurvey = false;
                 judge(now);
             }
         });
@@ -284,6 +290,7 @@ public final class HealthViewModel {
         isChecking = false;
         judgedSnapshot = Optional.empty();
         monitor = shown.map(one -> new Monitor(one, task -> background.execute(task)));
+        awaitsSurvey = false;
         diagnosisState.set(State.NOTHING);
         verdict.set(Optional.empty());
     }
@@ -362,6 +369,11 @@ public final class HealthViewModel {
                 Optional.of(underWay.map(made::during).orElse(made)),
                 diagnosisState.get().isExamining(),
                 diagnosisState.get().failure()));
-        verdict.set(Optional.of(HealthJudge.verdict(made, now, underWay, suppression(shown))));
+        HealthVerdict next = HealthJudge.verdict(made, now, underWay, suppression(shown));
+        boolean isUnproven =
+                awaitsSurvey && liveMonitor().isPresent() && next.health().state() == HealthState.HEALTHY;
+        if (!isUnproven) {
+            verdict.set(Optional.of(next));
+        }
     }
 }

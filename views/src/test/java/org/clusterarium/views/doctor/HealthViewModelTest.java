@@ -25,6 +25,8 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.health.Monitor;
 import org.clusterarium.model.health.SurveyResult;
+import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.topology.NodeId;
@@ -257,5 +259,25 @@ class HealthViewModelTest {
         monitor.judge().acceptSurvey(now, SurveyResult.brief(survey));
         assertThat(monitor.judge().diagnose(now, sample, true, Map.of()).findings())
                 .doesNotContain(stray);
+    }
+
+    @Test
+    void afterAPlanOnlyASurveyProvesHealthy() {
+        port.start(SampleOperations.failoverTo(SampleDeployment.HOST01_6382), OperationPace.FULL);
+        List<OperationState> running =
+                new ArrayList<>(List.of(port.current().orElseThrow().state()));
+        HealthViewModel judged = new HealthViewModel(
+                moment, new ReplyLatencies(moment), () -> running.stream().findFirst(), Optional::empty, Runnable::run);
+        watch(SampleDeployment.START);
+        judged.pulse(FRAME);
+
+        port.hold();
+        running.clear();
+        judged.pulse(FRAME);
+        assertThat(judged.verdict().get().orElseThrow().health().state()).isEqualTo(HealthState.MAINTENANCE);
+
+        port.release();
+        judged.pulse(FRAME);
+        assertThat(judged.verdict().get().orElseThrow().health().state()).isEqualTo(HealthState.HEALTHY);
     }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.check.SlotFinding;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
@@ -22,6 +23,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStaleness;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
@@ -29,6 +31,7 @@ import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.model.trace.Timeline;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -244,5 +247,19 @@ class StagedPlanViewModelTest {
 
         staged.stageSlots(SOME, HOST02_6381);
         assertThat(staged.problem().get().orElseThrow().kind()).isEqualTo(StagingProblem.Kind.NO_OPERATIONS);
+    }
+
+    @Test
+    void aFailoverIsBlockedWhileItsCandidateIsSilent() {
+        Timeline past = new SampleDeployment(SampleDeployment.END).timeline();
+        DeploymentSnapshot start = past.snapshotAt(SampleDeployment.START);
+        ClusterPicture then = SampleOperations.survey(start).picture();
+        Plan plan = SampleOperations.failoverTo(SampleDeployment.HOST02_6382);
+        PlanStaleness fresh = new PlanStaleness(List.of());
+
+        assertThat(fresh.withPolls(plan, then, start).isBlocking()).isFalse();
+        assertThat(fresh.withPolls(plan, then, past.snapshotAt(SampleDeployment.FAIL))
+                        .isBlocking())
+                .isTrue();
     }
 }
