@@ -116,6 +116,7 @@ public final class SlotMigration {
     private int batchKeyCount;
     private final StuckKeysDetector stuckKeys = new StuckKeysDetector();
     private @Nullable Reason failure;
+    private boolean hasLeftCopies;
 
     SlotMigration(int slot, Nodes ends, SlotSituation situation, MoveOptions options) {
         this.slot = slot;
@@ -161,6 +162,11 @@ public final class SlotMigration {
     /** Whether the next request is a SETSLOT NODE to the target after a failed attempt, which may have ended the import. */
     boolean isAboutToAssignTargetAgain() {
         return phase == Phase.TELL_TARGET && isImporting && attempt > 0;
+    }
+
+    /** Whether it failed before it could delete the copies of a relay. The source has kept the slot, and all its keys. */
+    boolean hasLeftCopies() {
+        return hasLeftCopies;
     }
 
     /** Keys that arrived so far. */
@@ -430,6 +436,7 @@ public final class SlotMigration {
 
     private void fail(Reason reason) {
         failure = reason;
+        hasLeftCopies = phase == Phase.LIST_COPIES || phase == Phase.DROP_COPIES;
         phase = Phase.FAILED;
     }
 }

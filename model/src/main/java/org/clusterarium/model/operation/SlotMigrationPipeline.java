@@ -29,6 +29,7 @@ public final class SlotMigrationPipeline {
     private final Map<Integer, SlotMigration> open = new TreeMap<>();
     private final Set<Request> underWay = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Map<Integer, Reason> failures = new TreeMap<>();
+    private final List<Integer> withCopies = new ArrayList<>();
     private final int window;
     private int doneSlots;
     private long movedKeys;
@@ -111,6 +112,9 @@ public final class SlotMigrationPipeline {
         } else if (move.failure().isPresent()) {
             open.remove(move.slot());
             failures.put(move.slot(), move.failure().orElseThrow());
+            if (move.hasLeftCopies()) {
+                withCopies.add(move.slot());
+            }
         }
     }
 
@@ -132,6 +136,11 @@ public final class SlotMigrationPipeline {
     /** Slots that failed, with the reason; they may be open. */
     public Map<Integer, Reason> failures() {
         return new TreeMap<>(failures);
+    }
+
+    /** The failed slots that the source has kept whole, and of which the target may still have copies. */
+    public SlotSet slotsWithCopies() {
+        return SlotSet.ofSlots(withCopies);
     }
 
     public int doneSlots() {

@@ -302,6 +302,7 @@ public enum PlanObstacle {
     NO_REPLY("{0}"),
     AFTER("{0} (after {1} s)"),
     ATTEMPTS("{0} ({1} attempts)"),
+    /** A third fact is only for the recovery: the slots of which a relay may have left copies. */
     SLOTS_FAILED("slots {0}: {1}"),
     SOURCE_SAYS("source: {0}"),
     TARGET_SAYS("target: {0}"),

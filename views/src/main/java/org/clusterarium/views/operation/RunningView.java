@@ -193,19 +193,22 @@ final class RunningView extends VBox {
 
     private void showButtons(OperationSummary operation) {
         String contentKey =
-                operation.phase() + operation.progress().state().operation().id();
+                operation.phase() + operation.progress().state().operation().id() + hasKeysInTheWay(operation);
         if (contentKey.equals(shownButtons)) {
             return;
         }
         shownButtons = contentKey;
         Button pause = context.button("running.pause", "mdi2p-pause", model::pause);
         Button resume = context.button("running.resume", "mdi2p-play", model::resume, "accent");
-        Button retry = context.button("running.retry", "", model::resume, "accent");
+        Button retry = context.button("running.retry", "", model::resume);
         Button cancel = context.buttonWithHelp("running.cancel", "mdi2s-stop", model::cancel);
         Button back = context.buttonWithHelp("running.back", "mdi2u-undo-variant", model::stageUndo);
         Button undo = context.buttonWithHelp("running.undo", "mdi2u-undo-variant", model::stageUndo);
         Button close = context.button("running.close", "", model::dismiss);
         Button end = context.buttonWithHelp("running.end", "", model::end);
+        boolean failsAgain = hasKeysInTheWay(operation)
+                || !operation.progress().state().losses().isEmpty();
+        (failsAgain ? end : retry).getStyleClass().add("accent");
         boolean canUndo = operation.canBeUndone();
         pause.setDisable(operation.phase() == OperationPhase.PAUSING);
         cancel.setDisable(operation.phase() == OperationPhase.CANCELLING);
@@ -223,11 +226,14 @@ final class RunningView extends VBox {
 
     /** What helps where another try cannot. */
     private static String wayOut(OperationWords words, OperationSummary operation) {
-        boolean hasKeysInTheWay = operation.lines().stream()
+        return hasKeysInTheWay(operation) ? words.get("running.failed.keysInTheWay") : "";
+    }
+
+    private static boolean hasKeysInTheWay(OperationSummary operation) {
+        return operation.lines().stream()
                 .flatMap(line -> line.reason().stream())
                 .flatMap(Reason::all)
                 .anyMatch(reason -> reason.what() == PlanObstacle.KEYS_IN_THE_WAY);
-        return hasKeysInTheWay ? words.get("running.failed.keysInTheWay") : "";
     }
 
     private void showNotes(OperationWords words, OperationSummary operation) {

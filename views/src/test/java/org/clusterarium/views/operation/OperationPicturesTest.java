@@ -156,6 +156,20 @@ class OperationPicturesTest {
     }
 
     @Test
+    void anotherTryIsNotTheMainButtonWhileKeysAreInTheWay() {
+        picture("operation-keys-in-the-way", Theme.DARK, Locale.ENGLISH, 100, window -> {
+            run(window);
+            port.happens(
+                    new OperationEvent.Failed(5, Reason.of(PlanObstacle.KEYS_IN_THE_WAY, "host01:6381", 2, "6640", "")),
+                    new OperationEvent.Stopped(6));
+            window.operations().running().refresh();
+            strip().applyCss();
+            assertThat(strip().lookup("#operation-retry").getStyleClass()).doesNotContain("accent");
+            assertThat(strip().lookup("#operation-end").getStyleClass()).contains("accent");
+        });
+    }
+
+    @Test
     void failedDark() {
         picture("operation-failed-dark", Theme.DARK, Locale.ENGLISH, 100, window -> {
             run(window);

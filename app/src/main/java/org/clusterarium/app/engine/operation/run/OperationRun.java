@@ -251,6 +251,7 @@ public final class OperationRun implements AutoCloseable {
                 next,
                 Stream.concat(recovery.preparation().stream(), steps.stream()).toList());
         if (recovery.canResume()) {
+            unfinished(now).markInheritedCopies();
             recovery.steps().forEach(advice -> doubtPartialForget(advice, now));
         }
         return attempt(next, one -> one.resume(recovery));

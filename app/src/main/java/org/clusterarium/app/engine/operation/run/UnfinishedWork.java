@@ -23,11 +23,13 @@ import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.deployment.SlotRelay;
 import org.clusterarium.model.operation.AtomicMove;
 import org.clusterarium.model.operation.MoveDriver;
+import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.operation.ServerTask;
 import org.clusterarium.model.operation.SlotSituation;
+import org.clusterarium.model.operation.Successor;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
@@ -50,6 +52,32 @@ record UnfinishedWork(ClusterGateway gateway, OperationState state, ClusterTopol
     RunnerOptions resumeOptions(RunnerOptions options) {
         return options.withMove(options.move().withOwnCopies(!state.metForeignKeys()))
                 .withRelayed(uninterruptedMasters());
+    }
+
+    /**
+     * Lets the successor of a target import the slots of which a relay has left copies. A replica gets the copies, but not the marks. Without those, the copies
+     * would count as foreign keys.
+     */
+    void markInheritedCopies() {
+        Set<NodeId> sources = uninterruptedMasters();
+        for (OperationStep step : state.operation().steps()) {
+            step.move().filter(move -> sources.contains(move.source())).ifPresent(move -> {
+                SlotSet copied = slotsWithCopies(step).and(now.slotsOf(move.source()));
+                Successor.of(move.target(), state.operation().before(), now)
+                        .filter(any -> !copied.isEmpty())
+                        .ifPresent(target -> send(
+                                target.id(),
+                                SlotCommands.setSlots(
+                                        copied, "IMPORTING", move.source().value())));
+            });
+        }
+    }
+
+    private SlotSet slotsWithCopies(OperationStep step) {
+        return state.reason(step.number())
+                .filter(reason -> reason.what() == PlanObstacle.SLOTS_FAILED)
+                .map(reason -> reason.facts().getLast() instanceof SlotSet slots ? slots : SlotSet.EMPTY)
+                .orElse(SlotSet.EMPTY);
     }
 
     /** Masters whose keys this operation may have copied, and that have been masters ever since. Their slot marks are reliable. */

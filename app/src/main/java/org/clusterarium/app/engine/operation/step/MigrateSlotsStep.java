@@ -269,7 +269,8 @@ final class MigrateSlotsStep implements Step {
                 : new RefusedException(
                         PlanObstacle.SLOTS_FAILED,
                         firstRanges(SlotSet.ofSlots(failures.keySet())),
-                        failures.values().stream().distinct().limit(MAX_LISTED).toList());
+                        failures.values().stream().distinct().limit(MAX_LISTED).toList(),
+                        ended.slotsWithCopies());
     }
 
     /** A server that stops answering fails hundreds of ranges, whose list would hide the reason. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.NodeReply;
@@ -25,14 +26,20 @@ import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.operation.UnfinishedOperation;
+import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.AddNodePlanner;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.EmptyNode;
 import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.FailoverPlanner.FailoverRequest;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.PlanStep;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RebalancePlanner.RebalanceRequest;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
@@ -43,6 +50,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
@@ -210,6 +218,62 @@ class OperationServiceTest {
                     .allMatch(node -> node.openSlots().isEmpty());
             assertThatThrownBy(() -> done(operations.abandon("../settings")))
                     .hasMessageContaining("no such unfinished operation");
+        }
+    }
+
+    @Test
+    void theCopiesThatTheSuccessorOfATargetInheritsGiveWayToNewerValues() throws IOException {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 3);
+                RemoteSession session = open(cluster.addresses())) {
+            session.switchMode(ConnectionMode.OPERATE, "");
+            Operations operations = session.operations().orElseThrow();
+            leaveCopiesOfSlotZero(cluster, picture(operations), "{3560}written", "{3560}deleted");
+            cluster.send(0, "SET", "{3560}written", "new");
+            cluster.send(0, "DEL", "{3560}deleted");
+            NodeId successor = id(cluster, 4);
+            cluster.server(1).kill();
+            Await.until(
+                    "the replica has taken over",
+                    () -> Stream.of(0, 2, 4)
+                            .allMatch(server -> !ClusterNodesParser.parse(
+                                            cluster.server(server).ask("CLUSTER", "NODES"))
+                                    .slotsOf(successor)
+                                    .isEmpty()));
+
+            done(operations.resumeUnfinished(
+                    done(operations.unfinished()).getFirst().id(), OperationPace.FULL));
+
+            Await.until(
+                    "it has resumed",
+                    () -> operations.current().orElseThrow().state().phase() != OperationPhase.FAILED);
+            awaitPhase(operations, OperationPhase.DONE);
+            assertThat(cluster.server(4).ask("GET", "{3560}written")).isEqualTo("new");
+            assertThat(cluster.send(4, "DBSIZE")).isEqualTo(new NodeReply.Int(1));
+        }
+    }
+
+    /** A relay from server 0 to server 1 has failed after it copied these keys. */
+    private void leaveCopiesOfSlotZero(TestDeployment cluster, ClusterPicture picture, String... keys)
+            throws IOException {
+        SlotSet slot = SlotSet.parse("0");
+        cluster.send(1, "CLUSTER", "SETSLOT", "0", "IMPORTING", id(cluster, 0).value());
+        for (String key : keys) {
+            cluster.send(0, "SET", key, "old");
+            cluster.send(
+                    0, "MIGRATE", "127.0.0.1", "" + cluster.addresses().get(1).port(), key, "0", "5000", "COPY");
+        }
+        Await.until("the replica has them", () -> cluster.send(4, "DBSIZE").equals(new NodeReply.Int(keys.length)));
+        Plan plan = new Plan(
+                Plan.PlanKind.RESHARD,
+                DeploymentIdentity.of(picture.topology()),
+                List.of(),
+                List.of(new PlanStep.MoveSlots(new SlotMove(id(cluster, 0), id(cluster, 1), slot))));
+        try (JournalFile journal = journals().begin(OperationJournals.prepare(plan, picture.topology(), 1))) {
+            Reason failure = Reason.of(PlanObstacle.SLOTS_FAILED, "0", List.of(), slot);
+            for (OperationEvent event : List.of(
+                    new OperationEvent.Copying(), new OperationEvent.Begun(0), new OperationEvent.Failed(0, failure))) {
+                journal.append(event, System.currentTimeMillis());
+            }
         }
     }
 
