@@ -75,6 +75,7 @@ final class RiskAssessor {
         assessor.risks.addAll(SettingRisks.risks(plan, picture));
 
         plan.steps().forEach(assessor::assessStep);
+        assessor.dropLossesAtReplacedTargets();
         UndoPlanner.undo(plan, picture.topology()).irreversible().stream()
                 // a forgotten node is reset, too: one risk for both
                 .filter(step -> !(step instanceof PlanStep.Reset reset && isForgotten(plan, reset.node())))
@@ -262,6 +263,15 @@ final class RiskAssessor {
                 .map(lost -> new Risk.SuccessorInferred(moved.move().target(), lost))
                 .filter(risk -> !risks.contains(risk))
                 .forEach(risks::add);
+    }
+
+    /** The successor of a lost target has its keys, so closing a slot gives up none. {@link Risk.SuccessorInferred} says what a wrong inference costs. */
+    private void dropLossesAtReplacedTargets() {
+        List<NodeId> replaced = risks.stream()
+                .flatMap(risk ->
+                        risk instanceof Risk.SuccessorInferred inferred ? Stream.of(inferred.target()) : Stream.empty())
+                .toList();
+        risks.removeIf(risk -> risk instanceof Risk.MovedKeysGivenUp loss && replaced.contains(loss.target()));
     }
 
     /** The slots among these that a source still migrates to a master that cannot be asked, by that master. */

@@ -61,6 +61,27 @@ class DeathInMoveTest {
     }
 
     @Test
+    void closingAnEmptySlotOfAReplacedTargetIsNoLoss() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 3)) {
+            cluster.send(
+                    SOURCE,
+                    "CLUSTER",
+                    "SETSLOT",
+                    "16000",
+                    "MIGRATING",
+                    cluster.server(TARGET).ask("CLUSTER", "MYID"));
+            killInMove(cluster, TARGET);
+            Commands commands = new Commands(folder);
+
+            commands.execute("cluster", "fix", seed(cluster), "--dry-run");
+
+            assertThat(commands.said())
+                    .contains("16000", "seems to have replaced")
+                    .doesNotContain("Clients lose the keys of");
+        }
+    }
+
+    @Test
     void theSlotOfADeadSourceIsNotCalledLostBecauseTheTargetStillThinksSo() {
         try (TestDeployment cluster = TestDeployment.cluster(3, 3)) {
             RedisProcess heir = killInMove(cluster, SOURCE);
