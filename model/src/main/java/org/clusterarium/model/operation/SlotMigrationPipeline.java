@@ -80,9 +80,14 @@ public final class SlotMigrationPipeline {
         return all.size() < 2 ? List.of() : all.subList(includesFirst ? 0 : 1, all.size() - 1);
     }
 
+    /** Whether the next {@link #take} opens more slots. */
+    public boolean isAboutToOpenSlots() {
+        return underWay.isEmpty() && !waiting.isEmpty() && open.size() < window && !stopping && failures.isEmpty();
+    }
+
     /** Slots are opened only while no stop is wanted and nothing has failed. */
     private void openMoreSlots() {
-        while (!waiting.isEmpty() && open.size() < window && !stopping && failures.isEmpty()) {
+        while (isAboutToOpenSlots()) {
             int slot = waiting.keySet().iterator().next();
             SlotMigration move = waiting.remove(slot);
             if (move != null) {

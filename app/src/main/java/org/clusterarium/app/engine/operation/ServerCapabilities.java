@@ -259,6 +259,11 @@ public final class ServerCapabilities {
                 && target.version().filter(KnownDefect.TARGET_EMPTIED::affects).isPresent();
     }
 
+    /** Whether the node evicts keys when its memory is full. */
+    public boolean evicts(NodeId node) {
+        return of(node).evicts();
+    }
+
     /** Whether the node was already near its {@code maxmemory}, as a cache usually is. */
     public boolean isNearlyFull(NodeId node) {
         ServerFeatures server = of(node);

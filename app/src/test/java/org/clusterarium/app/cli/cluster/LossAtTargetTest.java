@@ -2,13 +2,16 @@ package org.clusterarium.app.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.clusterarium.app.support.Commands;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.simulator.lab.OperatorConnection;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.RedisProcess;
@@ -81,6 +84,35 @@ class LossAtTargetTest {
 
             assertThat(commands.said()).contains("[STOPPED]", address(cluster, 1) + " has evicted keys");
             assertThat(cluster.send(0, "CLUSTER", "COUNTKEYSINSLOT", "1")).isEqualTo(new NodeReply.Int(KEYS_PER_SLOT));
+        }
+    }
+
+    @Test
+    void aMoveOpensNoMoreSlotsAfterAnEvictionAndCountsAllEvictedKeys() {
+        try (TestDeployment cluster = TestDeployment.cluster(3, 0, "--cluster-node-timeout", "15000")) {
+            IntStream.range(0, 16_384)
+                    .mapToObj(i -> "set" + i)
+                    .filter(key -> HashSlot.of(key.getBytes(StandardCharsets.UTF_8)) < 512)
+                    .forEach(key ->
+                            cluster.send(0, "EVAL", "for i = 1, 500 do redis.call('SADD', KEYS[1], i) end", "1", key));
+            cluster.send(0, "SETRANGE", "{bar}stays", "5000000", "x");
+            cluster.send(1, "CONFIG", "SET", "set-max-intset-entries", "0");
+            limitTarget(cluster, 3_000_000);
+
+            assertThat(reshard(cluster, "--slot-ranges 0-511"))
+                    .as(commands.said())
+                    .isOne();
+
+            long evicted =
+                    InfoReply.of(cluster.send(1, "INFO")).number("evicted_keys").orElseThrow();
+            assertThat(evicted).as(commands.said()).isBetween(1L, 80L);
+            // the buffers of the connections that follow may evict a few more
+            assertThat(Pattern.compile("at least (\\d+)")
+                            .matcher(commands.said())
+                            .results())
+                    .isNotEmpty()
+                    .allSatisfy(
+                            count -> assertThat(Long.parseLong(count.group(1))).isBetween(evicted - 5, evicted));
         }
     }
 

@@ -48,6 +48,9 @@ final class MigrateSlotsStep implements Step {
     private static final int BUS_POLLS = 200;
     private static final int MAX_LISTED = 4;
 
+    /** Open slots are completed even after an eviction, so few are open at a target that may run out of memory. */
+    private static final int OPEN_AT_TIGHT_TARGET = 8;
+
     /** Maximum keys measured before the first one moves. A big key that is missed costs a few timeouts. */
     private static final long MAX_WEIGHED = 200_000;
 
@@ -177,9 +180,13 @@ final class MigrateSlotsStep implements Step {
     /** How many slots may be open at a time. At a slow pace no more are open than can soon be closed. */
     private int openSlots(StepIo io) {
         OperationPace pace = context.throttle().pace();
+        boolean isTight = capabilities.evicts(move.target())
+                && !options.accepted().contains(PlanObstacle.TARGET_EVICTED)
+                && capabilities.targetsThatMayFill(context.plan()).contains(move.target());
+        int wanted = isTight ? Math.min(OPEN_AT_TIGHT_TARGET, options.openSlots()) : options.openSlots();
         return pace.isLimited()
-                ? pace.openSlots(counter(io).at(source(), move.slots()).values(), options.openSlots())
-                : capabilities.openSlots(move, options.openSlots());
+                ? pace.openSlots(counter(io).at(source(), move.slots()).values(), wanted)
+                : capabilities.openSlots(move, wanted);
     }
 
     /** The move options, with the big keys of these slots. They are measured while the previous step's keys are still moving. */

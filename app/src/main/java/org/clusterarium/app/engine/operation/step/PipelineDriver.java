@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,7 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.MigrateCommand;
 import org.clusterarium.model.operation.SlotMigration.Request;
 import org.clusterarium.model.operation.SlotMigrationPipeline;
+import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.NodeId;
 
@@ -34,6 +36,9 @@ final class PipelineDriver implements StepIo.Machine {
 
     private final long keysBefore;
 
+    private long keysAtLastCheck;
+    private boolean isChecking;
+
     /** Groups the requests that are sent together: same node, same attempt number. */
     private record Envelope(NodeId node, int attempt) {}
 
@@ -48,6 +53,9 @@ final class PipelineDriver implements StepIo.Machine {
 
     @Override
     public boolean send() {
+        if (awaitsEvictionCheck()) {
+            return false;
+        }
         MigrateQueue queue = context.queue(move.source());
         Map<Envelope, List<Request>> envelopes = new LinkedHashMap<>();
         for (Request request : pipeline.take(queue.size())) {
@@ -63,6 +71,25 @@ final class PipelineDriver implements StepIo.Machine {
         progress.doneSlots = slotsBefore + pipeline.doneSlots();
         progress.movedKeys = keysBefore + pipeline.movedKeys();
         return pipeline.isFinished();
+    }
+
+    /** An open slot must be completed, so no more are opened until the target has shown that the last keys evicted none. */
+    private boolean awaitsEvictionCheck() {
+        if (pipeline.isAboutToOpenSlots() && pipeline.movedKeys() > keysAtLastCheck) {
+            keysAtLastCheck = pipeline.movedKeys();
+            isChecking = true;
+            var unused = CompletableFuture.supplyAsync(
+                            () -> Verification.firstFailure(context.evictions(move.target())),
+                            Thread::startVirtualThread)
+                    .exceptionally(unanswered -> Optional.empty())
+                    .thenAcceptAsync(
+                            loss -> {
+                                loss.ifPresent(any -> pipeline.stop());
+                                isChecking = false;
+                            },
+                            context.inbox());
+        }
+        return isChecking;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.operation.step;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -46,6 +48,7 @@ public final class StepContext {
     private final Throttle throttle = new Throttle();
     private final Map<NodeId, MigrateQueue> queues = new TreeMap<>();
     private final Map<List<NodeId>, VerifiedMoveStep.Route> moveRoutes = new HashMap<>();
+    private final Map<NodeId, List<CompletableFuture<Void>>> arrivals = new HashMap<>();
     private volatile Executor inbox = Runnable::run;
     private Optional<OperationState> state = Optional.empty();
 
@@ -143,6 +146,20 @@ public final class StepContext {
 
     VerifiedMoveStep.Route route(SlotMove move) {
         return moveRoutes.computeIfAbsent(List.of(move.source(), move.target()), first -> new VerifiedMoveStep.Route());
+    }
+
+    /** The moves to a master that are sending keys now. Each completes when it has ended. */
+    List<CompletableFuture<Void>> arrivals(NodeId target) {
+        return arrivals.computeIfAbsent(target, first -> new ArrayList<>());
+    }
+
+    /** Checks a target for evictions. If the user accepted them in the preview and the cache is nearly full, the move continues as unverified. Blocks; any thread. */
+    List<Verification> evictions(NodeId target) {
+        boolean isExpected =
+                options.accepted().contains(PlanObstacle.TARGET_EVICTS) && capabilities.isNearlyFull(target);
+        return targets.evictions(target).stream()
+                .map(loss -> isExpected ? new Verification(Verification.Outcome.UNVERIFIED, loss.what()) : loss)
+                .toList();
     }
 
     /** Repeats a check of an earlier attempt, at the successor of its target if there is one. Blocks; any thread. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.clusterarium.app.engine.operation.OperationContext.StepTime;
 import org.clusterarium.app.engine.operation.verify.FormatProbe;
 import org.clusterarium.app.engine.operation.verify.MoveCheck;
@@ -11,7 +12,6 @@ import org.clusterarium.app.engine.operation.verify.ServerReader;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
 import org.clusterarium.model.plan.Plan.SlotMove;
-import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
@@ -137,11 +137,11 @@ final class VerifiedMoveStep implements Step {
             begun.begin(replicas(), context.behind);
             return begun;
         });
-        throwIfFailed(Verification.firstFailure(addResults(io.inBackground(() -> evictions(check)))));
+        throwIfFailed(Verification.firstFailure(addResults(evictions(io, check))));
         Optional<RuntimeException> unfinished = move(io, slots);
         List<Verification> found = io.inBackground(() -> check.after(unfinished.isEmpty()));
         io.progress().checks.add(check);
-        List<Verification> evicted = addResults(io.inBackground(() -> evictions(check)));
+        List<Verification> evicted = addResults(evictions(io, check));
         addResults(found);
         // an eviction explains missing keys and a full memory, so it is named first
         throwIfFailed(Verification.firstFailure(evicted)
@@ -156,6 +156,8 @@ final class VerifiedMoveStep implements Step {
 
     /** Returns the stop or the failure by which the move has ended early. */
     private Optional<RuntimeException> move(StepIo io, SlotSet slots) {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        context.arrivals(move.target()).add(ended);
         try {
             io.checkStop();
             part(slots).run(io);
@@ -165,19 +167,21 @@ final class VerifiedMoveStep implements Step {
         } finally {
             io.progress().travelling = 0;
             io.clearWaitReason();
+            context.arrivals(move.target()).remove(ended);
+            ended.complete(null);
         }
     }
 
-    /** Checks the target for evictions. If the user accepted them in the preview and the cache is nearly full, the move continues as unverified. */
-    private List<Verification> evictions(MoveCheck check) {
-        if (!check.mayHaveKeys()) {
-            return List.of();
+    /** Evictions that end the operation are counted again after the other moves to the target have closed their slots. */
+    private List<Verification> evictions(StepIo io, MoveCheck check) {
+        Supplier<List<Verification>> count = () -> context.evictions(move.target());
+        List<Verification> first = check.mayHaveKeys() ? io.inBackground(count) : List.of();
+        if (Verification.firstFailure(first).isEmpty()) {
+            return first;
         }
-        boolean isExpected = context.options().accepted().contains(PlanObstacle.TARGET_EVICTS)
-                && context.capabilities().isNearlyFull(move.target());
-        return context.targets.evictions(move.target()).stream()
-                .map(loss -> isExpected ? new Verification(Verification.Outcome.UNVERIFIED, loss.what()) : loss)
-                .toList();
+        io.awaitAll(List.copyOf(context.arrivals(move.target())));
+        List<Verification> last = io.inBackground(count);
+        return last.isEmpty() ? first : last;
     }
 
     private List<Verification> addResults(List<Verification> found) {

@@ -2,7 +2,6 @@ package org.clusterarium.app.engine.operation.verify;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -25,7 +24,7 @@ public final class TargetWatch {
     private final Function<NodeId, List<NodeId>> replicas;
     private final Set<NodeId> behind;
     private final boolean mayEvict;
-    /** The counter {@code evicted_keys} of each master, as it was last read. */
+    /** The counter {@code evicted_keys} of each master, as it was first read. All steps compare with it, so each sees every eviction. */
     private final Map<NodeId, Long> evicted = new ConcurrentHashMap<>();
 
     private final Map<NodeId, RefusedCommands> refusals = new ConcurrentHashMap<>();
@@ -65,7 +64,7 @@ public final class TargetWatch {
         }
     }
 
-    /** A failure if the master has evicted keys since the last call. A master that does not answer is compared the next time. */
+    /** A failure if the master has evicted keys since the first call. A master that does not answer is compared the next time. */
     public Optional<Verification> evictions(NodeId master) {
         if (mayEvict) {
             return Optional.empty();
@@ -76,7 +75,8 @@ public final class TargetWatch {
         if (now.isEmpty()) {
             return Optional.empty();
         }
-        long before = Objects.requireNonNullElse(evicted.put(master, now.getAsLong()), now.getAsLong());
+        // a restart or CONFIG RESETSTAT lowers the counter
+        long before = evicted.merge(master, now.getAsLong(), Math::min);
         long rise = now.getAsLong() - before;
         return rise > 0
                 ? Optional.of(Verification.failed(PlanObstacle.TARGET_EVICTED, master, rise))
