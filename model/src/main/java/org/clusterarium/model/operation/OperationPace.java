@@ -53,7 +53,7 @@ public record OperationPace(long keysPerSecond, int slotsPerSecond) {
         return wanted;
     }
 
-    /** How many slots one step should move, at least 1 and at most as many as it could. */
+    /** How many slots should move together, at least 1 and at most as many as it could. */
     public int slotsPerStep(int possible) {
         return slotsPerSecond == 0 ? possible : Math.clamp(slotsPerSecond / STEPS_PER_SECOND, 1, possible);
     }

@@ -186,6 +186,11 @@ public final class OperationState {
         return phase() == OperationPhase.DONE && unverifiedReasons().isEmpty();
     }
 
+    /** Whether keys or slots were limited at any time. */
+    public boolean wasPaced() {
+        return eventsOf(OperationEvent.Paced.class).findAny().isPresent();
+    }
+
     /** The most recently chosen pace. */
     public OperationPace pace() {
         return eventsOf(OperationEvent.Paced.class)

@@ -23,7 +23,6 @@ import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.Inspection;
-import org.clusterarium.model.operation.Operation;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
@@ -234,8 +233,7 @@ public final class MomentViewModel {
                         .flatMap(Operations::current)
                         .filter(last -> last.state().phase() == OperationPhase.DONE
                                 && last.pace().equals(OperationPace.FULL)
-                                // small steps were made for a slow pace, even if it was raised later
-                                && last.state().operation().slotsPerStep() >= Operation.DEFAULT_SLOTS_PER_STEP)
+                                && !last.state().wasPaced())
                         .map(last -> MoveRates.of(chosen.kind())
                                 .after(last.doneSlots(), last.movedKeys(), last.elapsedMillis()))
                         .orElse(MoveRates.of(chosen.kind())))

@@ -2,8 +2,9 @@ package org.clusterarium.app.engine.operation;
 
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.topology.SlotSet;
 
-/** Limits the combined key rate of all moves of an operation. After each batch, the sender waits in proportion to its size. Not thread-safe. */
+/** Limits the combined key and slot rates of all moves of an operation. After each batch, the sender waits in proportion to its size. Not thread-safe. */
 public final class Throttle {
     private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
     /** Minimum number of batches per second, so that a slow pace is also an even one. */
@@ -18,6 +19,8 @@ public final class Throttle {
     private boolean isSenderWaiting;
 
     private long updatedNanos;
+    private long lastPartNanos;
+    private int lastPartSlots;
 
     /** Changes the pace. It also applies to the remaining wait for keys already sent. */
     public void pace(OperationPace newPace, long nowNanos) {
@@ -41,6 +44,21 @@ public final class Throttle {
     public void sent(int keys, long nowNanos) {
         catchUp(nowNanos);
         keysAhead += keys;
+    }
+
+    /** Nanoseconds until more slots may begin to move; not positive if they may now. */
+    public long slotWaitNanos(long nowNanos) {
+        return lastPartSlots == 0
+                ? 0
+                : TimeUnit.MILLISECONDS.toNanos(pace.millisFor(lastPartSlots)) - (nowNanos - lastPartNanos);
+    }
+
+    /** Returns the first of these slots, as many as may begin to move together, and counts them. */
+    public SlotSet takeSlots(SlotSet left, long nowNanos) {
+        lastPartNanos = nowNanos;
+        int slots = pace.slotsPerStep(left.size());
+        lastPartSlots = pace.slotsPerSecond() == 0 ? 0 : slots;
+        return SlotSet.ofSlots(left.stream().limit(slots).boxed().toList());
     }
 
     /** Maximum number of keys in one batch, at least 1. */

@@ -111,7 +111,7 @@ public final class OperationRun implements AutoCloseable {
             throws IOException {
         StepContext asked = Preflight.askServers(context, plan, now, options);
         ServerCapabilities capabilities = asked.capabilities();
-        Operation operation = OperationJournals.prepare(plan, now, pace.slotsPerStep(capabilities.slotsPerStep()));
+        Operation operation = OperationJournals.prepare(plan, now, capabilities.slotsPerStep());
         OperationRun run = new OperationRun(
                 context, journals.begin(operation), OperationState.of(operation), options, pace, listener);
         run.preflightCapabilities = capabilities;
@@ -338,6 +338,8 @@ public final class OperationRun implements AutoCloseable {
     private Attempt attempt(StepContext steps, Starter go) {
         doubtRestartedTargets(steps.capabilities());
         OperationRunner one = new OperationRunner(steps, journal, state, progress, openChecks);
+        // the runner reads its inbox only after the first steps have begun
+        steps.throttle().pace(pace, System.nanoTime());
         one.pace(pace);
         progress.attemptStarted();
         runner = one;

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
@@ -28,6 +27,7 @@ import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.MoveConcurrency;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Recovery;
@@ -75,14 +75,6 @@ public final class OperationRunner {
     private long movedKeys;
     /** The number of keys that were already at their destination. */
     private long foundKeys;
-
-    private OperationPace pace = OperationPace.FULL;
-    private long lastMoveNanos;
-    private int lastMoveSlots;
-    /** Whether a move is ready, and waits for its turn in a pace of slots. */
-    private boolean isWaitingForPace;
-
-    private boolean hasTimer;
 
     /**
      * Creates a runner that does not ask what the servers can do. It moves all slots by SETSLOT and MIGRATE.
@@ -132,7 +124,7 @@ public final class OperationRunner {
         }
         startReady();
         reportProgress();
-        while (!running.isEmpty() || isWaitingForPace) {
+        while (!running.isEmpty()) {
             handleRepliesAndSend();
             applyPendingStop();
             startReady();
@@ -232,8 +224,8 @@ public final class OperationRunner {
     public void pace(OperationPace pace) {
         inbox.add(() -> {
             context.throttle().pace(pace, System.nanoTime());
-            this.pace = pace;
-            if (pace.keysPerSecond() != state.pace().keysPerSecond()) {
+            lastSearchedState = null;
+            if (!pace.equals(state.pace())) {
                 journalAndApply(new OperationEvent.Paced(pace.keysPerSecond()));
             }
         });
@@ -260,16 +252,12 @@ public final class OperationRunner {
         inbox.add(() -> {});
     }
 
-    /** Starts all steps that are ready. Searches only if the state has changed or a move waits for the pace. */
+    /** Starts all steps that are ready. Searches only if the state or the pace has changed. */
     private void startReady() {
-        boolean again = state != lastSearchedState || isWaitingForPace;
-        isWaitingForPace = false;
+        boolean again = state != lastSearchedState;
         while (again && journalFailure == null) {
             again = false;
-            for (OperationStep step : state.ready(context.capabilities().concurrency())) {
-                if (step.move().isPresent() && !tryAcquirePace(slots(step))) {
-                    continue;
-                }
+            for (OperationStep step : state.ready(concurrency())) {
                 if (!journalAndApply(new OperationEvent.Begun(step.number()))) {
                     return;
                 }
@@ -286,21 +274,11 @@ public final class OperationRunner {
         lastSearchedState = state;
     }
 
-    /** Whether a move may begin now. If not, this thread wakes up when it may. */
-    private boolean tryAcquirePace(int slots) {
-        long now = context.servers().time().nanoTime();
-        long waitNanos = TimeUnit.MILLISECONDS.toNanos(pace.millisFor(lastMoveSlots)) - (now - lastMoveNanos);
-        if (pace.slotsPerSecond() == 0 || lastMoveSlots == 0 || waitNanos <= 0) {
-            lastMoveNanos = now;
-            lastMoveSlots = slots;
-            return true;
-        }
-        isWaitingForPace = true;
-        if (!hasTimer) {
-            hasTimer = true;
-            context.servers().time().after(waitNanos, () -> inbox.add(() -> hasTimer = false));
-        }
-        return false;
+    /** People who watch a move can follow it best if its slots leave in their order. */
+    private MoveConcurrency concurrency() {
+        return context.throttle().pace().slotsPerSecond() > 0
+                ? MoveConcurrency.DISJOINT
+                : context.capabilities().concurrency();
     }
 
     /** The verification of a step that recovery found done in the nodes' views. Views say nothing about keys, so a move passes only after a repeated check. */

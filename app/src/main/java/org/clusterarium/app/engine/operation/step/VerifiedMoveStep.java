@@ -1,5 +1,6 @@
 package org.clusterarium.app.engine.operation.step;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,10 +68,7 @@ final class VerifiedMoveStep implements Step {
         Route route = context.route(move);
         io.progress().verifications = results;
         try {
-            SlotSet rest = move.slots().minus(proveRoute(io, route));
-            if (!rest.isEmpty()) {
-                moveAndCheck(io, rest);
-            }
+            moveAtPace(io, move.slots().minus(proveRoute(io, route)));
         } catch (IllegalStateException | MalformedReplyException failed) {
             route.hasFailed = true;
             throw failed;
@@ -97,7 +95,7 @@ final class VerifiedMoveStep implements Step {
             route.hasFailed = true;
             throwIfFailed(io.inBackground(this::probeWithTestKey));
             SlotSet first = io.inBackground(withKeys.get()::firstPart);
-            moveAndCheck(io, first);
+            moveAtPace(io, first);
             route.hasFailed = false;
             route.isProven = true;
             return first;
@@ -128,6 +126,22 @@ final class VerifiedMoveStep implements Step {
 
     private List<NodeId> replicas() {
         return context.replicasOf(move.target());
+    }
+
+    /** Cuts each part only when its turn has come, because the user may choose another pace meanwhile. */
+    private void moveAtPace(StepIo io, SlotSet slots) {
+        SlotSet left = slots;
+        while (!left.isEmpty()) {
+            long now = context.time().nanoTime();
+            long waitNanos = context.throttle().slotWaitNanos(now);
+            if (waitNanos > 0) {
+                io.sleep(Duration.ofNanos(waitNanos));
+            } else {
+                SlotSet part = context.throttle().takeSlots(left, now);
+                moveAndCheck(io, part);
+                left = left.minus(part);
+            }
+        }
     }
 
     /** Moves the slots and verifies their keys, even if the move has stopped or failed. */

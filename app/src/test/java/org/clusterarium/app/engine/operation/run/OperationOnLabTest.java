@@ -112,6 +112,11 @@ class OperationOnLabTest {
             assertThat(moved).isLessThanOrEqualTo((int) ((System.nanoTime() - began) / 100_000_000) + 4);
             operations.setPace(OperationPace.FULL);
             awaitDone(operations);
+            assertThat(state(operations).operation().steps())
+                    .as("the slow pace has left no small steps")
+                    .filteredOn(step -> step.move().isPresent())
+                    .hasSize(1);
+            assertThat(state(operations).wasPaced()).isTrue();
         }
     }
 
