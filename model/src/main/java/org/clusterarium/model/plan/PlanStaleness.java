@@ -119,8 +119,8 @@ public record PlanStaleness(List<Difference> differences) {
         Stream<Difference> changes = Stream.of(
                         restarts,
                         Premises.slotsClosedSince(plan, then.topology(), now),
-                        Premises.keysWrittenSince(plan, then, now),
-                        Premises.keysLostSince(plan, then, now))
+                        Premises.keysWrittenSince(plan, then, now::hasKeys),
+                        Premises.keysLostSince(plan, then, now::hasKeys, now::answers))
                 .flatMap(List::stream)
                 .map(reason -> new Difference(true, reason));
         Stream<NodeId> candidates = plan.steps().stream()

@@ -121,26 +121,36 @@ public final class Premises {
                 .toList();
     }
 
+    /** Why a plan would delete keys of which its preview did not warn, judged by a later survey. */
+    public static List<Reason> keysChangedSince(Plan plan, ClusterPicture then, ClusterPicture now) {
+        Predicate<NodeId> hasKeys = node -> now.factsOf(node).keys() > 0;
+        return Stream.concat(
+                        keysWrittenSince(plan, then, hasKeys).stream(),
+                        keysLostSince(plan, then, hasKeys, now.facts()::containsKey).stream())
+                .toList();
+    }
+
     /** Names the masters that a plan makes replicas, and that have got their first keys since its survey. Its preview does not warn of their loss. */
-    static List<Reason> keysWrittenSince(Plan plan, ClusterPicture then, DeploymentSnapshot now) {
+    static List<Reason> keysWrittenSince(Plan plan, ClusterPicture then, Predicate<NodeId> hasKeys) {
         return plan.steps().stream()
                 .flatMap(step -> step instanceof PlanStep.Replicate it && plan.kind() == PlanKind.REPLICATE
                         ? then.topology().node(it.node()).stream()
                         : Stream.empty())
-                .filter(node -> node.isMaster() && then.factsOf(node.id()).keys() == 0 && now.hasKeys(node.id()))
+                .filter(node -> node.isMaster() && then.factsOf(node.id()).keys() == 0 && hasKeys.test(node.id()))
                 .map(node -> Reason.of(PlanObstacle.KEYS_SINCE, node.id()))
                 .toList();
     }
 
     /** Names the future masters that have lost all their keys since the survey of a plan. Their new replicas would delete the last copies. */
-    static List<Reason> keysLostSince(Plan plan, ClusterPicture then, DeploymentSnapshot now) {
+    static List<Reason> keysLostSince(
+            Plan plan, ClusterPicture then, Predicate<NodeId> hasKeys, Predicate<NodeId> answers) {
         return plan.steps().stream()
                 .flatMap(step -> step instanceof PlanStep.Replicate it
                                 && plan.kind() == PlanKind.REPLICATE
-                                && now.hasKeys(it.node())
+                                && hasKeys.test(it.node())
                         ? Stream.of(it.master())
                         : Stream.empty())
-                .filter(master -> then.factsOf(master).keys() > 0 && now.answers(master) && !now.hasKeys(master))
+                .filter(master -> then.factsOf(master).keys() > 0 && answers.test(master) && !hasKeys.test(master))
                 .map(master -> Reason.of(PlanObstacle.EMPTIED_SINCE, master))
                 .toList();
     }

@@ -197,6 +197,21 @@ class MoverTroubleTest {
     }
 
     @Test
+    void aYesDoesNotCountIfTheTargetHasFilledUpAtTheQuestion() throws IOException {
+        writer.close();
+        String seed = cluster.node(0).address();
+        try (Program.Run run = program.startAtTerminal("cluster", "reshard", seed, "--to", seed, "--slots", "500")) {
+            run.awaitOutput("Type yes");
+            cluster.node(0).cli("CONFIG", "SET", "maxmemory", "1mb");
+            run.answerYes();
+            assertThat(run.end().output()).contains("no longer fits");
+        } finally {
+            cluster.node(0).cli("CONFIG", "SET", "maxmemory", "0");
+        }
+        assertThat(program.journals()).isEmpty();
+    }
+
+    @Test
     void ctrlCAtTheQuestionSaysThatNothingWasChanged() throws IOException {
         String seed = cluster.node(0).address();
         try (Program.Run run = program.startAtTerminal("cluster", "reshard", seed, "--to", seed, "--slots", "10")) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -197,6 +198,11 @@ public final class Program {
         /** SIGTERM, which is to it what Ctrl-C is. */
         void interrupt() {
             process.destroy();
+        }
+
+        void answerYes() throws IOException {
+            process.getOutputStream().write("yes\n".getBytes(StandardCharsets.UTF_8));
+            process.getOutputStream().flush();
         }
 
         /** Ctrl-C at its terminal. */

@@ -168,8 +168,12 @@ public final class OperationsViewModel {
             });
             return;
         }
-        StagedPlan plan = staged.staged().get().orElseThrow();
         moment.resumeSimulation();
+        withFreshFigures(this::confirmAndBegin);
+    }
+
+    private void withFreshFigures(Runnable next) {
+        StagedPlan plan = staged.staged().get().orElseThrow();
         boolean hasOldFigures = moment.deployment()
                 .get()
                 .filter(shown ->
@@ -177,11 +181,11 @@ public final class OperationsViewModel {
                 .isPresent();
         moment.inspection()
                 .filter(any -> hasOldFigures && plan.dependsOnFigures())
-                .ifPresentOrElse(servers -> applyAfterSurvey(plan.plan(), servers), this::confirmAndBegin);
+                .ifPresentOrElse(servers -> applyAfterSurvey(plan.plan(), servers, next), next);
     }
 
     /** Clients may have filled a server while the user read the plan. A new harm then needs consent, and the confirmation has the present numbers. */
-    private void applyAfterSurvey(Plan plan, Inspection servers) {
+    private void applyAfterSurvey(Plan plan, Inspection servers, Runnable next) {
         starting.set(true);
         startRequest.await(
                 servers.survey(Set.of()),
@@ -189,7 +193,7 @@ public final class OperationsViewModel {
                     starting.set(false);
                     if (staged.staged().get().map(StagedPlan::plan).equals(Optional.of(plan))) {
                         staged.reassess(seen);
-                        confirmAndBegin();
+                        next.run();
                     }
                 },
                 failure -> {
@@ -202,7 +206,28 @@ public final class OperationsViewModel {
         staged.staged()
                 .get()
                 .filter(any -> obstacleToApply().isEmpty())
-                .ifPresent(plan -> runAfterConfirmation(Verb.APPLY, plan.plan(), plan.dangers(), this::begin));
+                .ifPresent(plan -> runAfterConfirmation(
+                        Verb.APPLY,
+                        plan.plan(),
+                        plan.dangers(),
+                        needsConfirmation(plan.dangers()) ? () -> beginAsConfirmed(plan) : this::begin));
+    }
+
+    /** The question may have been open for long. It is asked again if the plan has become more dangerous. */
+    private void beginAsConfirmed(StagedPlan confirmed) {
+        if (obstacleToApply().isEmpty()) {
+            withFreshFigures(() -> {
+                if (staged.staged().get().orElseThrow().isWorseThan(confirmed)) {
+                    confirmAndBegin();
+                } else {
+                    begin();
+                }
+            });
+        }
+    }
+
+    private boolean needsConfirmation(List<Risk> dangers) {
+        return moment.isProduction() || !dangers.isEmpty();
     }
 
     private boolean hasNoRisk() {
@@ -238,7 +263,7 @@ public final class OperationsViewModel {
         boolean dangerous = !dangers.isEmpty();
         Deployment deployment = moment.deployment().get().orElseThrow();
         boolean production = moment.isProduction();
-        if (production || dangerous) {
+        if (needsConfirmation(dangers)) {
             // Unless the plan is dangerous, skip the name for an undo, which is often urgent.
             // Also skip it if it was typed recently: users who type it all the time stop reading.
             boolean isUndo = verb == Verb.ROLL_BACK || plan.kind() == Plan.PlanKind.UNDO;

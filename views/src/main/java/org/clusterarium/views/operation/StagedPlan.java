@@ -9,6 +9,7 @@ import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanStaleness;
+import org.clusterarium.model.plan.Premises;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.MoveRates;
@@ -82,6 +83,12 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
         return preview.risks().stream()
                 .filter(risk -> risk.level() == Risk.Level.HIGH)
                 .toList();
+    }
+
+    /** Whether it has dangers that an earlier preview did not show. Numbers alone do not count, because clients change them all the time. */
+    boolean isWorseThan(StagedPlan earlier) {
+        return dangers().size() > earlier.dangers().size()
+                || !Premises.keysChangedSince(plan, earlier.picture, picture).isEmpty();
     }
 
     /** What the user must accept before the plan can be applied. */

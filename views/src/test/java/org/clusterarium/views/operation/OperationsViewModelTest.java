@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -98,6 +99,24 @@ class OperationsViewModelTest {
         assertThat(operations.confirmation().get().orElseThrow().needsName())
                 .as("for another connection")
                 .isTrue();
+    }
+
+    @Test
+    void aConfirmedMoveWaitsForFreshFigures() {
+        connect(ConnectionLabel.PROD).switchMode(ConnectionMode.OPERATE, "shop");
+        ClusterSurvey seen = SampleOperations.survey(moment.snapshot().get());
+        port.showing(new ClusterSurvey(
+                seen.timeMicros() - 60_000_000, seen.observation(), seen.picture(), seen.holdings(), List.of()));
+        operations.staged().stageSlots(SOME, HOST01_6381);
+        operations.apply();
+        operations.typed().set("shop");
+        port.hold();
+
+        operations.confirm();
+
+        assertThat(port.started()).isEmpty();
+        port.release();
+        assertThat(port.started()).hasSize(1);
     }
 
     @Test

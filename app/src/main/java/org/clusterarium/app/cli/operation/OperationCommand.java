@@ -306,7 +306,19 @@ public abstract class OperationCommand extends ServerCommand {
             if (!yes && !isConfirmed()) {
                 return console.failed("nothing was changed; --yes begins without asking.");
             }
+            if (!yes) {
+                requireUnchanged(session, planned);
+            }
             return execute(session, planned, untilBegun);
+        }
+    }
+
+    /** The question may have waited for long, and the answer holds only for what the preview showed. */
+    private void requireUnchanged(Session session, PreviewedPlan planned) {
+        if (planned.plan().kind() != PlanKind.CREATE && planned.plan().kind() != PlanKind.BACKUP) {
+            Session now = session.refresh();
+            Preflight.require(planned.plan(), now.views());
+            planned.requireNoWorse(now.survey(measures()));
         }
     }
 

@@ -1,11 +1,13 @@
 package org.clusterarium.app.cli.operation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.preflight.MoveRisks;
+import org.clusterarium.app.engine.session.PlainNames;
 import org.clusterarium.app.launch.Console;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
@@ -15,6 +17,8 @@ import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
+import org.clusterarium.model.plan.Premises;
+import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.Harm;
 import org.clusterarium.model.preview.MoveContents;
@@ -24,6 +28,7 @@ import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotSet;
+import org.clusterarium.views.words.PlanWords;
 import org.clusterarium.views.words.Quantities;
 
 /**
@@ -86,6 +91,25 @@ public record PreviewedPlan(
         }
         return with(MoveContents.ofRisks(
                 MoveRisks.ofPace(context, plan, topology()).stream().toList()));
+    }
+
+    /** Refuses the plan if a later survey shows a harm or a loss of keys that this preview did not. */
+    void requireNoWorse(ClusterSurvey later) {
+        List<Reason> changes = new ArrayList<>(Premises.keysChangedSince(plan, survey.picture(), later.picture()));
+        List<Harm> shown = preview().risks().stream()
+                .flatMap(risk -> Harm.of(risk, plan, topology()).stream())
+                .toList();
+        PlanWords words = PlanWords.ofAddresses(topology(), Locale.ENGLISH);
+        new PreviewedPlan(plan, later, notes, found, pace)
+                .preview().risks().stream()
+                        .filter(risk -> Harm.of(risk, plan, topology())
+                                .filter(harm -> !shown.contains(harm))
+                                .isPresent())
+                        .forEach(risk -> changes.add(Reason.of(PlanObstacle.SAID, words.risk(risk))));
+        if (!changes.isEmpty()) {
+            Reason why = Reason.of(PlanObstacle.FITS_NO_MORE, changes);
+            throw new RefusedException(new PlainNames(topology(), plan.nodes()).in(why.text()) + ".", why);
+        }
     }
 
     /** Refuses a plan that does this harm. This is for {@code --yes}: without it, the user sees the harm among the risks before confirming. */
