@@ -185,10 +185,9 @@ public record LossForecast(Set<NodeId> lost, Voters votes, List<ShardOutcome> sh
     }
 
     private SlotSet slots(boolean withCandidate) {
-        return shards.stream()
+        return SlotSet.union(shards.stream()
                 .filter(fate -> fate.candidates().isEmpty() != withCandidate)
-                .map(ShardOutcome::slots)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+                .map(ShardOutcome::slots));
     }
 
     /**

@@ -196,10 +196,8 @@ public final class Membership {
 
     /** The slots whose owners have an address. An owner without an address cannot meet other nodes. */
     private static SlotSet locatedSlots(ClusterTopology view) {
-        return view.nodes().stream()
-                .filter(node -> !node.has(NodeFlag.NOADDR))
-                .map(ClusterNode::slots)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+        return SlotSet.union(
+                view.nodes().stream().filter(node -> !node.has(NodeFlag.NOADDR)).map(ClusterNode::slots));
     }
 
     private static boolean hasNoOwnerListedIn(ClusterTopology one, ClusterTopology other) {

@@ -122,20 +122,19 @@ public record RivalOwners(Map<NodeId, SlotSet> slots) {
 
     /** All slots with several owners. */
     public SlotSet disputed() {
-        return slots.values().stream().reduce(SlotSet.EMPTY, SlotSet::plus);
+        return SlotSet.union(slots.values().stream());
     }
 
     /** The slots with several owners, without those whose outdated owner refuses commands, as it does when it is cut off. The newer owner alone serves those. */
     public SlotSet writtenTwice(DeploymentSnapshot snapshot) {
-        return slots.entrySet().stream()
+        return SlotSet.union(slots.entrySet().stream()
                 .filter(rival -> isOutdated(rival.getKey())
                         && !snapshot.saysClusterDown(rival.getKey())
                         && snapshot.topology()
                                 .node(rival.getKey())
                                 .filter(snapshot::isCutOff)
                                 .isEmpty())
-                .map(Map.Entry::getValue)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+                .map(Map.Entry::getValue));
     }
 
     /** The topology for display, in which each rival also has the disputed slots that it claims. */

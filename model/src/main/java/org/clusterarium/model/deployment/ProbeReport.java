@@ -114,7 +114,7 @@ public record ProbeReport(
     public Optional<Interruption> combinedOutage() {
         List<Interruption> running =
                 interruptions().stream().filter(one -> one.toMicros().isEmpty()).toList();
-        SlotSet slots = running.stream().map(Interruption::slots).reduce(SlotSet.EMPTY, SlotSet::plus);
+        SlotSet slots = SlotSet.union(running.stream().map(Interruption::slots));
         return running.stream()
                 .filter(any -> running.size() > 1 && slots.equals(SlotSet.ALL))
                 .map(Interruption::fromMicros)

@@ -63,10 +63,9 @@ final class SlotHoles {
     }
 
     private static SlotSet claimedInOwnViews(DeploymentSnapshot snapshot) {
-        return snapshot.topology().nodes().stream()
+        return SlotSet.union(snapshot.topology().nodes().stream()
                 .map(node -> snapshot.views()
                         .getOrDefault(node.id(), snapshot.topology())
-                        .slotsOf(node.id()))
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+                        .slotsOf(node.id())));
     }
 }

@@ -64,11 +64,10 @@ public final class MemberViews {
     }
 
     private static SlotSet slotsWithCopy(ClusterTopology cluster) {
-        return cluster.owners().stream()
+        return SlotSet.union(cluster.owners().stream()
                 .filter(owner -> !owner.has(NodeFlag.NOADDR)
                         || cluster.replicasOf(owner.id()).stream().anyMatch(ClusterNode::isUsable))
-                .map(ClusterNode::slots)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+                .map(ClusterNode::slots));
     }
 
     /** Returns the members' views, facts and current epochs, for a health check. */

@@ -214,13 +214,12 @@ public final class SnapshotAssembler {
                         topology.has(Capability.SLOTS) && !observation.cluster().ok())
                 .flatMap(observation -> observation.id().stream())
                 .collect(Collectors.toSet());
-        SlotSet covered = topology.nodes().stream()
+        SlotSet covered = SlotSet.union(topology.nodes().stream()
                 .filter(node -> !refusing.contains(node.id()))
                 .filter(node -> !node.has(NodeFlag.FAIL) && !isSuspectedByMost(node, recent))
                 .filter(node ->
                         nodes.containsKey(node.id()) && nodes.get(node.id()).reachable())
-                .map(ClusterNode::slots)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+                .map(ClusterNode::slots));
         // ignore masters without slots: they refuse no client, and a new one reports fail for some seconds
         Set<NodeId> idle =
                 topology.nodes().stream().noneMatch(node -> !node.slots().isEmpty())

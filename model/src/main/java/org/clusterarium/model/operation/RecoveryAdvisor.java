@@ -298,12 +298,11 @@ public final class RecoveryAdvisor {
     }
 
     private SlotSet ownedByOthers(NodeId source, NodeId target) {
-        return now.masters().stream()
+        return SlotSet.union(now.masters().stream()
                 .filter(node -> node.isUsable()
                         && !node.id().equals(source)
                         && !node.id().equals(target))
-                .map(ClusterNode::slots)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+                .map(ClusterNode::slots));
     }
 
     /** Returns the target as it will be once earlier, unfinished steps have made it a master of this cluster. */

@@ -57,7 +57,7 @@ public final class FixPlanner {
         SlotDamage damage = new SlotDamage(observation, holdings);
         List<Finding> findings = new ArrayList<>();
         for (NodeId node : damage.masters.keySet()) {
-            SlotSet slots = damage.strays(node).values().stream().reduce(SlotSet.EMPTY, SlotSet::plus);
+            SlotSet slots = SlotSet.union(damage.strays(node).values().stream());
             if (!slots.isEmpty()) {
                 findings.add(new SlotFinding.StrayKeys(node, slots, damage.keys(slots, node)));
             }
@@ -220,8 +220,7 @@ public final class FixPlanner {
         Plan before = plan.build();
         Set<NodeId> targets = before.moves().stream().map(SlotMove::target).collect(Collectors.toSet());
         ClusterTopology repaired = Projection.after(damage.merged, before);
-        SlotSet unrepaired =
-                slotsByReason.values().stream().map(SlotSet::ofBits).reduce(SlotSet.EMPTY, SlotSet::plus);
+        SlotSet unrepaired = SlotSet.union(slotsByReason.values().stream().map(SlotSet::ofBits));
         for (NodeId node : damage.masters.keySet()) {
             if (damage.hidesKeys(node) && !targets.contains(node)) {
                 damage.masters.keySet().stream()

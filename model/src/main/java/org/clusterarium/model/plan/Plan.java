@@ -111,7 +111,7 @@ public record Plan(
 
     /** All slots that change hands. */
     public SlotSet movedSlots() {
-        return moves().stream().map(SlotMove::slots).reduce(SlotSet.EMPTY, SlotSet::plus);
+        return SlotSet.union(moves().stream().map(SlotMove::slots));
     }
 
     /** The Sentinels that join the deployment by this plan. */

@@ -142,11 +142,10 @@ final class SlotDamage {
     }
 
     private SlotSet ascribedByOthers(NodeId node) {
-        return views.stream()
+        return SlotSet.union(views.stream()
                 .filter(view -> !view.observer().equals(node))
                 .map(view -> view.topology().slotsOf(node))
-                .distinct()
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+                .distinct());
     }
 
     List<NodeId> claimants(int slot) {

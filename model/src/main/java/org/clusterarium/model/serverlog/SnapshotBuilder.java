@@ -63,7 +63,7 @@ final class SnapshotBuilder {
         boolean hasSlots = shape.has(Capability.SLOTS);
         List<ClusterNode> nodes =
                 members.stream().map(member -> member.node(hasSlots)).toList();
-        SlotSet answering = members.stream().map(Member::covered).reduce(SlotSet.EMPTY, SlotSet::plus);
+        SlotSet answering = SlotSet.union(members.stream().map(Member::covered));
         // logs of Sentinels alone have no members, but still make one snapshot
         if (!all.isEmpty() && nodes.equals(latest) && answering.equals(covered)) {
             return;

@@ -326,6 +326,6 @@ public record ClusterTopology(Shape shape, List<ClusterNode> nodes) {
 
     /** The slots that any node marks as migrating or importing. */
     public SlotSet markedSlots() {
-        return nodes().stream().map(ClusterNode::markedSlots).reduce(SlotSet.EMPTY, SlotSet::plus);
+        return SlotSet.union(nodes().stream().map(ClusterNode::markedSlots));
     }
 }

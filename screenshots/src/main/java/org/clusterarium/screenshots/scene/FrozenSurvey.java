@@ -69,10 +69,9 @@ final class FrozenSurvey {
             ConfigurationCheck.PARAMETERS.forEach(parameter -> askConfiguration(answer, parameter));
         }
         // skip the slots of dead masters: thousands of queries about them would show as commands per second
-        SlotSet ofDead = merged.masters().stream()
+        SlotSet ofDead = SlotSet.union(merged.masters().stream()
                 .filter(master -> !facts.containsKey(master.id()))
-                .map(ClusterNode::slots)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+                .map(ClusterNode::slots));
         SlotHoldings.slotsInQuestion(views).minus(ofDead).stream()
                 .forEach(slot -> merged.masters().forEach(master -> askHolding(master, slot)));
         for (ClusterNode master : merged.masters()) {

@@ -60,9 +60,8 @@ public record StagedPlan(Plan plan, ClusterPicture picture, PlanPreview preview,
 
     /** Whether this program moves any slots itself. The rate limit does not apply to slots that the servers move. */
     boolean hasPace() {
-        SlotSet byServers = preview.risks().stream()
-                .map(risk -> risk instanceof Risk.ByServers moved ? moved.slots() : SlotSet.EMPTY)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+        SlotSet byServers = SlotSet.union(preview.risks().stream()
+                .map(risk -> risk instanceof Risk.ByServers moved ? moved.slots() : SlotSet.EMPTY));
         return !plan.movedSlots().minus(byServers).isEmpty();
     }
 

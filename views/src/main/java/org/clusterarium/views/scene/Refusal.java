@@ -55,13 +55,11 @@ enum Refusal {
 
     /** The slots of broken moves, in which clients do not find some keys. The other slots of their masters are served. */
     static SlotSet slotsWithUnreadableKeys(Moment moment) {
-        return moment.findings().stream()
-                .map(finding -> switch (finding) {
-                    case SlotFinding.MigrationTargetLost it -> it.slots();
-                    case SlotFinding.KeysStranded it -> it.slots();
-                    default -> SlotSet.EMPTY;
-                })
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+        return SlotSet.union(moment.findings().stream().map(finding -> switch (finding) {
+            case SlotFinding.MigrationTargetLost it -> it.slots();
+            case SlotFinding.KeysStranded it -> it.slots();
+            default -> SlotSet.EMPTY;
+        }));
     }
 
     private static boolean refusesClient(ClusterNode master, DeploymentSnapshot snapshot) {

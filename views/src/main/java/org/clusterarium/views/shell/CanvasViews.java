@@ -81,9 +81,7 @@ final class CanvasViews {
             markedPlan = plan;
             markedOperation = operation;
             SlotSet staged = plan.map(known -> known.plan().movedSlots()).orElse(SlotSet.EMPTY);
-            SlotSet moving = operation.stream()
-                    .flatMap(known -> known.moving().values().stream())
-                    .reduce(SlotSet.EMPTY, SlotSet::plus);
+            SlotSet moving = SlotSet.union(operation.stream().flatMap(known -> known.moving().values().stream()));
             marks = new SlotMarks(staged, moving);
         }
         return marks;

@@ -67,9 +67,8 @@ public record PreviewedPlan(
     PlanPreview preview() {
         MoveRates usual = MoveRates.DEFAULT;
         MoveRates rates = pace.isLimited() ? usual.limitedTo(pace.keysPerSecond()) : usual;
-        SlotSet byServers = found.risks().stream()
-                .map(risk -> risk instanceof Risk.ByServers moved ? moved.slots() : SlotSet.EMPTY)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+        SlotSet byServers = SlotSet.union(found.risks().stream()
+                .map(risk -> risk instanceof Risk.ByServers moved ? moved.slots() : SlotSet.EMPTY));
         return PlanPreview.of(plan, found.applyTo(survey.picture()), rates, byServers)
                 .with(found);
     }

@@ -247,10 +247,9 @@ final class Streams implements AutoCloseable {
     }
 
     SlotSet claimedAfter(Spool spool) {
-        return spools.tailMap(spool.number(), false).values().stream()
+        return SlotSet.union(spools.tailMap(spool.number(), false).values().stream()
                 .filter(Spool::hasSnapshot)
-                .map(later -> later.head().claimed())
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+                .map(later -> later.head().claimed()));
     }
 
     /** Asks the masters for their current replication offsets. Returns empty unless all of them are followed. */

@@ -161,14 +161,13 @@ public final class ServerCapabilities {
 
     /** Slots that a server could not take by CLUSTER MIGRATESLOTS: see {@link ServerTask#isUnreadable}. */
     private static SlotSet failedImports(ClusterGateway gateway, NodeAddress target) {
-        return ServerQuery.send(gateway, target, List.of(NodeCommand.of("CLUSTER", "GETSLOTMIGRATIONS")))
+        return SlotSet.union(ServerQuery.send(gateway, target, List.of(NodeCommand.of("CLUSTER", "GETSLOTMIGRATIONS")))
                 .toCompletableFuture()
                 .join()
                 .stream()
                 .flatMap(reply -> ServerTask.list(reply).stream())
                 .filter(ServerTask::isUnreadable)
-                .map(ServerTask::slots)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+                .map(ServerTask::slots));
     }
 
     /** The addresses of all servers that send or receive keys. */

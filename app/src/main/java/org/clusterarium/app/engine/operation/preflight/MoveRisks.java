@@ -125,10 +125,9 @@ public final class MoveRisks {
     }
 
     private static Optional<Risk> byServers(Plan plan, ServerCapabilities capabilities) {
-        SlotSet slots = plan.moves().stream()
+        SlotSet slots = SlotSet.union(plan.moves().stream()
                 .filter(move -> capabilities.driver(move).isAtomic())
-                .map(SlotMove::slots)
-                .reduce(SlotSet.EMPTY, SlotSet::plus);
+                .map(SlotMove::slots));
         return slots.isEmpty() ? Optional.empty() : Optional.of(new Risk.ByServers(slots));
     }
 

@@ -271,7 +271,7 @@ final class AgreementStep implements Step {
         if (views.size() < nodes.size()) {
             return;
         }
-        SlotSet claimed = masters.stream().map(ClusterNode::slots).reduce(SlotSet.EMPTY, SlotSet::plus);
+        SlotSet claimed = SlotSet.union(masters.stream().map(ClusterNode::slots));
         for (ClusterNode master : masters) {
             SlotSet lost = owners.getOrDefault(master.id(), SlotSet.EMPTY).minus(claimed);
             if (!lost.isEmpty()) {
