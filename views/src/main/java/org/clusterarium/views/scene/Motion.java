@@ -35,6 +35,9 @@ public final class Motion {
     /** The maximum number of labelled messages. Each draws a trail in the overlay, and more would hide the picture. */
     private static final int MAX_LABELLED = 12;
 
+    /** A timer ring is this much wider around a square, so that it clears the corners. */
+    private static final double AROUND_SQUARE = 1.12;
+
     private static final int TIMER_STEPS = 120;
     private static final int KEYS_ON_RIBBON = 6;
     private static final int MAX_FLOWING_MOVES = 8;
@@ -55,8 +58,8 @@ public final class Motion {
             if (actor.timer().isPresent() && scene.layout().isFullSize(actor.id())) {
                 scene.layout()
                         .spot(actor.id())
-                        .ifPresent(spot ->
-                                addTimerRing(spot, actor.timer().orElseThrow().fraction(nowMicros)));
+                        .ifPresent(spot -> addTimerRing(
+                                spot, actor.kind(), actor.timer().orElseThrow().fraction(nowMicros)));
             }
         }
     }
@@ -99,9 +102,9 @@ public final class Motion {
                 .anyMatch(sprite -> sprite.hasText() && sprite.box().contains(x, y));
     }
 
-    private void addTimerRing(Spot spot, double fraction) {
+    private void addTimerRing(Spot spot, Actor.Kind kind, double fraction) {
         double width = Math.min(4, spot.radius() / 4);
-        double radius = spot.radius() + 1.5 * width;
+        double radius = spot.radius() * (kind == Actor.Kind.SENTINEL ? AROUND_SQUARE : 1) + 1.5 * width;
         List<Figure> ring = List.of(
                 new Disc(0, 0, radius, Style.line(Ink.of(Token.LINE), width)),
                 new Figure.Ring(
