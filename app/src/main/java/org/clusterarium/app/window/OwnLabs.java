@@ -134,6 +134,8 @@ public final class OwnLabs implements Labs, AutoCloseable {
     /** @param title that of a lesson, or empty for the default name */
     private void run(String title, LabOptions options, Messages texts) throws LabStartException {
         String name = title.isEmpty() ? name(options, DeploymentSnapshot.EMPTY, texts) : title;
+        // a lesson says itself that its lab is starting
+        RunningLabs.StartListener whenReady = title.isEmpty() ? running.prepare(name) : running::show;
         LabSession session = FreePorts.start(name, options, port -> {
             // the commands of a lesson show the ports, and a notice would cover it
             if (title.isEmpty()) {
@@ -146,7 +148,7 @@ public final class OwnLabs implements Labs, AutoCloseable {
                     .setNameSupplier(() -> name(options, timeline.snapshotAt(Long.MAX_VALUE), running.texts()));
         }
         // before its first snapshot the lab has nothing to show
-        session.cluster().onFirstSnapshot(() -> running.show(session.cluster(), session::close));
+        session.cluster().onFirstSnapshot(() -> whenReady.accept(session.cluster(), session::close));
     }
 
     /** A terminal for a lab or simulation; empty for other deployments. Its operations keep their journals in a temporary folder. */

@@ -40,7 +40,7 @@ final class RunningLabs implements AutoCloseable {
         return new Preparation(name, () -> window.moment().deployment().get().equals(Optional.of(from)));
     }
 
-    /** Shows a notice that a new simulation is being prepared, and lets the user cancel it. The simulation is always shown when ready. */
+    /** Shows a notice that a new lab or simulation is being prepared, and lets the user cancel it. It is always shown when ready. */
     StartListener prepare(String name) {
         return new Preparation(name, () -> true);
     }

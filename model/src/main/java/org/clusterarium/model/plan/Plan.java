@@ -84,6 +84,27 @@ public record Plan(
                 new PlanStep.Configure(set.node(), set.parameter(), set.value(), set.before(), false, set.isTrial()));
     }
 
+    /** Returns a copy that merges consecutive moves between the same two nodes, which operations split into steps. */
+    public Plan withWholeMoves() {
+        List<PlanStep> merged = new ArrayList<>();
+        for (PlanStep step : steps) {
+            PlanStep before = merged.isEmpty() ? null : merged.getLast();
+            boolean joins = step instanceof PlanStep.MoveSlots next
+                    && before instanceof PlanStep.MoveSlots last
+                    && last.move().source().equals(next.move().source())
+                    && last.move().target().equals(next.move().target());
+            if (joins) {
+                SlotMove last = ((PlanStep.MoveSlots) merged.removeLast()).move();
+                SlotSet slots =
+                        last.slots().plus(((PlanStep.MoveSlots) step).move().slots());
+                merged.add(new PlanStep.MoveSlots(new SlotMove(last.source(), last.target(), slots)));
+            } else {
+                merged.add(step);
+            }
+        }
+        return new Plan(kind, madeFor, nodes, merged);
+    }
+
     /** Returns a copy without the trial, for a value whose harm the user must accept beforehand. A trial would only undo it. */
     public Plan withoutTrial() {
         return withSettings(set ->

@@ -50,7 +50,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
                     timeline.events(readsWholeTimeline ? Long.MIN_VALUE : nowMicros - lookBack, after(nowMicros));
             OptionalLong start = lastFault(events);
             if (start.isPresent()) {
-                return start;
+                return OptionalLong.of(laterIncident(timeline, events).orElse(start.getAsLong()));
             }
             if (readsWholeTimeline) {
                 return firstSymptom(timeline, events);
@@ -76,6 +76,24 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
         return latestStartMicros(timeline, nowMicros).stream()
                 .map(last -> firstFaultMicros(timeline, last, micros -> isInOutage(timeline, micros)))
                 .mapToObj(start -> since(timeline, start, nowMicros))
+                .findFirst();
+    }
+
+    /** The start of an incident that no fault explains, because the lab was repaired long before. A command in the console can cause one. */
+    private static OptionalLong laterIncident(Timeline timeline, List<TraceEvent> events) {
+        long calmMicros = MAX_INCIDENT_GAP_MICROS
+                + events.reversed().stream()
+                        .filter(TraceEvent.FaultInjected.class::isInstance)
+                        .findFirst()
+                        .orElseThrow()
+                        .timeMicros();
+        if (events.getLast().timeMicros() <= calmMicros) {
+            return OptionalLong.empty();
+        }
+        return firstSymptom(timeline, events).stream()
+                .filter(micros -> micros > calmMicros
+                        && isHealthy(timeline.snapshotAt(micros - 1))
+                        && LastingFaults.at(timeline, micros).all().isEmpty())
                 .findFirst();
     }
 

@@ -21,6 +21,7 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.testservers.Await;
@@ -468,5 +469,45 @@ class LabNodesWindowTest {
 
             assertThat(states).doesNotContain("UNKNOWN");
         }
+    }
+
+    @Test
+    void aRepairFinishesAFailedMoveAndRestoresTheMasters() {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.CLUSTER, false, 3, 3, 1, 0, 2_000, 42));
+            window.awaitText("health-state", "Healthy");
+            NodeId target = window.get(() -> ownerOfLastSlot(window));
+            SlotSet slots = SlotSet.parse("0-999");
+            window.onFx(() -> window.window().staged().stageSlots(slots, target));
+            window.click("operation-apply");
+            await(
+                    window,
+                    "slots move",
+                    () -> now(window).topology().slotsOf(target).contains(0));
+            inject(window, new Fault.KillHost("host03"));
+            await(
+                    window,
+                    "its replica has taken over",
+                    () -> !ownerOfLastSlot(window).equals(target));
+            inject(window, new Fault.KillHost("host01"));
+            window.awaitText("operation-phase", "FAILED");
+
+            window.click("heal-all");
+
+            await(
+                    window,
+                    "the first master has all slots of the move",
+                    () -> slots.minus(now(window).topology().slotsOf(target)).isEmpty());
+        }
+    }
+
+    private static NodeId ownerOfLastSlot(ConnectedWindow window) {
+        return now(window).topology().owners().stream()
+                .filter(owner -> owner.slots().contains(16_383))
+                .findFirst()
+                .orElseThrow()
+                .id();
     }
 }

@@ -14,6 +14,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.LastingFaults;
 import org.clusterarium.model.watch.Deployment;
@@ -170,7 +171,8 @@ public final class ChaosViewModel {
         long now = moment.timeMicros().get();
         Optional<FailoverStory> story = moment.timeline().flatMap(timeline -> FailoverStory.whole(timeline, now));
         ProbeReport probe = snapshot.probe();
-        Optional<ProbeReport.Interruption> total = probe.combinedOutage();
+        boolean hasSlots = snapshot.topology().has(Capability.SLOTS);
+        Optional<ProbeReport.Interruption> total = probe.combinedOutage().filter(any -> hasSlots);
         List<ProbeReport.Interruption> shown = probe.joinedInterruptions().stream()
                 .filter(outage -> outage.toMicros().isEmpty() || outage.micros(now) >= MIN_OUTAGE_MICROS)
                 .filter(outage ->
@@ -186,7 +188,7 @@ public final class ChaosViewModel {
                         total.filter(all -> longest.equals(Optional.of(outage))
                                         && !all.slots().equals(outage.slots()))
                                 .map(all -> formatter.outage(outage, all, now))
-                                .orElseGet(() -> formatter.outage(outage, now)),
+                                .orElseGet(() -> formatter.outage(outage, now, hasSlots)),
                         outage.toMicros().isEmpty()))
                 .toList();
         List<StorySentence> sentences = sentences(story);

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -16,6 +17,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
+import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.plan.ClusterPicture;
@@ -34,12 +36,18 @@ import org.clusterarium.views.moment.MomentViewModel;
 
 /** The last part of a lab's repair: when all nodes are back, those that began as masters become masters again. Belongs to the window's thread. */
 final class PlacementRepair {
+    /** A resumed operation has left its failure after this time, unless it was refused. */
+    private static final long RESUME_MICROS = 5_000_000;
+
     private final MomentViewModel moment;
     private final Executor windowThread;
     private final Consumer<Throwable> onFailure;
     private Subscription waiting = Subscription.EMPTY;
     /** The nodes that this repair has told to follow another master. Each is told once, although snapshots arrive before its plan begins. */
     private final Set<NodeId> redirected = new HashSet<>();
+
+    /** When this repair has resumed a failed move, on the lab's clock. */
+    private OptionalLong resumedMicros = OptionalLong.empty();
 
     /** @param onFailure called on the window's thread if the failovers could not begin */
     PlacementRepair(MomentViewModel moment, Executor windowThread, Consumer<Throwable> onFailure) {
@@ -112,6 +120,7 @@ final class PlacementRepair {
     void begin() {
         cancel();
         redirected.clear();
+        resumedMicros = OptionalLong.empty();
         waiting = Subscription.combine(
                 moment.deployment().subscribe((before, after) -> cancel()),
                 moment.snapshot().subscribe((before, now) -> failBackIfSettled(now)));
@@ -124,7 +133,7 @@ final class PlacementRepair {
 
     private void failBackIfSettled(DeploymentSnapshot now) {
         Operations operations = moment.operations().orElse(null);
-        if (operations == null || !moment.live().get() || isBusy(operations)) {
+        if (operations == null || !moment.live().get() || awaitsOperation(operations, now)) {
             return;
         }
         Optional<TraceEvent.Promoted> split = moment.timeline().flatMap(past -> SplitBrain.unwatched(now, past));
@@ -156,13 +165,24 @@ final class PlacementRepair {
         }
     }
 
-    /** A new plan would replace one that has failed, before the user can try it again or roll it back. */
-    private static boolean isBusy(Operations operations) {
-        return operations
-                .current()
-                .map(OperationProgress::state)
-                .filter(last -> last.isUnderWay() || last.phase() == OperationPhase.FAILED)
-                .isPresent();
+    /** Lets an operation end first. A move that the faults have stopped gets one more try, because a new plan would leave it half done. */
+    private boolean awaitsOperation(Operations operations, DeploymentSnapshot now) {
+        OperationState last = operations.current().map(OperationProgress::state).orElse(null);
+        if (last == null || !isStoppedMove(last)) {
+            return last != null && last.isUnderWay();
+        }
+        if (resumedMicros.isEmpty() && areAllBack(now)) {
+            resumedMicros = OptionalLong.of(now.timeMicros());
+            operations.resume();
+        }
+        return now.timeMicros() - resumedMicros.orElse(now.timeMicros()) < RESUME_MICROS;
+    }
+
+    /** Only the user may go on with a move that has lost keys. */
+    private static boolean isStoppedMove(OperationState operation) {
+        return operation.phase() == OperationPhase.FAILED
+                && !operation.operation().plan().moves().isEmpty()
+                && operation.losses().isEmpty();
     }
 
     private void start(Operations operations, Function<ClusterPicture, Plan> planner) {
@@ -177,10 +197,14 @@ final class PlacementRepair {
                 });
     }
 
-    private static boolean isSettled(DeploymentSnapshot now) {
+    private static boolean areAllBack(DeploymentSnapshot now) {
         return Completeness.isWhole(now)
                 && now.topology().nodes().stream()
-                        .noneMatch(node -> node.has(NodeFlag.FAIL) || node.has(NodeFlag.PFAIL))
+                        .noneMatch(node -> node.has(NodeFlag.FAIL) || node.has(NodeFlag.PFAIL));
+    }
+
+    private static boolean isSettled(DeploymentSnapshot now) {
+        return areAllBack(now)
                 && StatusLight.of(now).stream()
                         .allMatch(light -> light.answer() == StatusLight.Answer.YES
                                 || light.question() == StatusLight.Question.WRITES_KEPT);

@@ -134,8 +134,11 @@ public final class StoryFormatter {
         ProbeReport probe = snapshot.probe();
         probe.interruptions().stream()
                 .filter(outage -> outage.toMicros().orElse(Long.MAX_VALUE) >= story.startMicros())
-                .forEach(outage ->
-                        text.append(outage(outage, snapshot.timeMicros())).append('\n'));
+                .forEach(outage -> text.append(outage(
+                                outage,
+                                snapshot.timeMicros(),
+                                snapshot.topology().has(Capability.SLOTS)))
+                        .append('\n'));
         if (probe.acknowledged() + probe.refused() > 0) {
             text.append(writes(probe.acknowledged(), probe.refused())).append('\n');
             text.append(lost(probe.lost().isPresent() ? Optional.of(probe.lost().getAsLong()) : Optional.empty()))
@@ -144,13 +147,16 @@ public final class StoryFormatter {
         return text.toString();
     }
 
-    String outage(ProbeReport.Interruption outage, long nowMicros) {
+    /** @param hasSlots false outside a cluster, where only the client of a lab divides its keys by slots */
+    String outage(ProbeReport.Interruption outage, long nowMicros, boolean hasSlots) {
         boolean running = outage.toMicros().isEmpty();
         String key = running ? "outage.running" : "outage.over";
         long micros = outage.micros(nowMicros);
         String duration = running ? quantities.roughSeconds(micros) : quantities.seconds(micros);
         SlotSet slots = outage.slots();
-        if (slots.ranges().size() > 1) {
+        if (!hasSlots && slots.size() < HashSlot.COUNT) {
+            return messages.get(key + ".some", duration);
+        } else if (slots.ranges().size() > 1) {
             return messages.get(key + ".scattered", quantities.count(slots.size()), duration);
         }
         return messages.get(
@@ -162,7 +168,7 @@ public final class StoryFormatter {
     /** A running outage of some slots, with the time since which all slots are out. */
     String outage(ProbeReport.Interruption part, ProbeReport.Interruption total, long nowMicros) {
         return messages.get(
-                "outage.running.both", outage(part, nowMicros), quantities.roughSeconds(total.micros(nowMicros)));
+                "outage.running.both", outage(part, nowMicros, true), quantities.roughSeconds(total.micros(nowMicros)));
     }
 
     private String writes(long acknowledged, long refused) {

@@ -14,11 +14,13 @@ import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.plan.Plan;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.Dialogs;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.words.Messages;
+import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.PlanWords;
 
 /** The confirmation dialog before a risky operation; it names the plan and the deployment. Esc cancels it. */
@@ -76,7 +78,7 @@ public final class ConfirmView extends StackPane {
                 why.add(reason(texts.get("confirm.production", wanted.deployment())));
             }
             if (!wanted.dangers().isEmpty()) {
-                String first = new PlanWords(texts.locale(), names(wanted.plan()))
+                String first = new PlanWords(texts.locale(), names(wanted.plan()), this::nameAt)
                         .risk(wanted.dangers().getFirst());
                 why.add(reason(texts.get("confirm.dangerous", wanted.dangers().size(), first)));
             }
@@ -91,7 +93,7 @@ public final class ConfirmView extends StackPane {
 
     private void describe(Confirmation wanted) {
         Plan plan = wanted.plan();
-        OperationWords words = new OperationWords(texts, names(plan));
+        OperationWords words = new OperationWords(texts, names(plan), this::nameAt);
         title.setText(texts.get("confirm.title." + wanted.verb(), words.kind(plan), wanted.deployment()));
         // name the steps only for Apply: for an unfinished operation they do not tell what remains to do
         Parts.showText(
@@ -102,6 +104,11 @@ public final class ConfirmView extends StackPane {
                                 words.step(plan.steps().getFirst()),
                                 plan.steps().size() - 1)
                         : "");
+    }
+
+    private String nameAt(NodeAddress address) {
+        NodeNames names = NodeNames.of(moment.snapshot().get());
+        return names.hasLabNames() ? names.ofAddress(address) : address.hostAndPort();
     }
 
     private Function<NodeId, String> names(Plan plan) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -28,7 +29,6 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
-import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.preview.Risk;
@@ -76,6 +76,7 @@ public final class StagedPlanViewModel {
     private final LatestRequest surveyRequest;
     private final SurveyTracker surveyTracker;
     private Supplier<List<Finding>> findings = List::of;
+    private BiFunction<Plan, ClusterSurvey, Plan> replanner = (plan, seen) -> plan;
 
     /** A change to the plan, applied once a fresh survey is available. */
     private interface PlanEdit {
@@ -172,29 +173,8 @@ public final class StagedPlanViewModel {
             if (back.isEmpty()) {
                 throw new RefusedException(PlanObstacle.NOTHING_TO_UNDO);
             }
-            return Optional.of(withWholeMoves(back));
+            return Optional.of(back.withWholeMoves());
         });
-    }
-
-    /** Merges consecutive moves between the same two nodes, which operations split into steps. */
-    private static Plan withWholeMoves(Plan plan) {
-        List<PlanStep> steps = new ArrayList<>();
-        for (PlanStep step : plan.steps()) {
-            PlanStep before = steps.isEmpty() ? null : steps.getLast();
-            boolean joins = step instanceof PlanStep.MoveSlots next
-                    && before instanceof PlanStep.MoveSlots last
-                    && last.move().source().equals(next.move().source())
-                    && last.move().target().equals(next.move().target());
-            if (joins) {
-                SlotMove last = ((PlanStep.MoveSlots) steps.removeLast()).move();
-                SlotSet slots =
-                        last.slots().plus(((PlanStep.MoveSlots) step).move().slots());
-                steps.add(new PlanStep.MoveSlots(new SlotMove(last.source(), last.target(), slots)));
-            } else {
-                steps.add(step);
-            }
-        }
-        return new Plan(plan.kind(), plan.madeFor(), plan.nodes(), steps);
     }
 
     boolean has(SlotMove move) {
@@ -281,13 +261,20 @@ public final class StagedPlanViewModel {
         show(before.flatMap(plan -> survey.map(seen -> StagedPlan.of(plan, seen.picture(), moment.moveRates()))));
     }
 
-    /** Surveys the cluster again. A staged plan that is an editable draft is replanned for the current state. */
+    /** Surveys the cluster again. A staged plan from a drag or a wizard is replanned for the current state. */
     public void resurvey() {
         isSurveyOutdated = true;
         edit((now, seen) -> {
             Optional<PlanDraft> draft = now.flatMap(PlanDraft::of);
-            return draft.isPresent() ? draft.map(wished -> wished.plan(seen.picture())) : now;
+            return draft.isPresent()
+                    ? draft.map(wished -> wished.plan(seen.picture()))
+                    : now.map(plan -> replanner.apply(plan, seen));
         });
+    }
+
+    /** Sets the function that makes a wizard's plan again from a new survey. It returns other plans as they are. */
+    public void setReplanner(BiFunction<Plan, ClusterSurvey, Plan> wizards) {
+        replanner = wizards;
     }
 
     /** Cancels the survey, and drops the changes that were waiting for it. */

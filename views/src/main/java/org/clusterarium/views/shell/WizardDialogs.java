@@ -56,6 +56,7 @@ final class WizardDialogs extends StackPane {
                 ForkJoinPool.commonPool(),
                 (plan, survey) -> window.staged().stage(plan, survey),
                 language);
+        window.staged().setReplanner(frame::replan);
         setPickOnBounds(false);
         // subscribe after the wizard frame, which closes the open wizard when another deployment is shown
         deployments = window.moment().deployment().subscribe(shown -> shown.ifPresent(this::createIfAwaited));

@@ -39,6 +39,10 @@ public record WizardSubject(
         return survey.picture();
     }
 
+    WizardSubject with(ClusterSurvey later) {
+        return new WizardSubject(later, names, shards, inspection, lab, hosts, windowThread);
+    }
+
     /** The members that match the filter: masters first in the order of their slots, then replicas by name. */
     public List<NodeOption> nodes(Predicate<NodeOption> filter) {
         return picture().topology().nodes().stream()

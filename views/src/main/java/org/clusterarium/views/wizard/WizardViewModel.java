@@ -84,6 +84,7 @@ public final class WizardViewModel {
     private final LatestRequest drafts;
     private boolean isPreviewCurrent = true;
     private boolean finishAfterPlanning;
+    private Optional<Map.Entry<Plan, WizardRequest>> lastStaged = Optional.empty();
 
     /**
      * @param windowThread runs a task later on the window's thread
@@ -330,8 +331,29 @@ public final class WizardViewModel {
                 && currentPreview.get().draft() instanceof WizardDraft.Planned(Plan plan)) {
             current.saveTo(rememberedChoices);
             close(true);
+            lastStaged = Optional.of(Map.entry(plan, current));
             staging.accept(plan, subject.get().survey());
         }
+    }
+
+    /**
+     * Makes the plan that was staged last again, from the same choices and a new survey without measures. Returns any other plan as it is.
+     *
+     * @throws RefusedException if the choices are no longer possible
+     */
+    public Plan replan(Plan staged, ClusterSurvey seen) {
+        WizardRequest choices = lastStaged
+                .filter(last -> last.getKey().equals(staged))
+                .map(Map.Entry::getValue)
+                .filter(last -> last.measures().isEmpty())
+                .orElse(null);
+        if (choices != null
+                && choices.drafting(choices.subject().orElseThrow().with(seen)).get()
+                        instanceof WizardDraft.Planned(Plan fresh)) {
+            lastStaged = Optional.of(Map.entry(fresh, choices));
+            return fresh;
+        }
+        return staged;
     }
 
     private String reason(Throwable error) {

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.clusterarium.model.plan.Balance;
 import org.clusterarium.model.plan.Balance.MoveReason;
@@ -29,6 +31,9 @@ import org.clusterarium.model.topology.SlotSet;
 
 /** Steps and risks of plans in words, for all places that show a plan: wizard, staged plan, operation under way. Needs no toolkit. */
 public final class PlanWords {
+
+    /** Only labs have names for addresses, and they use IPv4. */
+    private static final Pattern HOST_AND_PORT = Pattern.compile("([0-9.]+):([0-9]{1,5})");
 
     private final Messages texts;
     private final Quantities quantities;
@@ -149,6 +154,13 @@ public final class PlanWords {
         return keys.database() == 0 ? server : texts.get("source.database", server, Integer.toString(keys.database()));
     }
 
+    private String nameAt(String hostAndPort) {
+        Matcher parts = HOST_AND_PORT.matcher(hostAndPort);
+        return parts.matches()
+                ? addresses.apply(new NodeAddress(parts.group(1), Integer.parseInt(parts.group(2)), 0))
+                : hostAndPort;
+    }
+
     /** What could go wrong, in one sentence without a full stop. */
     public String risk(Risk risk) {
         Object[] arguments = switch (risk) {
@@ -189,8 +201,8 @@ public final class PlanWords {
                 of(node, version, master, ofMaster);
             case Risk.RollbackEnds(var step, var version, var newVersion) ->
                 new Object[] {step(step), version, newVersion};
-            case Risk.ServerForgotten(var server, var master) -> of(server, master);
-            case Risk.SentinelForgotten(var sentinel, var master) -> of(sentinel, master);
+            case Risk.ServerForgotten(var server, var master) -> of(nameAt(server), master);
+            case Risk.SentinelForgotten(var sentinel, var master) -> of(nameAt(sentinel), master);
             case Risk.KeysDropped(var node, var master, var keys, var theirs) -> of(node, master, keys, theirs);
             case Risk.WritesStop(var master, var wanted, var passes) -> of(master, wanted);
             case Risk.Setting(var effect, var option, var nodes) -> of(option, nodes);

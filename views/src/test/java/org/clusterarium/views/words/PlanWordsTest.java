@@ -98,4 +98,12 @@ class PlanWordsTest {
                         .of(Reason.of(PlanObstacle.GIVES_NO_ANSWER, NODE, cause)))
                 .isEqualTo("节点 A 不应答：进程未运行");
     }
+
+    @Test
+    void aRiskCallsTheServerOfALabByItsName() {
+        PlanWords words = new PlanWords(Locale.ENGLISH, id -> "", address -> address.port() == 6379 ? "A3" : "");
+
+        assertThat(words.risk(new Risk.ServerForgotten("127.0.0.13:6379", "mymaster")))
+                .contains("forget A3");
+    }
 }

@@ -13,6 +13,7 @@ import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterPicture.SlotFigures;
 import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
@@ -83,5 +84,19 @@ class FailoverViewModelTest {
     private static ServerState at(NodeId replica, long offset) {
         return ServerState.of(new NodeStatus(
                 replica, ProcessState.UNKNOWN, true, 1, 1, 0, 0, offset, OptionalLong.empty(), false, "", false));
+    }
+
+    @Test
+    void planningAgainKeepsTheChoicesAndTakesTheNewState() {
+        bench.open(make(WizardKind.FAILOVER, Optional.of(SampleDeployment.HOST02_6382), FailoverViewModel.class));
+        bench.frame().next();
+        Plan first = bench.staged().getFirst();
+        DeploymentSnapshot later =
+                new SampleDeployment(SampleDeployment.END).timeline().snapshotAt(SampleDeployment.END);
+
+        Plan second = bench.frame().replan(first, SampleOperations.survey(later));
+
+        assertThat(second.steps()).isEqualTo(first.steps());
+        assertThat(second.madeFor().epoch()).isGreaterThan(first.madeFor().epoch());
     }
 }

@@ -89,6 +89,19 @@ class RefusalStoryTest {
         assertThat(story()).containsExactly("No writes on B: too few replicas");
     }
 
+    @Test
+    void aTroubleLongAfterARepairedFaultHasAStoryOfItsOwn() {
+        lab.inject(new Fault.KillHost("host02"));
+        lab.runFor(8 * SECOND);
+        lab.inject(new Fault.HealAll());
+        lab.runFor(70 * SECOND);
+        assertThat(story()).contains("host02 killed");
+
+        set("A", "min-replicas-to-write", "2");
+
+        assertThat(story()).containsExactly("No writes on A: too few replicas");
+    }
+
     private ClusterNode node(String name) {
         NodeNames names = NodeNames.of(lab.latest());
         return lab.latest().topology().nodes().stream()

@@ -445,4 +445,16 @@ class TrueWordsTest {
                 .map(Phase::kind)
                 .endsWith(Phase.Kind.ELECTION, Phase.Kind.BACK);
     }
+
+    @Test
+    void anOutageWithSentinelsNamesNoSlots() {
+        VirtualLab lab = form(new LabOptions(3, 2, 1, 6_379, 5_000, LabOptions.SENTINELS.answerAs(), 3));
+        play(lab, new Fault.KillHost("host01"), 3);
+        FailoverStory story =
+                FailoverStory.latest(lab.timeline(), lab.nowMicros()).orElseThrow();
+
+        assertThat(new StoryFormatter(Locale.ENGLISH).asText(story, List.of(), lab.latest()))
+                .contains("No writes to some keys")
+                .doesNotContain("slots");
+    }
 }
