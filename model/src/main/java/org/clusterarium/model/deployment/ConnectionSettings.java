@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.clusterarium.model.deployment.ConnectionSettings.SshSettings;
@@ -89,6 +90,16 @@ public record ConnectionSettings(
 
     public ConnectionSettings withAddressMap(AddressMap newMap) {
         return new ConnectionSettings(name, label, seeds, user, tls, ssh, newMap, lastKnown, suppression, listing);
+    }
+
+    /** Returns a copy without these addresses. If no seed is left, the last known nodes become the seeds; without any, nothing changes. */
+    public ConnectionSettings without(Predicate<NodeAddress> isRemoved) {
+        List<NodeAddress> others = lastKnown.stream().filter(isRemoved.negate()).toList();
+        List<NodeAddress> kept = seeds.stream().filter(isRemoved.negate()).toList();
+        List<NodeAddress> first = kept.isEmpty() ? others : kept;
+        return first.isEmpty()
+                ? this
+                : new ConnectionSettings(name, label, first, user, tls, ssh, addressMap, others, suppression, listing);
     }
 
     public ConnectionSettings withLastKnown(List<NodeAddress> newLastKnown) {

@@ -13,6 +13,7 @@ import org.clusterarium.model.plan.Plan.PlannedNode;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.text.RecordFile;
 import org.clusterarium.model.text.TextLimits;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -149,6 +150,20 @@ public record Plan(
         return steps.stream()
                 .filter(step -> kind == PlanKind.REMOVE_NODE && step instanceof SentinelStep.Remove)
                 .map(step -> ((SentinelStep.Remove) step).sentinel())
+                .distinct()
+                .toList();
+    }
+
+    /** The servers outside a cluster that leave the deployment by this plan. */
+    public List<NodeAddress> leavingServers() {
+        return steps.stream()
+                .flatMap(step -> switch (step) {
+                    case PlanStep.Detach detach -> node(detach.node()).stream();
+                    case PlanStep.Shutdown shutdown -> node(shutdown.node()).stream();
+                    default -> Stream.<PlannedNode>empty();
+                })
+                .filter(node -> node.id().equals(AddressId.of(node.address())))
+                .map(PlannedNode::address)
                 .distinct()
                 .toList();
     }

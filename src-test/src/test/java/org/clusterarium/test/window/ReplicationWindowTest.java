@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.geometry.Point2D;
+import org.clusterarium.app.engine.monitor.remote.RemoteSession;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.test.server.CliNode;
 import org.clusterarium.test.server.CliNode.Kind;
 import org.clusterarium.test.server.Tools;
@@ -33,7 +35,7 @@ class ReplicationWindowTest {
     private ConnectedWindow window;
 
     @BeforeEach
-    void connect() throws IOException {
+    void start() throws IOException {
         Tools.need("redis-server");
         Tools.need("redis-cli");
         int port = FreePorts.next(3);
@@ -46,7 +48,6 @@ class ReplicationWindowTest {
         }
         awaitFollowing(0, 1, 2);
         window = new ConnectedWindow(folder);
-        window.operate(server(0).address(), 3);
     }
 
     @AfterEach
@@ -102,6 +103,7 @@ class ReplicationWindowTest {
 
     @Test
     void aDeadMasterIsReplacedAndFollowsWhenItComesBack() throws IOException {
+        window.operate(server(0).address(), 3);
         window.press("show.slotmap");
         assertThat(window.get(() -> !window.part(SlotMapView.class).isVisible())
                         && !window.isShown("slot-map-toggle")
@@ -133,5 +135,45 @@ class ReplicationWindowTest {
         apply(true);
         awaitFollowing(last, successor, 3 - successor - last);
         assertThat(server(successor).cli("GET", "key")).isEqualTo("value");
+    }
+
+    private void openRemoval(int index) {
+        window.robot().clickOn(place(index));
+        window.press("wizard.remove-node");
+    }
+
+    private void awaitShown(int count) {
+        Await.until(count + " servers are shown, and all answer", 20, () -> window.answering() == count
+                && window.get(() -> window.window().moment().snapshot().get().nodes().size()) == count);
+    }
+
+    private RemoteSession session() {
+        return (RemoteSession) window.get(() -> window.window().moment().deployment().get().orElseThrow());
+    }
+
+    private void assertNoFailureWasRecorded() {
+        assertThat(session().timeline().events(0, Long.MAX_VALUE))
+                .noneMatch(event -> event instanceof TraceEvent.Promoted || event instanceof TraceEvent.Answering);
+        assertThat(session().troubles()).isEmpty();
+    }
+
+    @Test
+    void aRemovedSeedLeavesUntilItFollowsAgain() {
+        window.operate("localhost:" + server(1).port(), 3);
+        openRemoval(1);
+        window.click("wizard-next");
+        apply(false);
+        awaitShown(2);
+        window.awaitText("health-state", "At risk");
+        window.picture("replication-removed");
+        assertNoFailureWasRecorded();
+        assertThat(session().settingsToRemember().known()).noneMatch(seed -> seed.port() == server(1).port());
+        assertThat(folder.resolve("servers.txt")).content().doesNotContain(server(1).address());
+
+        server(1).cli("REPLICAOF", "127.0.0.1", Integer.toString(server(0).port()));
+        awaitShown(3);
+        server(1).kill();
+        Await.until("it is silent", 20, () -> window.answering() == 2);
+        assertThat(shown(1).isReplica()).as("its failure counts again").isTrue();
     }
 }

@@ -16,6 +16,7 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports;
@@ -56,6 +57,9 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
 
         /** Adds replicas to the polls that their master does not list, by their reachable addresses. */
         default void alsoPoll(List<NodeAddress> replicas) {}
+
+        /** Called before the steps of a plan start or resume. Never blocks. */
+        default void starting(Plan plan) {}
 
         /** Called when an operation has ended or stopped. Never blocks. */
         default void stopped(OperationState operation) {}

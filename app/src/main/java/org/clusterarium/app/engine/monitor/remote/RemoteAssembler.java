@@ -2,8 +2,10 @@ package org.clusterarium.app.engine.monitor.remote;
 
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +27,10 @@ final class RemoteAssembler {
     private final ReplicationAssembler replication = new ReplicationAssembler();
     private final ProviderReplicas providerReplicas;
     private final ForgottenMembers forgotten = new ForgottenMembers();
+    private final RemovedServers removed = new RemovedServers();
+    /** Replicas that answer, but that their master does not list. */
+    private final Set<NodeAddress> unlisted = ConcurrentHashMap.newKeySet();
+
     private final NodeTroubles troubles;
     private AddressMap saved;
     private final Consumer<AddressMap> onRoutesChanged;
@@ -39,7 +45,7 @@ final class RemoteAssembler {
     RemoteAssembler(Collection<NodeAddress> seeds, AddressMap saved, ServerGateway gateway, NodeTroubles troubles) {
         this.providerReplicas = new ProviderReplicas(gateway.forPolling());
         this.troubles = troubles;
-        this.seeds = seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toSet());
+        this.seeds = seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toCollection(LinkedHashSet::new));
         this.saved = saved;
         this.known = saved;
         this.onRoutesChanged = gateway::routes;
@@ -47,6 +53,24 @@ final class RemoteAssembler {
 
     AddressMap known() {
         return known;
+    }
+
+    RemovedServers removed() {
+        return removed;
+    }
+
+    void alsoPoll(List<NodeAddress> replicas) {
+        unlisted.addAll(replicas);
+    }
+
+    /** Returns the servers to poll: the seeds that are not Sentinels, unlisted replicas, and the servers that the Sentinels report. */
+    List<NodeAddress> servers(SentinelReports sentinels) {
+        Set<NodeAddress> servers = new LinkedHashSet<>(seeds);
+        servers.addAll(unlisted);
+        sentinels.all().forEach(one -> servers.remove(one.address().withoutBus()));
+        sentinels.servers().forEach(server -> servers.add(known.reachable(server)));
+        servers.removeIf(removed::isAt);
+        return List.copyOf(servers);
     }
 
     /** Adds the route to a server that will become a member. */
@@ -74,7 +98,7 @@ final class RemoteAssembler {
                 answers,
                 replica -> troubles.now().stream()
                         .anyMatch(trouble -> trouble.kind().isUnreached() && isAt(trouble, replica)));
-        List<NodeObservation> own = MemberViews.withoutRemoved(MemberViews.withoutStrangers(answers, seeds, members));
+        List<NodeObservation> own = MemberViews.withoutRemoved(MemberViews.withoutStrangers(removed.filter(answers), seeds, members));
         forgotten.update(own, sentinels);
         replication.confirm(sentinels.servers());
         List<NodeObservation> seen = replication.assembleWithout(own, nonMembers());
@@ -83,7 +107,7 @@ final class RemoteAssembler {
     }
 
     private List<NodeAddress> nonMembers() {
-        return Stream.concat(providerReplicas.all().stream(), forgotten.all().stream())
+        return Stream.of(providerReplicas.all(), forgotten.all(), removed.all()).flatMap(List::stream)
                 .toList();
     }
 
@@ -91,6 +115,7 @@ final class RemoteAssembler {
     List<Trouble> troubles() {
         List<NodeAddress> others = nonMembers();
         return troubles.now().stream()
+                .filter(trouble -> !removed.isAt(trouble.node()))
                 .filter(trouble -> others.stream().noneMatch(replica -> isAt(trouble, replica)))
                 .toList();
     }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -48,7 +47,9 @@ import org.clusterarium.model.history.SlotSample;
 import org.clusterarium.model.key.KeyService;
 import org.clusterarium.model.observe.GossipRecorder;
 import org.clusterarium.model.observe.Surroundings;
+import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.Operations;
+import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.topology.BusLink;
@@ -77,9 +78,6 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private final RemoteAssembler assembler;
     private final ClusterSession cluster;
     private final SentinelWatch watch;
-    /** Replicas that answer, but that their master does not list. */
-    private final Set<NodeAddress> unlisted = ConcurrentHashMap.newKeySet();
-
     private final AtomicBoolean watches = new AtomicBoolean();
     private final Optional<SessionWork> work;
     private final KeyService keys;
@@ -115,8 +113,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         this.settings = settings;
         this.gateway = gateway;
         this.listeners = listeners;
-        Set<NodeAddress> seeds = settings.known();
-        this.assembler = new RemoteAssembler(seeds, settings.addressMap(), gateway, listeners.troubles());
+        this.assembler = new RemoteAssembler(settings.known(), settings.addressMap(), gateway, listeners.troubles());
         RecordedTimeline timeline = new RecordedTimeline();
         GossipRecorder witness = new GossipRecorder(timeline, this::linksOf);
         this.watch = new SentinelWatch(
@@ -131,7 +128,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                 new ClusterSession.Identity(settings.name(), DeploymentKind.REMOTE, Optional.empty(), timeline),
                 gateway.forPolling(),
                 new PollPlan(
-                        () -> servers(seeds),
+                        () -> assembler.servers(watch.latest()),
                         PollRhythm.REMOTE,
                         (id, announced) -> assembler.known().reachable(id, announced),
                         reachable -> settings.addressMap().announced(reachable),
@@ -141,21 +138,9 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
         cluster.setTroubleSupplier(listeners.troubles()::now);
         cluster.watchedBy(watch::latest);
         cluster.onSnapshot(this::onSnapshot);
-        SessionAccess place = new SessionAccess(gateway, logins.servers(), new Guide(seeds), WallClock::micros);
+        SessionAccess place = new SessionAccess(gateway, logins.servers(), new Guide(), WallClock::micros);
         this.work = worker.map(maker -> maker.on(place));
         this.keys = new KeyWork(gateway.onKeys(), () -> latest().topology());
-    }
-
-    /** Returns the servers to poll: the seeds that are not Sentinels, unlisted replicas, and the servers that the Sentinels report. */
-    private List<NodeAddress> servers(Set<NodeAddress> seeds) {
-        SentinelReports sentinels = watch.latest();
-        Set<String> others = new LinkedHashSet<>();
-        sentinels.all().forEach(one -> others.add(one.address().hostAndPort()));
-        Set<NodeAddress> servers = new LinkedHashSet<>(seeds);
-        servers.addAll(unlisted);
-        servers.removeIf(seed -> others.contains(seed.hostAndPort()));
-        sentinels.servers().forEach(server -> servers.add(gateway.routes().reachable(server)));
-        return List.copyOf(servers);
     }
 
     /** Returns the servers that a Sentinel may monitor: none in a cluster, and empty while no node answers. */
@@ -340,7 +325,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                 .map(node ->
                         assembler.known().reachable(node.id(), node.address()).withoutBus())
                 .toList();
-        return settings.withLastKnown(reached.isEmpty() ? settings.lastKnown() : reached);
+        return settings.withLastKnown(reached.isEmpty() ? settings.lastKnown() : reached).without(assembler.removed()::isAt);
     }
 
     @Override
@@ -409,12 +394,6 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
     /** Gives operations the addresses of the nodes as of the last poll. */
     private final class Guide implements SessionAccess.Guide {
-        private final Set<NodeAddress> seeds;
-
-        Guide(Set<NodeAddress> seeds) {
-            this.seeds = Set.copyOf(seeds);
-        }
-
         @Override
         public List<NodeAddress> nodes() {
             Set<NodeAddress> nodes = new LinkedHashSet<>();
@@ -425,7 +404,8 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                     nodes.add(reachable);
                 }
             }
-            nodes.addAll(servers(seeds));
+            nodes.removeIf(assembler.removed()::isAt);
+            nodes.addAll(assembler.servers(watch.latest()));
             return List.copyOf(nodes);
         }
 
@@ -441,7 +421,18 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
         @Override
         public void alsoPoll(List<NodeAddress> replicas) {
-            unlisted.addAll(replicas);
+            assembler.alsoPoll(replicas);
+        }
+
+        @Override
+        public void starting(Plan plan) {
+            assembler.removed().expect(plan, routes());
+        }
+
+        @Override
+        public void stopped(OperationState state) {
+            boolean isDone = state.phase() == OperationState.OperationPhase.DONE;
+            assembler.removed().settle(state.operation().plan(), isDone, nowMicros());
         }
 
         @Override

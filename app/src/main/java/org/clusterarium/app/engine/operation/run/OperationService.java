@@ -329,6 +329,7 @@ public final class OperationService implements SessionWork {
             runnerThread = thread;
         }
         operation.problem(Optional.empty());
+        session.guide().starting(operation.state().operation().plan());
         thread.start();
         return operation.progress();
     }

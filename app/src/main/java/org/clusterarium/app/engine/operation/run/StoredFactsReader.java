@@ -15,7 +15,6 @@ import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan;
-import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.StoredFacts.OpenJournal;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -101,14 +100,8 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
                 && masters.contains(routes.reachable(server.masterAddress()).hostAndPort());
     }
 
-    /** Forgets the replicas that a finished plan has detached, so that no later check misses them. */
+    /** Forgets the replicas that a finished plan has removed, so that no later check misses them. */
     public void forgetDetached(Plan plan) {
-        for (PlanStep step : plan.steps()) {
-            if (step instanceof PlanStep.Detach left) {
-                plan.node(left.node())
-                        .ifPresent(node ->
-                                known.forget(routes.reachable(node.address()).hostAndPort()));
-            }
-        }
+        plan.leavingServers().forEach(server -> known.forget(routes.reachable(server).hostAndPort()));
     }
 }
