@@ -78,7 +78,11 @@ public final class RemoveNodePlanner {
         // look up the name by its master: Sentinels learn of a new replica up to ten seconds late
         NodeAddress followed = picture.member(master).address();
         Optional<String> watched = picture.watching().reports().nameOf(followed);
-        if (shutdown && watched.isPresent()) {
+        if (watched.isPresent()) {
+            if (!shutdown) {
+                NodeAddress sentinel = picture.watching().reports().leading(watched.get()).orElseThrow().sentinel().address();
+                throw new RefusedException(PlanObstacle.SENTINEL_LEADS, leaving.id(), sentinel.host());
+            }
             plan.add(new PlanStep.Shutdown(leaving.id()));
             SentinelPlanner.forgetReplica(picture, watched.get(), leaving.address())
                     .forEach(plan::add);

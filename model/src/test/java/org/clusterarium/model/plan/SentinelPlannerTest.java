@@ -285,4 +285,12 @@ class SentinelPlannerTest {
                         .steps())
                 .noneMatch(SentinelStep.Set.class::isInstance);
     }
+
+    @Test
+    void aWatchedReplicaCannotLeaveWhileItRuns() {
+        var request = new RemoveNodePlanner.RemoveNodeRequest(server(2), ClusterPicture.Measure.SLOTS, false, false);
+
+        assertThatThrownBy(() -> RemoveNodePlanner.plan(picture(new Sentinels(3)), request))
+                .hasMessageContaining("if it is shut down too");
+    }
 }

@@ -3,6 +3,7 @@ package org.clusterarium.test.window;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +95,7 @@ class ReplicationWindowTest {
     private void apply(boolean isDangerous) {
         window.click("operation-apply");
         if (isDangerous) {
-            window.type("operation-confirm-name", server(0).address());
+            window.type("operation-confirm-name", session().name());
             window.click("operation-confirm-go");
         }
         window.awaitText("operation-phase", "DONE");
@@ -161,6 +162,7 @@ class ReplicationWindowTest {
     void aRemovedSeedLeavesUntilItFollowsAgain() {
         window.operate("localhost:" + server(1).port(), 3);
         openRemoval(1);
+        window.awaitText("wizard", "keeps its data and becomes a separate master");
         window.click("wizard-next");
         apply(false);
         awaitShown(2);
@@ -175,5 +177,28 @@ class ReplicationWindowTest {
         server(1).kill();
         Await.until("it is silent", 20, () -> window.answering() == 2);
         assertThat(shown(1).isReplica()).as("its failure counts again").isTrue();
+    }
+
+    @Test
+    void aWatchedReplicaIsStoppedByDefault() throws IOException {
+        int port = FreePorts.next(1);
+        Path file = Files.writeString(folder.resolve("sentinel.conf"),
+                "port %d%nbind 127.0.0.1%nsentinel monitor shop 127.0.0.1 %d 1%n".formatted(port, server(0).port()));
+        Process sentinel = new ProcessBuilder("redis-server", file.toString(), "--sentinel")
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        try {
+            Await.until("the Sentinel watches", 20, () -> server(1).cli("CLIENT", "LIST").contains("sentinel-"));
+            window.operate("127.0.0.1:" + port, 3);
+            openRemoval(1);
+            window.awaitText("wizard", "It must stop");
+            window.picture("replication-watched-wizard");
+            window.click("wizard-next");
+            apply(true);
+            awaitShown(2);
+            window.picture("replication-watched-removed");
+            assertNoFailureWasRecorded();
+        } finally {
+            sentinel.destroyForcibly();
+        }
     }
 }

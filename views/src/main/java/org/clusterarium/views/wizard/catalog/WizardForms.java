@@ -28,6 +28,7 @@ import org.clusterarium.views.wizard.importing.ImportViewModel;
 import org.clusterarium.views.wizard.maintenance.MaintenanceViewModel;
 import org.clusterarium.views.wizard.rebalance.RebalanceViewModel;
 import org.clusterarium.views.wizard.removenode.RemoveNodeViewModel;
+import org.clusterarium.views.wizard.removenode.RemoveNodeViewModel.Outcome;
 import org.clusterarium.views.wizard.replicate.ReplicateViewModel;
 import org.clusterarium.views.wizard.reshard.ReshardViewModel;
 import org.clusterarium.views.wizard.restore.RestoreViewModel;
@@ -138,8 +139,10 @@ public final class WizardForms {
         form.check("hardReset", request.hardReset());
         form.showFieldWhile("hardReset", request.resettable());
         form.check("shutdown", request.shutdown());
-        form.showFieldWhile("shutdown", request.isSentinel().map(isSentinel -> !isSentinel));
-        form.sentence("explain.sentinel", request.isSentinel());
+        form.showFieldWhile("shutdown", request.outcome().map(Outcome::offersShutdown).orElse(true));
+        for (Outcome outcome : Outcome.values()) {
+            form.sentence("explain." + outcome, request.outcome().map(outcome::equals).orElse(false));
+        }
     }
 
     private void reshard(ReshardViewModel request) {

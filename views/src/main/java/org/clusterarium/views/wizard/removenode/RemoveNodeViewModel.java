@@ -28,6 +28,18 @@ import org.clusterarium.views.words.Messages;
 
 /** The wizard that removes a node: which node, the measure by which its slots are distributed, and whether it is hard-reset or shut down. */
 public final class RemoveNodeViewModel extends WizardRequest {
+    /** What becomes of a removed node unless the user stops its process. */
+    public enum Outcome {
+        EMPTY,
+        MASTER,
+        WATCHED,
+        SENTINEL;
+
+        /** Whether the user decides about its process. The lab always stops a Sentinel. */
+        public boolean offersShutdown() {
+            return this != SENTINEL;
+        }
+    }
 
     private final NodeChoice node;
     private final ObjectProperty<Measure> measure = new SimpleObjectProperty<>(Measure.SLOTS);
@@ -52,8 +64,8 @@ public final class RemoveNodeViewModel extends WizardRequest {
     protected void fill(WizardSubject surveyed) {
         boolean hasBus = surveyed.picture().topology().has(Capability.BUS);
         resettable.set(hasBus);
-        if (node.options().get().isEmpty() && surveyed.lab().isPresent()) {
-            // the lab has started the node, so it also ends it
+        if (node.options().get().isEmpty() && (surveyed.lab().isPresent() || isWatched(surveyed))) {
+            // the lab has started the node, so it also ends it; Sentinels would bring a running replica back
             shutdown.set(true);
         }
         node.offerWithoutDefault(Stream.concat(
@@ -82,9 +94,22 @@ public final class RemoveNodeViewModel extends WizardRequest {
                 .findFirst();
     }
 
-    /** Whether the chosen node is a Sentinel, which the lab always stops. */
-    public ObservableValue<Boolean> isSentinel() {
-        return node.value().map(option -> sentinel(option).isPresent()).orElse(false);
+    /** What becomes of the chosen node; null while none is chosen. */
+    public ObservableValue<Outcome> outcome() {
+        return node.value().map(option -> outcomeOf(option, subject().orElseThrow()));
+    }
+
+    private Outcome outcomeOf(NodeOption option, WizardSubject surveyed) {
+        if (resettable.get()) {
+            return Outcome.EMPTY;
+        } else if (sentinel(option).isPresent()) {
+            return Outcome.SENTINEL;
+        }
+        return isWatched(surveyed) ? Outcome.WATCHED : Outcome.MASTER;
+    }
+
+    private static boolean isWatched(WizardSubject surveyed) {
+        return !surveyed.picture().watching().reports().masterNames().isEmpty();
     }
 
     @Override
