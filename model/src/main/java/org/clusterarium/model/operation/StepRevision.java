@@ -48,7 +48,7 @@ record StepRevision(PlanStep step, Optional<Reason> obstacle, boolean needed) {
                 case PlanStep.Replicate replicate -> replicate(replicate);
                 case PlanStep.AwaitReplica wait -> awaitReplica(wait);
                 case PlanStep.Failover failover -> failOver(failover);
-                case PlanStep.Forget forget -> forget(forget);
+                case PlanStep.Forget forget when !forget.by().isEmpty() -> forget(forget);
                 case PlanStep.Reset(var node, var hard) -> reset(node);
                 case PlanStep.AwaitAgreement wait -> runAs(new PlanStep.AwaitAgreement(then.memberCount()));
                 case PlanStep.HandOver(var host, var nodes) -> runAs(new PlanStep.HandOver(host, currentIds(nodes)));

@@ -160,6 +160,7 @@ public record Plan(
                 .flatMap(step -> switch (step) {
                     case PlanStep.Detach detach -> node(detach.node()).stream();
                     case PlanStep.Shutdown shutdown -> node(shutdown.node()).stream();
+                    case PlanStep.Forget forget -> node(forget.node()).stream();
                     default -> Stream.<PlannedNode>empty();
                 })
                 .filter(node -> node.id().equals(AddressId.of(node.address())))
@@ -316,6 +317,12 @@ public record Plan(
 
         PlanBuilder newcomer(EmptyNode node) {
             nodes.add(new PlannedNode(node.id(), node.address(), node.host()));
+            return this;
+        }
+
+        /** Adds a server that the survey has not found. The plan counts on its silence. */
+        PlanBuilder absent(ClusterNode server, ClusterPicture picture) {
+            nodes.add(Premises.node(server, picture));
             return this;
         }
 

@@ -225,6 +225,8 @@ public sealed interface PlanStep {
     /**
      * Sends CLUSTER FORGET to each of these nodes within the {@link #FORGET_WINDOW_MILLIS ban}. Otherwise gossip from a node that still knows the removed one could
      * bring it back.
+     *
+     * @param by empty outside a cluster, where only this program remembers a dead replica
      */
     @WireName("Forget")
     record Forget(NodeId node, List<NodeId> by) implements PlanStep {
@@ -234,7 +236,7 @@ public sealed interface PlanStep {
 
         @Override
         public StepRule rule() {
-            return StepRule.irreversible(now -> now.remove(node)).needs(StepRule.withoutSlots(node));
+            return by.isEmpty() ? StepRule.needsNoUndo(now -> now.remove(node)) : StepRule.irreversible(now -> now.remove(node)).needs(StepRule.withoutSlots(node));
         }
     }
 

@@ -66,6 +66,14 @@ public final class RemoveNodePlanner {
         return plan.awaitAgreement(picture.topology().memberCount() - 1).build();
     }
 
+    /** Plans the removal of a dead replica outside a cluster. Its master has dropped it, so only this program and the Sentinels still know it. */
+    public static Plan forget(ClusterPicture picture, ClusterNode dead) {
+        PlanBuilder plan = PlanBuilder.of(PlanKind.REMOVE_NODE, picture).absent(dead, picture);
+        picture.watching().reports().nameOf(dead.address())
+                .ifPresent(name -> SentinelPlanner.forgetReplica(picture, name, dead.address()).forEach(plan::add));
+        return plan.add(new PlanStep.Forget(dead.id(), List.of())).build();
+    }
+
     /** Plans a removal outside a cluster, where only replicas can leave. Sentinels would reattach a running one, so they are reset after it has shut down. */
     private static Plan detach(ClusterPicture picture, ClusterNode leaving, boolean shutdown) {
         if (!leaving.isUsable()) {

@@ -201,4 +201,19 @@ class ReplicationWindowTest {
             sentinel.destroyForcibly();
         }
     }
+
+    @Test
+    void aDeadReplicaCanBeRemoved() {
+        window.operate(server(0).address(), 3);
+        server(2).kill();
+        Await.until("it is silent", 20, () -> window.answering() == 2);
+        openRemoval(2);
+        window.awaitText("wizard", "Stop watching");
+        window.picture("replication-dead-wizard");
+        window.click("wizard-next");
+        apply(false);
+        awaitShown(2);
+        window.picture("replication-dead-removed");
+        assertThat(folder.resolve("servers.txt")).content().doesNotContain(server(2).address());
+    }
 }

@@ -8,12 +8,15 @@ import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.clusterarium.model.check.ServerState;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterSurvey;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.views.words.NodeNames;
@@ -24,7 +27,7 @@ import org.clusterarium.views.words.NodeNames;
  * @param names the display names of its nodes, as elsewhere in the window
  * @param shards the numbering by which the window colours its nodes
  * @param lab the lab that runs its nodes; empty for real servers
- * @param hosts its hosts, as the window shows them
+ * @param shown the poll that the window shows
  * @param windowThread runs a task later on the window's thread; replies of servers arrive on other threads
  */
 public record WizardSubject(
@@ -33,14 +36,27 @@ public record WizardSubject(
         ShardNumbering shards,
         Inspection inspection,
         Optional<Lab> lab,
-        List<HostStatus> hosts,
+        DeploymentSnapshot shown,
         Executor windowThread) {
     public ClusterPicture picture() {
         return survey.picture();
     }
 
     WizardSubject with(ClusterSurvey later) {
-        return new WizardSubject(later, names, shards, inspection, lab, hosts, windowThread);
+        return new WizardSubject(later, names, shards, inspection, lab, shown, windowThread);
+    }
+
+    public List<HostStatus> hosts() {
+        return shown.hosts();
+    }
+
+    /** The silent replicas outside a cluster that the window still shows, although no server lists them. */
+    public List<NodeOption> lostReplicas() {
+        return shown.topology().nodes().stream()
+                .filter(node -> !shown.topology().has(Capability.BUS) && node.isReplica() && !shown.answers(node.id()))
+                .filter(node -> picture().topology().node(node.id()).isEmpty())
+                .map(node -> option(node.with(NodeFlag.FAIL, true)))
+                .toList();
     }
 
     /** The members that match the filter: masters first in the order of their slots, then replicas by name. */

@@ -200,7 +200,7 @@ public final class WizardViewModel {
                 moment.shards(),
                 inspection,
                 moment.deployment().get().flatMap(Deployment::lab),
-                moment.snapshot().get().hosts(),
+                moment.snapshot().get(),
                 windowThread));
     }
 

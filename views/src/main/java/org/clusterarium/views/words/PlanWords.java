@@ -115,6 +115,7 @@ public final class PlanWords {
             case PlanStep.DeleteCopies copies -> copies.differing() ? ".differing" : "";
             case PlanStep.DropCopies copies -> copies.all() ? ".all" : "";
             case PlanStep.Configure set -> (set.isTrial() ? ".trial" : "") + (set.rewrite() ? "" : ".unsaved");
+            case PlanStep.Forget forget -> forget.by().isEmpty() ? ".here" : "";
             case PlanStep.Reset reset -> reset.hard() ? ".hard" : ".soft";
             case PlanStep.ImportKeys keys -> (keys.copy() ? ".copy" : ".move") + (keys.replace() ? ".replace" : "");
             case PlanStep.RestoreData restore -> restore.withoutModules() ? ".withoutModules" : "";

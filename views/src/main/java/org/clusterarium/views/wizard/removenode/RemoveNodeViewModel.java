@@ -1,5 +1,6 @@
 package org.clusterarium.views.wizard.removenode;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SentinelReports.SentinelReport;
 import org.clusterarium.views.wizard.NodeChoice;
@@ -33,11 +35,12 @@ public final class RemoveNodeViewModel extends WizardRequest {
         EMPTY,
         MASTER,
         WATCHED,
+        LOST,
         SENTINEL;
 
         /** Whether the user decides about its process. The lab always stops a Sentinel. */
         public boolean offersShutdown() {
-            return this != SENTINEL;
+            return this != SENTINEL && this != LOST;
         }
     }
 
@@ -68,8 +71,7 @@ public final class RemoveNodeViewModel extends WizardRequest {
             // the lab has started the node, so it also ends it; Sentinels would bring a running replica back
             shutdown.set(true);
         }
-        node.offerWithoutDefault(Stream.concat(
-                        surveyed.nodes(any -> hasBus || !any.isMaster()).stream(), surveyed.labSentinels().stream())
+        node.offerWithoutDefault(Stream.of(surveyed.nodes(any -> hasBus || !any.isMaster()), surveyed.lostReplicas(), surveyed.labSentinels()).flatMap(List::stream)
                 .toList());
     }
 
@@ -82,6 +84,10 @@ public final class RemoveNodeViewModel extends WizardRequest {
         Optional<SentinelReport> sentinel = sentinel(chosen);
         if (sentinel.isPresent()) {
             return planned(() -> SentinelPlanner.retire(surveyed.picture(), sentinel.get()));
+        }
+        if (surveyed.lostReplicas().contains(chosen)) {
+            ClusterNode dead = surveyed.shown().topology().node(chosen.id()).orElseThrow();
+            return planned(() -> RemoveNodePlanner.forget(surveyed.picture(), dead));
         }
         RemoveNodeRequest request = new RemoveNodeRequest(chosen.id(), measure.get(), hardReset.get(), shutdown.get());
         return planned(() -> RemoveNodePlanner.plan(surveyed.picture(), request));
@@ -104,6 +110,8 @@ public final class RemoveNodeViewModel extends WizardRequest {
             return Outcome.EMPTY;
         } else if (sentinel(option).isPresent()) {
             return Outcome.SENTINEL;
+        } else if (surveyed.lostReplicas().contains(option)) {
+            return Outcome.LOST;
         }
         return isWatched(surveyed) ? Outcome.WATCHED : Outcome.MASTER;
     }
