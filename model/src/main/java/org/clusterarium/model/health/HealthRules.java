@@ -30,6 +30,7 @@ import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.check.SnapshotCheck;
 import org.clusterarium.model.check.WriteCheck;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.topology.AddressId;
@@ -281,7 +282,7 @@ public final class HealthRules {
             when hasJustReturned(down.node(), polled) -> new MembershipFinding.StillFlagged(down.node());
             // A replaced master has no replica left that would report it as down until its first answer.
             case MembershipFinding.NotAsked silent
-            when isStarting(silent.node(), polled) -> new MembershipFinding.NodeFailed(silent.node(), List.of());
+            when isStarting(silent.node(), polled) || wasReplacedWhileDown(silent.node(), polled) -> new MembershipFinding.NodeFailed(silent.node(), List.of());
             // The polls can see the promotion before the Sentinels report it.
             case SentinelFinding.MasterDown down
             when down.hindrance() == FailoverOutlook.Obstacle.NONE && hasPromoted(down, polled.now()) ->
@@ -328,6 +329,17 @@ public final class HealthRules {
                         master -> Stream.ofNullable(now.nodes().get(master.id()))
                                 .noneMatch(status -> !status.reachable() && status.asOfMicros() > 0))
                 .hasMajority();
+    }
+
+    /** Whether a replica outside a cluster had lost this master before it took over, and the master has not answered since. */
+    private static boolean wasReplacedWhileDown(NodeId master, HealthEvidence.Polled polled) {
+        DeploymentSnapshot now = polled.now();
+        NodeStatus last = now.nodes().get(master);
+        return last != null
+                && !now.topology().has(Capability.BUS)
+                && polled.timeline().events(last.asOfMicros(), now.timeMicros() + 1).stream()
+                        .anyMatch(event -> event instanceof TraceEvent.Promoted promoted
+                                && polled.timeline().snapshotAt(promoted.timeMicros() - 1).hasLostLink(promoted.node(), master));
     }
 
     /** Whether a lab has just booted or resumed a server outside a cluster, which does not answer yet. */

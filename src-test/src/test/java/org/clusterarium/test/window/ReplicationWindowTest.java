@@ -128,6 +128,8 @@ class ReplicationWindowTest {
         apply(true);
         int last = replication(0, "role").equals("master") ? 0 : 3 - successor;
         awaitFollowing(last, 3 - successor - last);
+        window.awaitText("health-state", "At risk");
+        window.picture("replication-replaced");
 
         server(successor).restart();
         Await.until("the old master is back", 20, () -> window.answering() == 3);
