@@ -354,8 +354,7 @@ public final class SampleOperations implements Operations, Inspection {
                 1,
                 now.elapsedMillis(),
                 now.remainingMillis(),
-                now.pace(),
-                now.waitsForPerson(),
+                now.pace(), true, now.waitsForPerson(),
                 now.awaited(),
                 now.problem()));
     }
@@ -372,8 +371,7 @@ public final class SampleOperations implements Operations, Inspection {
                 now.travelling(),
                 now.elapsedMillis(),
                 now.remainingMillis(),
-                now.pace(),
-                false,
+                now.pace(), now.byServers(), false,
                 now.awaited(),
                 Optional.of(why)));
     }
@@ -390,8 +388,7 @@ public final class SampleOperations implements Operations, Inspection {
                 now.travelling(),
                 now.elapsedMillis(),
                 now.remainingMillis(),
-                now.pace(),
-                true,
+                now.pace(), now.byServers(), true,
                 Optional.of(why),
                 now.problem()));
     }
@@ -405,12 +402,10 @@ public final class SampleOperations implements Operations, Inspection {
         current = Optional.of(new OperationProgress(
                 state,
                 done,
-                all,
-                (long) done * KEYS_PER_SLOT,
+                all, Map.of(), (long) done * KEYS_PER_SLOT, 0,
                 done,
                 done == 0 ? OptionalLong.empty() : OptionalLong.of(all - done),
-                current.orElseThrow().pace(),
-                waits));
+                current.orElseThrow().pace(), current.orElseThrow().byServers(), waits, Optional.empty(), Optional.empty()));
     }
 
     private static int slots(List<OperationStep> steps) {

@@ -29,8 +29,8 @@ public sealed interface MemoryForecast {
     /** No master grew on most of the days. */
     record Steady(int days) implements MemoryForecast {}
 
-    /** A master is at its limit: it evicts keys or refuses writes. */
-    record Full(NodeId master, long limitBytes) implements MemoryForecast {}
+    /** A master was at its limit in the latest record, which is from {@code timeMicros}. */
+    record Full(NodeId master, long limitBytes, long timeMicros) implements MemoryForecast {}
 
     /** Only masters without a limit grow; this one is the fastest. */
     record Unlimited(NodeId master, long bytesPerDay, int days) implements MemoryForecast {}
@@ -74,7 +74,7 @@ public sealed interface MemoryForecast {
                 .toList();
         Optional<MemoryTrend> full = trends.stream().filter(MemoryTrend::isFull).findFirst();
         if (full.isPresent()) {
-            return new Full(full.get().id(), full.get().limitBytes());
+            return new Full(full.get().id(), full.get().limitBytes(), full.get().latestMicros());
         }
         int days = trends.stream().mapToInt(MemoryTrend::days).max().orElse(0);
         if (days < MIN_DAYS) {

@@ -62,6 +62,8 @@ final class MemoryTrend {
         return master.id();
     }
 
+long latestMicros() { return master.memory().getLast().timeMicros(); }
+
     long limitBytes() {
         return master.limitBytes();
     }

@@ -20,6 +20,7 @@ import org.clusterarium.model.topology.ClusterTopology;
  * @param elapsedMillis since it was started or resumed, without pauses
  * @param remainingMillis estimated time left; empty while unknown
  * @param pace as last chosen
+ * @param byServers whether the servers move all slots themselves, so that the pace has no effect
  * @param waitsForPerson whether a host is handed over and {@link Operations#proceed()} is awaited
  * @param awaited what keeps a step waiting for longer than usual; empty while nothing does
  * @param problem why it stopped or did not resume when asked to, unless a step has failed; empty if there is none
@@ -33,8 +34,7 @@ public record OperationProgress(
         double travelling,
         long elapsedMillis,
         OptionalLong remainingMillis,
-        OperationPace pace,
-        boolean waitsForPerson,
+        OperationPace pace, boolean byServers, boolean waitsForPerson,
         Optional<Reason> awaited,
         Optional<Reason> problem) {
     public OperationProgress {
@@ -60,9 +60,7 @@ public record OperationProgress(
                 0,
                 elapsedMillis,
                 remainingMillis,
-                pace,
-                waitsForPerson,
-                Optional.empty(),
+                pace, false, waitsForPerson, Optional.empty(),
                 Optional.empty());
     }
 
@@ -86,9 +84,7 @@ public record OperationProgress(
                 travelling,
                 elapsedMillis,
                 remainingMillis,
-                pace,
-                waitsForPerson,
-                awaited,
+                pace, byServers, waitsForPerson, awaited,
                 problem);
     }
 

@@ -111,7 +111,7 @@ class OutsideClusterTest {
         assertThat(risks(without, plan))
                 .containsExactly(
                         new Risk.TwoMasters(MASTER, id(2)),
-                        new Risk.Irreversible(plan.steps().get(0)));
+                        new Risk.Irreversible(plan.steps().get(0)), new Risk.RolesSaved());
     }
 
     @Test

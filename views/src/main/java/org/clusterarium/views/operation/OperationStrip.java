@@ -163,7 +163,7 @@ public final class OperationStrip extends VBox {
     }
 
     private Node problem(StagingProblem problem) {
-        String words = context.words().problem(problem);
+        String words = context.describe(problem);
         HBox note = RunningView.note(Tone.DANGER, "mdi2a-alert", "", words);
         note.setId("operation-problem");
         // offer Copy, because the text may contain a command that another person must run

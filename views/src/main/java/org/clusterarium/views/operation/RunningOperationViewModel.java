@@ -36,8 +36,7 @@ public final class RunningOperationViewModel {
     private final ObservableValue<Boolean> isHandOverUnsafe;
     private final Set<String> dismissedIds = new TreeSet<>();
     private Optional<OperationProgress> lastProgress = Optional.empty();
-    /** The id of the latest operation seen to use atomic slot migration; empty if there was none. */
-    private String atomicOperationId = "";
+    
 
     private Optional<String> strayKeysOperationId = Optional.empty();
     private long waitedMicros;
@@ -91,8 +90,7 @@ public final class RunningOperationViewModel {
                 .filter(operation -> !operation.isOver() && !operation.hasFailed())
                 .map(OperationSummary::progress)
                 .filter(progress -> progress.allSlots() > 0
-                        && !staged.isMovedByServers(progress.state().operation().plan())
-                        && !progress.state().operation().id().equals(atomicOperationId))
+                        && !progress.byServers())
                 .isPresent();
     }
 
@@ -112,9 +110,6 @@ public final class RunningOperationViewModel {
         Optional<OperationProgress> now = current();
         if (!now.equals(lastProgress)) {
             lastProgress = now;
-            now.filter(OperationProgress::estimated)
-                    .ifPresent(progress ->
-                            atomicOperationId = progress.state().operation().id());
             shown.set(now.map(this::summarize));
             findStrayKeys(now.map(OperationProgress::state)
                     .filter(state -> state.phase() == OperationPhase.DONE)

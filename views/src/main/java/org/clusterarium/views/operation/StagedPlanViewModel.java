@@ -31,7 +31,6 @@ import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
 import org.clusterarium.model.preview.MoveContents;
-import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
@@ -65,7 +64,6 @@ public final class StagedPlanViewModel {
     private final Deque<Optional<Plan>> undoStack = new ArrayDeque<>();
     private final List<PlanEdit> pendingEdits = new ArrayList<>();
     private Optional<ClusterSurvey> survey = Optional.empty();
-    private Optional<Plan> movedByServers = Optional.empty();
     private boolean isSurveyOutdated;
     private boolean isOnlyResized;
     private Optional<Runnable> afterResize = Optional.empty();
@@ -296,11 +294,6 @@ public final class StagedPlanViewModel {
 
     /** Called when the plan has started: clears the staged plan and the survey, which will be out of date. */
     void begun() {
-        movedByServers = staged.get()
-                .filter(one -> one.preview().risks().stream()
-                        .anyMatch(risk -> risk instanceof Risk.ByServers by
-                                && by.slots().equals(one.plan().movedSlots())))
-                .map(StagedPlan::plan);
         undoStack.clear();
         undoable.set(false);
         survey = Optional.empty();
@@ -309,10 +302,7 @@ public final class StagedPlanViewModel {
         staged.set(Optional.empty());
     }
 
-    /** Whether this plan was begun last, and its preview said that the servers move all its slots themselves. */
-    boolean isMovedByServers(Plan plan) {
-        return movedByServers.filter(plan::equals).isPresent();
-    }
+    
 
     private void reset() {
         stopSurvey();

@@ -39,7 +39,10 @@ public record StripContext(
         Function<Plan, Optional<Runnable>> save,
         Function<Plan, Optional<Runnable>> rehearse) {
 
-    OperationWords words() {
+    /** Describes a problem. It may concern a new node, whose address only the staged plan knows. */
+String describe(StagingProblem problem) { return model.staged().staged().get().map(staged -> words(staged.plan())).orElseGet(this::words).problem(problem); }
+
+OperationWords words() {
         return new OperationWords(messages, NodeNames.of(moment.snapshot().get())::of);
     }
 

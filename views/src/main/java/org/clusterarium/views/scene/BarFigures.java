@@ -1,4 +1,5 @@
 package org.clusterarium.views.scene;
+import java.util.Set;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,7 +49,7 @@ final class BarFigures {
         DeploymentSnapshot snapshot = moment.snapshot();
         RivalOwners rivals = RivalOwners.of(snapshot);
         SlotSet disputed = rivals.writtenTwice(snapshot);
-        SlotSet unowned = SlotSet.ALL;
+        SlotSet unowned = SlotSet.ALL; Set<NodeId> proven = snapshot.refusals().keySet();
         Map<SlotSet, Phrase> refusing = new LinkedHashMap<>();
         for (Actor actor : actors) {
             if (actor.slots().isEmpty()) {
@@ -57,7 +58,9 @@ final class BarFigures {
             unowned = unowned.minus(actor.slots());
             SlotSet own = actor.slots().minus(rivals.isOutdated(actor.id()) ? rivals.disputed() : disputed);
             Refusal refusal = refusals.get(actor.id());
-            if (actor.isDown() && (actor.role().isTrouble() || !snapshot.refusesLogin(actor.id()))) {
+            // a master that refuses the polls counts as down, although it answers
+boolean answers = snapshot.refusesLogin(actor.id()) || proven.contains(actor.id());
+if (actor.isDown() && (actor.role().isTrouble() || !answers)) {
                 refusing.put(
                         own,
                         words.phrase(

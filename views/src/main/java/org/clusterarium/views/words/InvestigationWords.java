@@ -68,11 +68,10 @@ public final class InvestigationWords {
     public String cell(Table table, List<Object> row, int at) {
         Table.Column column = table.columns().get(at);
         String text = cell(column, row.get(at));
-        boolean isSize = column.name().equals("value")
-                && SIZE_OPTION.matcher(row.getFirst().toString()).matches()
-                && text.matches("[0-9]{4,18}");
-        return isSize ? quantities.bytes(Long.parseLong(text)) + " (" + text + ")" : text;
-    }
+        return column.name().equals("value") ? size(row.getFirst().toString(), text).map(size -> size + " (" + text + ")").orElse(text) : text; }
+
+/** The value in KiB, MiB or more; empty if it is small, or if the option does not count bytes. */
+private Optional<String> size(String option, String value) { return SIZE_OPTION.matcher(option).matches() && value.matches("[0-9]{4,18}") ? Optional.of(quantities.bytes(Long.parseLong(value))) : Optional.empty(); }
 
     /** Formats a cell for display, in its column's unit. */
     public String cell(Table.Column column, Object cell) {
@@ -187,7 +186,7 @@ public final class InvestigationWords {
                 .map(value -> texts.get(
                         "configuration.difference",
                         option.name(),
-                        value.getKey().isEmpty() ? "\"\"" : value.getKey(),
+                        value.getKey().isEmpty() ? "\"\"" : size(option.name(), value.getKey()).orElse(value.getKey()),
                         nodes(value.getValue().stream()
                                 .map(NodeAddress::hostAndPort)
                                 .toList())))

@@ -1,4 +1,9 @@
 package org.clusterarium.views.operation;
+import java.util.Locale;
+import org.clusterarium.views.words.Messages;
+import org.clusterarium.model.topology.NodeAddress;
+import java.util.ArrayList;
+import org.clusterarium.model.topology.NodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.SampleDeployment.HOST01_6381;
@@ -196,4 +201,13 @@ class OperationsViewModelTest {
         moment.seek(SampleDeployment.KILL);
         assertThat(operations.obstacleToPlan()).contains(Obstacle.NOT_LIVE);
     }
+
+@Test void aRefusalNamesANewNodeByItsAddress() { operations.staged().stageSlots(SOME, SampleDeployment.HOST01_6381);
+Plan move = operations.staged().staged().get().orElseThrow().plan(); NodeId newcomer = new NodeId("e".repeat(NodeId.LENGTH));
+List<Plan.PlannedNode> nodes = new ArrayList<>(move.nodes()); nodes.add(new Plan.PlannedNode(newcomer, NodeAddress.of("10.9.9.9", 7000), "10.9.9.9"));
+operations.staged().clear(); operations.staged().stage(new Plan(PlanKind.ADD_NODE, move.madeFor(), nodes, move.steps()));
+StripContext context = new StripContext(operations, moment, Messages.of(StripContext.class, "Operation", Locale.ENGLISH), () -> {}, plan -> Optional.empty(), plan -> Optional.empty());
+Reason why = Reason.of(PlanObstacle.NOT_PROMOTED, newcomer);
+
+assertThat(context.describe(new StagingProblem(StagingProblem.Kind.NOT_STARTED, Optional.of(why)))).contains("10.9.9.9:7000"); }
 }

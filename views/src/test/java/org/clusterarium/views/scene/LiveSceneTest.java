@@ -1,4 +1,8 @@
 package org.clusterarium.views.scene;
+import org.clusterarium.model.deployment.WriteObstacle;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.NodeStatus;
+import java.util.LinkedHashMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.SampleDeployment.HOST01_6381;
@@ -345,4 +349,11 @@ class LiveSceneTest {
         assertThat(Stream.of(HOST01_6381, HOST03_6381, HOST01_6382).map(node -> told(at(KILL - 1), node)))
                 .containsExactly("master, has lost keys", "master, slow", "replica, lacks keys");
     }
+
+@Test void theBarDoesNotCallABusyMasterSilent() { at(KILL - 1); DeploymentSnapshot now = picture.moment().snapshot().get();
+Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(now.nodes());
+nodes.put(HOST01_6381, new NodeStatus(HOST01_6381, ProcessState.UNKNOWN, false, 1, 0, 0, 0, 0, OptionalLong.empty(), false, "", false, Set.of(WriteObstacle.BUSY), ""));
+DeploymentSnapshot busy = new DeploymentSnapshot(now.timeMicros(), now.topology(), now.hosts(), nodes, now.health(), now.probe());
+
+assertThat(Scenes.texts(of(busy, LastingFaults.NONE))).contains("refused: the master is busy"); }
 }

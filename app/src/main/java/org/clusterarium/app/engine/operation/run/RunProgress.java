@@ -1,4 +1,5 @@
 package org.clusterarium.app.engine.operation.run;
+import org.clusterarium.app.engine.operation.ServerCapabilities;
 
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,7 @@ final class RunProgress implements OperationListener {
     /** The latest progress at the time when the current attempt started. */
     private volatile @Nullable Progress atAttemptStart;
 
-    private volatile boolean isAttemptRunning;
+    private volatile boolean isAttemptRunning; private volatile boolean byServers;
     private volatile long runningSinceNanos;
     private volatile long lastMoveNanos;
     private volatile long lastSlotNanos;
@@ -136,6 +137,9 @@ final class RunProgress implements OperationListener {
         return before == null ? progress : progress.after(before);
     }
 
+/** Notes who moves the slots. A later attempt may use another method. */
+void movesWith(ServerCapabilities servers) { byServers = state.get().operation().plan().moves().stream().allMatch(move -> servers.driver(move).isAtomic()); }
+
     /**
      * The current progress. Cheap to call.
      *
@@ -163,8 +167,7 @@ final class RunProgress implements OperationListener {
                     0,
                     elapsed,
                     OptionalLong.empty(),
-                    pace,
-                    false,
+                    pace, byServers, false,
                     Optional.empty(),
                     problem);
         }
@@ -184,8 +187,7 @@ final class RunProgress implements OperationListener {
                 isRunning ? last.travelling() : 0,
                 elapsed,
                 isRunning && !isStalled ? remaining(last, all - done) : OptionalLong.empty(),
-                pace,
-                isRunning && last.waitsForPerson(),
+                pace, byServers, isRunning && last.waitsForPerson(),
                 last.awaited()
                         .or(() -> Optional.of(Reason.of(PlanObstacle.NOTHING_MOVES))
                                 .filter(any -> isStalled)),
