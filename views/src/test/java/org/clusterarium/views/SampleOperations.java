@@ -354,7 +354,9 @@ public final class SampleOperations implements Operations, Inspection {
                 1,
                 now.elapsedMillis(),
                 now.remainingMillis(),
-                now.pace(), true, now.waitsForPerson(),
+                now.pace(),
+                true,
+                now.waitsForPerson(),
                 now.awaited(),
                 now.problem()));
     }
@@ -371,7 +373,9 @@ public final class SampleOperations implements Operations, Inspection {
                 now.travelling(),
                 now.elapsedMillis(),
                 now.remainingMillis(),
-                now.pace(), now.byServers(), false,
+                now.pace(),
+                now.byServers(),
+                false,
                 now.awaited(),
                 Optional.of(why)));
     }
@@ -388,7 +392,9 @@ public final class SampleOperations implements Operations, Inspection {
                 now.travelling(),
                 now.elapsedMillis(),
                 now.remainingMillis(),
-                now.pace(), now.byServers(), true,
+                now.pace(),
+                now.byServers(),
+                true,
                 Optional.of(why),
                 now.problem()));
     }
@@ -402,10 +408,17 @@ public final class SampleOperations implements Operations, Inspection {
         current = Optional.of(new OperationProgress(
                 state,
                 done,
-                all, Map.of(), (long) done * KEYS_PER_SLOT, 0,
+                all,
+                Map.of(),
+                (long) done * KEYS_PER_SLOT,
+                0,
                 done,
                 done == 0 ? OptionalLong.empty() : OptionalLong.of(all - done),
-                current.orElseThrow().pace(), current.orElseThrow().byServers(), waits, Optional.empty(), Optional.empty()));
+                current.orElseThrow().pace(),
+                current.orElseThrow().byServers(),
+                waits,
+                Optional.empty(),
+                Optional.empty()));
     }
 
     private static int slots(List<OperationStep> steps) {

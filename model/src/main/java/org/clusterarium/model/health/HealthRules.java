@@ -282,7 +282,8 @@ public final class HealthRules {
             when hasJustReturned(down.node(), polled) -> new MembershipFinding.StillFlagged(down.node());
             // A replaced master has no replica left that would report it as down until its first answer.
             case MembershipFinding.NotAsked silent
-            when isStarting(silent.node(), polled) || wasReplacedWhileDown(silent.node(), polled) -> new MembershipFinding.NodeFailed(silent.node(), List.of());
+            when isStarting(silent.node(), polled) || wasReplacedWhileDown(silent.node(), polled) ->
+                new MembershipFinding.NodeFailed(silent.node(), List.of());
             // The polls can see the promotion before the Sentinels report it.
             case SentinelFinding.MasterDown down
             when down.hindrance() == FailoverOutlook.Obstacle.NONE && hasPromoted(down, polled.now()) ->
@@ -339,7 +340,9 @@ public final class HealthRules {
                 && !now.topology().has(Capability.BUS)
                 && polled.timeline().events(last.asOfMicros(), now.timeMicros() + 1).stream()
                         .anyMatch(event -> event instanceof TraceEvent.Promoted promoted
-                                && polled.timeline().snapshotAt(promoted.timeMicros() - 1).hasLostLink(promoted.node(), master));
+                                && polled.timeline()
+                                        .snapshotAt(promoted.timeMicros() - 1)
+                                        .hasLostLink(promoted.node(), master));
     }
 
     /** Whether a lab has just booted or resumed a server outside a cluster, which does not answer yet. */

@@ -62,7 +62,9 @@ final class MemoryTrend {
         return master.id();
     }
 
-long latestMicros() { return master.memory().getLast().timeMicros(); }
+    long latestMicros() {
+        return master.memory().getLast().timeMicros();
+    }
 
     long limitBytes() {
         return master.limitBytes();

@@ -34,7 +34,9 @@ public record OperationProgress(
         double travelling,
         long elapsedMillis,
         OptionalLong remainingMillis,
-        OperationPace pace, boolean byServers, boolean waitsForPerson,
+        OperationPace pace,
+        boolean byServers,
+        boolean waitsForPerson,
         Optional<Reason> awaited,
         Optional<Reason> problem) {
     public OperationProgress {
@@ -60,7 +62,10 @@ public record OperationProgress(
                 0,
                 elapsedMillis,
                 remainingMillis,
-                pace, false, waitsForPerson, Optional.empty(),
+                pace,
+                false,
+                waitsForPerson,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -84,7 +89,10 @@ public record OperationProgress(
                 travelling,
                 elapsedMillis,
                 remainingMillis,
-                pace, byServers, waitsForPerson, awaited,
+                pace,
+                byServers,
+                waitsForPerson,
+                awaited,
                 problem);
     }
 

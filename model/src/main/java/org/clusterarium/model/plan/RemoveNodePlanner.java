@@ -69,8 +69,11 @@ public final class RemoveNodePlanner {
     /** Plans the removal of a dead replica outside a cluster. Its master has dropped it, so only this program and the Sentinels still know it. */
     public static Plan forget(ClusterPicture picture, ClusterNode dead) {
         PlanBuilder plan = PlanBuilder.of(PlanKind.REMOVE_NODE, picture).absent(dead, picture);
-        picture.watching().reports().nameOf(dead.address())
-                .ifPresent(name -> SentinelPlanner.forgetReplica(picture, name, dead.address()).forEach(plan::add));
+        picture.watching()
+                .reports()
+                .nameOf(dead.address())
+                .ifPresent(name -> SentinelPlanner.forgetReplica(picture, name, dead.address())
+                        .forEach(plan::add));
         return plan.add(new PlanStep.Forget(dead.id(), List.of())).build();
     }
 
@@ -88,7 +91,12 @@ public final class RemoveNodePlanner {
         Optional<String> watched = picture.watching().reports().nameOf(followed);
         if (watched.isPresent()) {
             if (!shutdown) {
-                NodeAddress sentinel = picture.watching().reports().leading(watched.get()).orElseThrow().sentinel().address();
+                NodeAddress sentinel = picture.watching()
+                        .reports()
+                        .leading(watched.get())
+                        .orElseThrow()
+                        .sentinel()
+                        .address();
                 throw new RefusedException(PlanObstacle.SENTINEL_LEADS, leaving.id(), sentinel.host());
             }
             plan.add(new PlanStep.Shutdown(leaving.id()));

@@ -105,8 +105,10 @@ public sealed interface Risk {
     @Rated(Level.LOW)
     record ByServers(SlotSet slots) implements Risk {}
 
-/** Outside a cluster, each change of role is saved with CONFIG REWRITE. That also saves all other running settings. */
-@WireName("RolesSaved") @Rated(Level.LOW) record RolesSaved() implements Risk {}
+    /** Outside a cluster, each change of role is saved with CONFIG REWRITE. That also saves all other running settings. */
+    @WireName("RolesSaved")
+    @Rated(Level.LOW)
+    record RolesSaved() implements Risk {}
 
     /**
      * Source and target have function libraries with the same names but different code, which the servers would replace if they moved the slots by themselves.

@@ -80,7 +80,8 @@ final class RiskAssessor {
                 // a forgotten node is reset, too: one risk for both
                 .filter(step -> !(step instanceof PlanStep.Reset reset && isForgotten(plan, reset.node())))
                 .forEach(step -> assessor.risks.add(new Risk.Irreversible(step)));
-        assessor.recordCheck(RiskCheck.UNDO); assessor.assessSavedRoles();
+        assessor.recordCheck(RiskCheck.UNDO);
+        assessor.assessSavedRoles();
         assessor.risks.sort(Comparator.comparing(Risk::level));
         return assessor;
     }
@@ -168,10 +169,18 @@ final class RiskAssessor {
         }
     }
 
-    private void assessSavedRoles() { boolean changesRoles = plan.steps().stream().anyMatch(step -> step instanceof PlanStep.Failover || step instanceof PlanStep.Replicate || step instanceof PlanStep.Detach || step instanceof SentinelStep.FailOver);
-if (changesRoles && !after.has(Capability.BUS)) { risks.add(new Risk.RolesSaved()); } }
+    private void assessSavedRoles() {
+        boolean changesRoles = plan.steps().stream()
+                .anyMatch(step -> step instanceof PlanStep.Failover
+                        || step instanceof PlanStep.Replicate
+                        || step instanceof PlanStep.Detach
+                        || step instanceof SentinelStep.FailOver);
+        if (changesRoles && !after.has(Capability.BUS)) {
+            risks.add(new Risk.RolesSaved());
+        }
+    }
 
-private void assessEmptied() {
+    private void assessEmptied() {
         plan.moves().stream()
                 .map(SlotMove::source)
                 .distinct()

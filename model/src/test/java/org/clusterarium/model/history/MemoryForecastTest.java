@@ -82,7 +82,8 @@ class MemoryForecastTest {
     void itSaysOnlyWhatTheFiguresSupport() {
         assertThat(of(master(ONE, 3, 1_000, day -> 700 + 50 * day))).isEqualTo(new MemoryForecast.TooEarly(3));
         assertThat(of(master(ONE, 0, 1_000, day -> 0))).isEqualTo(new MemoryForecast.TooEarly(0));
-        assertThat(of(master(ONE, 1, 1_000, day -> 999))).isEqualTo(new MemoryForecast.Full(ONE, 1_000 * MB, NOW - Period.HOUR));
+        assertThat(of(master(ONE, 1, 1_000, day -> 999)))
+                .isEqualTo(new MemoryForecast.Full(ONE, 1_000 * MB, NOW - Period.HOUR));
         assertThat(of(master(ONE, 5, 0, day -> 700 + 10 * day)))
                 .isEqualTo(new MemoryForecast.Unlimited(ONE, 10 * MB, 5));
         assertThat(((MemoryForecast.Filling) MemoryForecast.of(

@@ -111,7 +111,8 @@ class OutsideClusterTest {
         assertThat(risks(without, plan))
                 .containsExactly(
                         new Risk.TwoMasters(MASTER, id(2)),
-                        new Risk.Irreversible(plan.steps().get(0)), new Risk.RolesSaved());
+                        new Risk.Irreversible(plan.steps().get(0)),
+                        new Risk.RolesSaved());
     }
 
     @Test
@@ -256,8 +257,8 @@ class OutsideClusterTest {
         FailoverRequest orderly = new FailoverRequest(MASTER, Optional.empty(), false);
 
         assertThat(risks(hanging, FailoverPlanner.plan(hanging, orderly)))
-                .containsExactly(new Risk.NoHandover(MASTER, id(2)));
-        assertThat(risks(PICTURE, FailoverPlanner.plan(PICTURE, orderly))).isEmpty();
+                .containsExactly(new Risk.NoHandover(MASTER, id(2)), new Risk.RolesSaved());
+        assertThat(risks(PICTURE, FailoverPlanner.plan(PICTURE, orderly))).containsExactly(new Risk.RolesSaved());
         Plan forced = FailoverPlanner.plan(hanging, new FailoverRequest(MASTER, Optional.empty(), true));
         assertThat(Projection.after(SERVERS, forced).follows(MASTER, id(2))).isFalse();
     }

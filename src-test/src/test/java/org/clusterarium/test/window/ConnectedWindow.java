@@ -83,7 +83,7 @@ final class ConnectedWindow implements AutoCloseable {
         press("connect");
         type("connect-seeds", address);
         click("connect-connect");
-        Await.until(nodes + " nodes answer", TIMEOUT_SECONDS, () -> answering() == nodes);
+        Await.until(nodes + " nodes answer", TIMEOUT_SECONDS, () -> answering() == nodes, this::evidence);
         click("mode-pill");
         Await.until("the mode is OPERATE", TIMEOUT_SECONDS, () -> mode() == ConnectionMode.OPERATE);
     }

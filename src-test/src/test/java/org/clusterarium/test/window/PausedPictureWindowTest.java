@@ -1,8 +1,9 @@
 package org.clusterarium.test.window;
-import org.clusterarium.testservers.Await;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.clusterarium.testservers.Await;
 import org.clusterarium.testservers.TestDeployment;
 import org.clusterarium.testservers.TestServer;
 import org.clusterarium.views.moment.MomentViewModel;
@@ -35,10 +36,12 @@ class PausedPictureWindowTest {
             window.picture("outage-behind-the-past");
             window.onFx(moment::goLive);
             window.awaitText("health-state", "Outage since");
-assertThat(window.isShown("outage-pill")).isFalse();
+            assertThat(window.isShown("outage-pill")).isFalse();
 
-window.press("show.configuration"); Await.until("other tabs say it too", 10, () -> window.isShown("outage-pill"));
-pair.send(0, "CONFIG", "SET", "min-replicas-to-write", "0"); Await.until("the word is gone", 30, () -> !window.isShown("outage-pill"));
+            window.press("show.configuration");
+            Await.until("other tabs say it too", 10, () -> window.isShown("outage-pill"));
+            pair.send(0, "CONFIG", "SET", "min-replicas-to-write", "0");
+            Await.until("the word is gone", 30, () -> !window.isShown("outage-pill"));
         }
     }
 }

@@ -146,12 +146,22 @@ class ReplicationWindowTest {
     }
 
     private void awaitShown(int count) {
-        Await.until(count + " servers are shown, and all answer", 20, () -> window.answering() == count
-                && window.get(() -> window.window().moment().snapshot().get().nodes().size()) == count);
+        Await.until(
+                count + " servers are shown, and all answer",
+                20,
+                () -> window.answering() == count
+                        && window.get(() -> window.window()
+                                        .moment()
+                                        .snapshot()
+                                        .get()
+                                        .nodes()
+                                        .size())
+                                == count);
     }
 
     private RemoteSession session() {
-        return (RemoteSession) window.get(() -> window.window().moment().deployment().get().orElseThrow());
+        return (RemoteSession)
+                window.get(() -> window.window().moment().deployment().get().orElseThrow());
     }
 
     private void assertNoFailureWasRecorded() {
@@ -171,8 +181,11 @@ class ReplicationWindowTest {
         window.awaitText("health-state", "At risk");
         window.picture("replication-removed");
         assertNoFailureWasRecorded();
-        assertThat(session().settingsToRemember().known()).noneMatch(seed -> seed.port() == server(1).port());
-        assertThat(folder.resolve("servers.txt")).content().doesNotContain(server(1).address());
+        assertThat(session().settingsToRemember().known())
+                .noneMatch(seed -> seed.port() == server(1).port());
+        assertThat(folder.resolve("servers.txt"))
+                .content()
+                .doesNotContain(server(1).address());
 
         server(1).cli("REPLICAOF", "127.0.0.1", Integer.toString(server(0).port()));
         awaitShown(3);
@@ -184,18 +197,24 @@ class ReplicationWindowTest {
     @Test
     void aWatchedReplicaIsStoppedByDefault() throws IOException {
         int port = FreePorts.next(1);
-        Path file = Files.writeString(folder.resolve("sentinel.conf"),
-                "port %d%nbind 127.0.0.1%nsentinel monitor shop 127.0.0.1 %d 1%n".formatted(port, server(0).port()));
+        Path file = Files.writeString(
+                folder.resolve("sentinel.conf"),
+                "port %d%nbind 127.0.0.1%nsentinel monitor shop 127.0.0.1 %d 1%n"
+                        .formatted(port, server(0).port()));
         Process sentinel = new ProcessBuilder("redis-server", file.toString(), "--sentinel")
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         try {
-            Await.until("the Sentinel watches", 20, () -> server(1).cli("CLIENT", "LIST").contains("sentinel-"));
+            Await.until(
+                    "the Sentinel watches",
+                    20,
+                    () -> server(1).cli("CLIENT", "LIST").contains("sentinel-"));
             window.operate("127.0.0.1:" + port, 3);
             openRemoval(1);
             window.awaitText("wizard", "It must stop");
             window.picture("replication-watched-wizard");
             window.click("wizard-next");
-            apply(true);
+            apply(false);
             awaitShown(2);
             window.picture("replication-watched-removed");
             assertNoFailureWasRecorded();
@@ -216,6 +235,8 @@ class ReplicationWindowTest {
         apply(false);
         awaitShown(2);
         window.picture("replication-dead-removed");
-        assertThat(folder.resolve("servers.txt")).content().doesNotContain(server(2).address());
+        assertThat(folder.resolve("servers.txt"))
+                .content()
+                .doesNotContain(server(2).address());
     }
 }

@@ -267,7 +267,13 @@ public final class HistoryWords {
                 List.of(text("forecast.steady"), text("forecast.steady.why", steady.days()));
             case MemoryForecast.Full full ->
                 List.of(
-                        text("forecast.full", name.apply(full.master()), quantities.bytes(full.limitBytes()), moment(full.timeMicros(), Times.at(nowMicros, zone).toLocalDate())),
+                        text(
+                                "forecast.full",
+                                name.apply(full.master()),
+                                quantities.bytes(full.limitBytes()),
+                                moment(
+                                        full.timeMicros(),
+                                        Times.at(nowMicros, zone).toLocalDate())),
                         text("forecast.full.why"));
             case MemoryForecast.Unlimited free ->
                 List.of(

@@ -36,7 +36,6 @@ public final class RunningOperationViewModel {
     private final ObservableValue<Boolean> isHandOverUnsafe;
     private final Set<String> dismissedIds = new TreeSet<>();
     private Optional<OperationProgress> lastProgress = Optional.empty();
-    
 
     private Optional<String> strayKeysOperationId = Optional.empty();
     private long waitedMicros;
@@ -89,8 +88,7 @@ public final class RunningOperationViewModel {
         return shown.get()
                 .filter(operation -> !operation.isOver() && !operation.hasFailed())
                 .map(OperationSummary::progress)
-                .filter(progress -> progress.allSlots() > 0
-                        && !progress.byServers())
+                .filter(progress -> progress.allSlots() > 0 && !progress.byServers())
                 .isPresent();
     }
 

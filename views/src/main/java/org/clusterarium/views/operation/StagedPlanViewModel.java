@@ -302,8 +302,6 @@ public final class StagedPlanViewModel {
         staged.set(Optional.empty());
     }
 
-    
-
     private void reset() {
         stopSurvey();
         begun();

@@ -40,9 +40,16 @@ public record StripContext(
         Function<Plan, Optional<Runnable>> rehearse) {
 
     /** Describes a problem. It may concern a new node, whose address only the staged plan knows. */
-String describe(StagingProblem problem) { return model.staged().staged().get().map(staged -> words(staged.plan())).orElseGet(this::words).problem(problem); }
+    String describe(StagingProblem problem) {
+        return model.staged()
+                .staged()
+                .get()
+                .map(staged -> words(staged.plan()))
+                .orElseGet(this::words)
+                .problem(problem);
+    }
 
-OperationWords words() {
+    OperationWords words() {
         return new OperationWords(messages, NodeNames.of(moment.snapshot().get())::of);
     }
 

@@ -1,5 +1,4 @@
 package org.clusterarium.views.scene;
-import java.util.Set;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -49,7 +49,8 @@ final class BarFigures {
         DeploymentSnapshot snapshot = moment.snapshot();
         RivalOwners rivals = RivalOwners.of(snapshot);
         SlotSet disputed = rivals.writtenTwice(snapshot);
-        SlotSet unowned = SlotSet.ALL; Set<NodeId> proven = snapshot.refusals().keySet();
+        SlotSet unowned = SlotSet.ALL;
+        Set<NodeId> proven = snapshot.refusals().keySet();
         Map<SlotSet, Phrase> refusing = new LinkedHashMap<>();
         for (Actor actor : actors) {
             if (actor.slots().isEmpty()) {
@@ -59,8 +60,8 @@ final class BarFigures {
             SlotSet own = actor.slots().minus(rivals.isOutdated(actor.id()) ? rivals.disputed() : disputed);
             Refusal refusal = refusals.get(actor.id());
             // a master that refuses the polls counts as down, although it answers
-boolean answers = snapshot.refusesLogin(actor.id()) || proven.contains(actor.id());
-if (actor.isDown() && (actor.role().isTrouble() || !answers)) {
+            boolean answers = snapshot.refusesLogin(actor.id()) || proven.contains(actor.id());
+            if (actor.isDown() && (actor.role().isTrouble() || !answers)) {
                 refusing.put(
                         own,
                         words.phrase(

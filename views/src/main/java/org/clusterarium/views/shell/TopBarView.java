@@ -54,7 +54,8 @@ final class TopBarView extends HBox {
     private final HealthWords words;
     private final FleetButton fleet;
     private final MenuButton picker = new MenuButton();
-    private final Pill simulated; private final Pill outage;
+    private final Pill simulated;
+    private final Pill outage;
     private final Button mode = new Button();
     private final Pill label = new Pill("", Tone.MUTED);
     private final ConnectionDialogs dialogs;
@@ -74,7 +75,9 @@ final class TopBarView extends HBox {
         words = new HealthWords(messages.locale(), ZoneId.systemDefault());
         viewModel = new TopBarViewModel(window.moment());
         simulated = new Pill(messages.get("moment.simulated"), Tone.MUTED);
-        outage = new Pill(words.name(HealthState.OUTAGE), Tone.DANGER); outage.setId("outage-pill"); getStyleClass().add("top-bar");
+        outage = new Pill(words.name(HealthState.OUTAGE), Tone.DANGER);
+        outage.setId("outage-pill");
+        getStyleClass().add("top-bar");
         fleet = new FleetButton(window, messages);
         picker.setId("deployment-picker");
 
@@ -104,7 +107,9 @@ final class TopBarView extends HBox {
         subscriptions.add(window.zoomPercent().subscribe(percent -> fit()));
         subscriptions.add(viewModel.pills().subscribe(this::show));
         subscriptions.add(Changes.follow(
-                this::showState, window.navigation().tab(), window.page(),
+                this::showState,
+                window.navigation().tab(),
+                window.page(),
                 window.health().verdict(),
                 window.fleet().rows(),
                 window.moment().live()));
@@ -156,8 +161,11 @@ final class TopBarView extends HBox {
                         .get()
                         .map(known -> known.health().state()));
         // only Live has a headline that says it
-showIfNeeded(outage, state.equals(Optional.of(HealthState.OUTAGE)) && window.navigation().tab().get() != Place.LIVE);
-picker.setAccessibleHelp(state.map(known -> words.name(known) + ". ").orElse("") + messages.get("picker.help"));
+        showIfNeeded(
+                outage,
+                state.equals(Optional.of(HealthState.OUTAGE))
+                        && window.navigation().tab().get() != Place.LIVE);
+        picker.setAccessibleHelp(state.map(known -> words.name(known) + ". ").orElse("") + messages.get("picker.help"));
         picker.setGraphic(state.map(known -> {
                     HealthMark mark = HealthMark.of(known);
                     FontIcon icon = mark.icon();

@@ -68,10 +68,19 @@ public final class InvestigationWords {
     public String cell(Table table, List<Object> row, int at) {
         Table.Column column = table.columns().get(at);
         String text = cell(column, row.get(at));
-        return column.name().equals("value") ? size(row.getFirst().toString(), text).map(size -> size + " (" + text + ")").orElse(text) : text; }
+        return column.name().equals("value")
+                ? size(row.getFirst().toString(), text)
+                        .map(size -> size + " (" + text + ")")
+                        .orElse(text)
+                : text;
+    }
 
-/** The value in KiB, MiB or more; empty if it is small, or if the option does not count bytes. */
-private Optional<String> size(String option, String value) { return SIZE_OPTION.matcher(option).matches() && value.matches("[0-9]{4,18}") ? Optional.of(quantities.bytes(Long.parseLong(value))) : Optional.empty(); }
+    /** The value in KiB, MiB or more; empty if it is small, or if the option does not count bytes. */
+    private Optional<String> size(String option, String value) {
+        return SIZE_OPTION.matcher(option).matches() && value.matches("[0-9]{4,18}")
+                ? Optional.of(quantities.bytes(Long.parseLong(value)))
+                : Optional.empty();
+    }
 
     /** Formats a cell for display, in its column's unit. */
     public String cell(Table.Column column, Object cell) {
@@ -186,7 +195,9 @@ private Optional<String> size(String option, String value) { return SIZE_OPTION.
                 .map(value -> texts.get(
                         "configuration.difference",
                         option.name(),
-                        value.getKey().isEmpty() ? "\"\"" : size(option.name(), value.getKey()).orElse(value.getKey()),
+                        value.getKey().isEmpty()
+                                ? "\"\""
+                                : size(option.name(), value.getKey()).orElse(value.getKey()),
                         nodes(value.getValue().stream()
                                 .map(NodeAddress::hostAndPort)
                                 .toList())))

@@ -180,7 +180,8 @@ public final class PlanWords {
                         quantities.bytes(big.bytes()),
                         quantities.duration(big.millis()));
             case Risk.KeysUnseen(var seen, var all) -> of(quantities.brief(seen), quantities.brief(all));
-            case Risk.ByServers(var slots) -> of(slots); case Risk.RolesSaved() -> of();
+            case Risk.ByServers(var slots) -> of(slots);
+            case Risk.RolesSaved() -> of();
             case Risk.FunctionsDiffer(var source, var target, var libraries) -> of(source, target, libraries);
             case Risk.SlowerMethod(var grant) -> of(grant);
             case Risk.WaitsForReplicas(var slots, var millis) -> of(slots, quantities.duration(millis));

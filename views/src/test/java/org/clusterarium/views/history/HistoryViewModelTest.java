@@ -196,7 +196,12 @@ class HistoryViewModelTest {
         assertThat(read().span()).contains(Span.HOUR);
     }
 
-@Test void aFullMasterIsToldWithTheTimeOfItsRecord() { MemoryForecast full = new MemoryForecast.Full(SampleDeployment.HOST01_6381, 1 << 20, SampleHistory.NOW);
+    @Test
+    void aFullMasterIsToldWithTheTimeOfItsRecord() {
+        MemoryForecast full = new MemoryForecast.Full(SampleDeployment.HOST01_6381, 1 << 20, SampleHistory.NOW);
 
-assertThat(words.forecast(full, viewModel.present().topology(), SampleHistory.NOW).getFirst()).containsPattern("was at its limit of 1.0.MiB at [0-9]{2}:[0-9]{2}"); }
+        assertThat(words.forecast(full, viewModel.present().topology(), SampleHistory.NOW)
+                        .getFirst())
+                .containsPattern("was at its limit of 1.0.MiB at [0-9]{2}:[0-9]{2}");
+    }
 }

@@ -82,7 +82,8 @@ class MovingSlotsTest {
                 0,
                 OptionalLong.empty(),
                 running.pace(),
-                false, false,
+                false,
+                false,
                 Optional.of(Reason.of(PlanObstacle.HIDES_ITS_VIEW, HOST03_6381, "connection refused")),
                 Optional.empty());
         DeploymentSnapshot now = moment.snapshot().get();

@@ -1,16 +1,13 @@
 package org.clusterarium.views.operation;
-import java.util.Locale;
-import org.clusterarium.views.words.Messages;
-import org.clusterarium.model.topology.NodeAddress;
-import java.util.ArrayList;
-import org.clusterarium.model.topology.NodeId;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.SampleDeployment.HOST01_6381;
 import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 import static org.clusterarium.views.SampleDeployment.HOST03_6382;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
@@ -23,6 +20,8 @@ import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.preview.Harm;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.views.SampleDeployment;
@@ -30,6 +29,7 @@ import org.clusterarium.views.SampleOperations;
 import org.clusterarium.views.SampleRemote;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
+import org.clusterarium.views.words.Messages;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -202,12 +202,26 @@ class OperationsViewModelTest {
         assertThat(operations.obstacleToPlan()).contains(Obstacle.NOT_LIVE);
     }
 
-@Test void aRefusalNamesANewNodeByItsAddress() { operations.staged().stageSlots(SOME, SampleDeployment.HOST01_6381);
-Plan move = operations.staged().staged().get().orElseThrow().plan(); NodeId newcomer = new NodeId("e".repeat(NodeId.LENGTH));
-List<Plan.PlannedNode> nodes = new ArrayList<>(move.nodes()); nodes.add(new Plan.PlannedNode(newcomer, NodeAddress.of("10.9.9.9", 7000), "10.9.9.9"));
-operations.staged().clear(); operations.staged().stage(new Plan(PlanKind.ADD_NODE, move.madeFor(), nodes, move.steps()));
-StripContext context = new StripContext(operations, moment, Messages.of(StripContext.class, "Operation", Locale.ENGLISH), () -> {}, plan -> Optional.empty(), plan -> Optional.empty());
-Reason why = Reason.of(PlanObstacle.NOT_PROMOTED, newcomer);
+    @Test
+    void aRefusalNamesANewNodeByItsAddress() {
+        connect(ConnectionLabel.DEV);
+        operations.staged().stageSlots(SOME, SampleDeployment.HOST01_6381);
+        Plan move = operations.staged().staged().get().orElseThrow().plan();
+        NodeId newcomer = new NodeId("e".repeat(NodeId.LENGTH));
+        List<Plan.PlannedNode> nodes = new ArrayList<>(move.nodes());
+        nodes.add(new Plan.PlannedNode(newcomer, NodeAddress.of("10.9.9.9", 7000), "10.9.9.9"));
+        operations.staged().clear();
+        operations.staged().stage(new Plan(PlanKind.ADD_NODE, move.madeFor(), nodes, move.steps()));
+        StripContext context = new StripContext(
+                operations,
+                moment,
+                Messages.of(StripContext.class, "Operation", Locale.ENGLISH),
+                () -> {},
+                plan -> Optional.empty(),
+                plan -> Optional.empty());
+        Reason why = Reason.of(PlanObstacle.NOT_PROMOTED, newcomer);
 
-assertThat(context.describe(new StagingProblem(StagingProblem.Kind.NOT_STARTED, Optional.of(why)))).contains("10.9.9.9:7000"); }
+        assertThat(context.describe(new StagingProblem(StagingProblem.Kind.NOT_STARTED, Optional.of(why))))
+                .contains("10.9.9.9:7000");
+    }
 }

@@ -1,8 +1,4 @@
 package org.clusterarium.views.scene;
-import org.clusterarium.model.deployment.WriteObstacle;
-import org.clusterarium.model.deployment.ProcessState;
-import org.clusterarium.model.deployment.NodeStatus;
-import java.util.LinkedHashMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.SampleDeployment.HOST01_6381;
@@ -12,6 +8,7 @@ import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 import static org.clusterarium.views.SampleDeployment.KILL;
 import static org.clusterarium.views.SampleDeployment.PROMOTION;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,6 +25,9 @@ import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotRange;
@@ -350,10 +350,31 @@ class LiveSceneTest {
                 .containsExactly("master, has lost keys", "master, slow", "replica, lacks keys");
     }
 
-@Test void theBarDoesNotCallABusyMasterSilent() { at(KILL - 1); DeploymentSnapshot now = picture.moment().snapshot().get();
-Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(now.nodes());
-nodes.put(HOST01_6381, new NodeStatus(HOST01_6381, ProcessState.UNKNOWN, false, 1, 0, 0, 0, 0, OptionalLong.empty(), false, "", false, Set.of(WriteObstacle.BUSY), ""));
-DeploymentSnapshot busy = new DeploymentSnapshot(now.timeMicros(), now.topology(), now.hosts(), nodes, now.health(), now.probe());
+    @Test
+    void theBarDoesNotCallABusyMasterSilent() {
+        at(KILL - 1);
+        DeploymentSnapshot now = picture.moment().snapshot().get();
+        Map<NodeId, NodeStatus> nodes = new LinkedHashMap<>(now.nodes());
+        nodes.put(
+                HOST01_6381,
+                new NodeStatus(
+                        HOST01_6381,
+                        ProcessState.UNKNOWN,
+                        false,
+                        1,
+                        0,
+                        0,
+                        0,
+                        0,
+                        OptionalLong.empty(),
+                        false,
+                        "",
+                        false,
+                        Set.of(WriteObstacle.BUSY),
+                        ""));
+        DeploymentSnapshot busy =
+                new DeploymentSnapshot(now.timeMicros(), now.topology(), now.hosts(), nodes, now.health(), now.probe());
 
-assertThat(Scenes.texts(of(busy, LastingFaults.NONE))).contains("refused: the master is busy"); }
+        assertThat(Scenes.texts(of(busy, LastingFaults.NONE))).contains("refused: the master is busy");
+    }
 }

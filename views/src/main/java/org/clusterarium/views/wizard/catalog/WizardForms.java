@@ -139,9 +139,11 @@ public final class WizardForms {
         form.check("hardReset", request.hardReset());
         form.showFieldWhile("hardReset", request.resettable());
         form.check("shutdown", request.shutdown());
-        form.showFieldWhile("shutdown", request.outcome().map(Outcome::offersShutdown).orElse(true));
+        form.showFieldWhile(
+                "shutdown", request.outcome().map(Outcome::offersShutdown).orElse(true));
         for (Outcome outcome : Outcome.values()) {
-            form.sentence("explain." + outcome, request.outcome().map(outcome::equals).orElse(false));
+            form.sentence(
+                    "explain." + outcome, request.outcome().map(outcome::equals).orElse(false));
         }
     }
 

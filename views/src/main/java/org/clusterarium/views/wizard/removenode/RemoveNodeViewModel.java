@@ -71,7 +71,11 @@ public final class RemoveNodeViewModel extends WizardRequest {
             // the lab has started the node, so it also ends it; Sentinels would bring a running replica back
             shutdown.set(true);
         }
-        node.offerWithoutDefault(Stream.of(surveyed.nodes(any -> hasBus || !any.isMaster()), surveyed.lostReplicas(), surveyed.labSentinels()).flatMap(List::stream)
+        node.offerWithoutDefault(Stream.of(
+                        surveyed.nodes(any -> hasBus || !any.isMaster()),
+                        surveyed.lostReplicas(),
+                        surveyed.labSentinels())
+                .flatMap(List::stream)
                 .toList());
     }
 

@@ -98,7 +98,8 @@ final class RemoteAssembler {
                 answers,
                 replica -> troubles.now().stream()
                         .anyMatch(trouble -> trouble.kind().isUnreached() && isAt(trouble, replica)));
-        List<NodeObservation> own = MemberViews.withoutRemoved(MemberViews.withoutStrangers(removed.filter(answers), seeds, members));
+        List<NodeObservation> own =
+                MemberViews.withoutRemoved(MemberViews.withoutStrangers(removed.filter(answers), seeds, members));
         forgotten.update(own, sentinels);
         replication.confirm(sentinels.servers());
         List<NodeObservation> seen = replication.assembleWithout(own, nonMembers());
@@ -107,7 +108,8 @@ final class RemoteAssembler {
     }
 
     private List<NodeAddress> nonMembers() {
-        return Stream.of(providerReplicas.all(), forgotten.all(), removed.all()).flatMap(List::stream)
+        return Stream.of(providerReplicas.all(), forgotten.all(), removed.all())
+                .flatMap(List::stream)
                 .toList();
     }
 

@@ -325,7 +325,8 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                 .map(node ->
                         assembler.known().reachable(node.id(), node.address()).withoutBus())
                 .toList();
-        return settings.withLastKnown(reached.isEmpty() ? settings.lastKnown() : reached).without(assembler.removed()::isAt);
+        return settings.withLastKnown(reached.isEmpty() ? settings.lastKnown() : reached)
+                .without(assembler.removed()::isAt);
     }
 
     @Override

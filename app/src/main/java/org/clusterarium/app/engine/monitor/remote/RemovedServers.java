@@ -58,8 +58,9 @@ final class RemovedServers {
                 .filter(answer -> !isAt(answer.address()) || !answer.info().master())
                 .toList();
         gone = removals.entrySet().stream()
-                .filter(removal ->
-                        members.stream().map(NodeObservation::address).noneMatch(removal.getValue().reachedAt()::contains))
+                .filter(removal -> members.stream()
+                        .map(NodeObservation::address)
+                        .noneMatch(removal.getValue().reachedAt()::contains))
                 .map(Map.Entry::getKey)
                 .toList();
         return members;
@@ -72,14 +73,18 @@ final class RemovedServers {
         }
         if (!isAt(answer.address())) {
             removals.entrySet()
-                    .removeIf(removal -> answer.timeMicros() > removal.getValue().settledMicros()
-                            && answer.view().node(AddressId.of(removal.getKey())).isPresent());
+                    .removeIf(
+                            removal -> answer.timeMicros() > removal.getValue().settledMicros()
+                                    && answer.view()
+                                            .node(AddressId.of(removal.getKey()))
+                                            .isPresent());
         }
     }
 
     /** Whether this reachable address leads to a server that is leaving or has left. */
     synchronized boolean isAt(NodeAddress address) {
-        return removals.values().stream().anyMatch(removal -> removal.reachedAt().contains(address.withoutBus()));
+        return removals.values().stream()
+                .anyMatch(removal -> removal.reachedAt().contains(address.withoutBus()));
     }
 
     /** Returns the announced addresses of those that have left. */

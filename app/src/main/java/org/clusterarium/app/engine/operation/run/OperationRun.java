@@ -114,7 +114,8 @@ public final class OperationRun implements AutoCloseable {
         Operation operation = OperationJournals.prepare(plan, now, capabilities.slotsPerStep());
         OperationRun run = new OperationRun(
                 context, journals.begin(operation), OperationState.of(operation), options, pace, listener);
-        run.preflightCapabilities = capabilities; run.progress.movesWith(capabilities);
+        run.preflightCapabilities = capabilities;
+        run.progress.movesWith(capabilities);
         run.slowerMoveRisk = Rights.slowerMoveRisk(asked);
         return run;
     }
@@ -341,7 +342,8 @@ public final class OperationRun implements AutoCloseable {
         // the runner reads its inbox only after the first steps have begun
         steps.throttle().pace(pace, System.nanoTime());
         one.pace(pace);
-        progress.movesWith(steps.capabilities()); progress.attemptStarted();
+        progress.movesWith(steps.capabilities());
+        progress.attemptStarted();
         runner = one;
         if (stopWanted) {
             one.pause();

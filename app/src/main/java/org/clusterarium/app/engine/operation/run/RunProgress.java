@@ -1,5 +1,4 @@
 package org.clusterarium.app.engine.operation.run;
-import org.clusterarium.app.engine.operation.ServerCapabilities;
 
 import java.util.Map;
 import java.util.Optional;
@@ -7,6 +6,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.clusterarium.app.engine.operation.ServerCapabilities;
 import org.clusterarium.model.check.Progress;
 import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationProgress;
@@ -42,7 +42,8 @@ final class RunProgress implements OperationListener {
     /** The latest progress at the time when the current attempt started. */
     private volatile @Nullable Progress atAttemptStart;
 
-    private volatile boolean isAttemptRunning; private volatile boolean byServers;
+    private volatile boolean isAttemptRunning;
+    private volatile boolean byServers;
     private volatile long runningSinceNanos;
     private volatile long lastMoveNanos;
     private volatile long lastSlotNanos;
@@ -137,8 +138,11 @@ final class RunProgress implements OperationListener {
         return before == null ? progress : progress.after(before);
     }
 
-/** Notes who moves the slots. A later attempt may use another method. */
-void movesWith(ServerCapabilities servers) { byServers = state.get().operation().plan().moves().stream().allMatch(move -> servers.driver(move).isAtomic()); }
+    /** Notes who moves the slots. A later attempt may use another method. */
+    void movesWith(ServerCapabilities servers) {
+        byServers = state.get().operation().plan().moves().stream()
+                .allMatch(move -> servers.driver(move).isAtomic());
+    }
 
     /**
      * The current progress. Cheap to call.
@@ -167,7 +171,9 @@ void movesWith(ServerCapabilities servers) { byServers = state.get().operation()
                     0,
                     elapsed,
                     OptionalLong.empty(),
-                    pace, byServers, false,
+                    pace,
+                    byServers,
+                    false,
                     Optional.empty(),
                     problem);
         }
@@ -187,7 +193,9 @@ void movesWith(ServerCapabilities servers) { byServers = state.get().operation()
                 isRunning ? last.travelling() : 0,
                 elapsed,
                 isRunning && !isStalled ? remaining(last, all - done) : OptionalLong.empty(),
-                pace, byServers, isRunning && last.waitsForPerson(),
+                pace,
+                byServers,
+                isRunning && last.waitsForPerson(),
                 last.awaited()
                         .or(() -> Optional.of(Reason.of(PlanObstacle.NOTHING_MOVES))
                                 .filter(any -> isStalled)),

@@ -102,6 +102,7 @@ public record StoredFactsReader(ClusterGateway watcher, AddressMap routes, Secre
 
     /** Forgets the replicas that a finished plan has removed, so that no later check misses them. */
     public void forgetDetached(Plan plan) {
-        plan.leavingServers().forEach(server -> known.forget(routes.reachable(server).hostAndPort()));
+        plan.leavingServers()
+                .forEach(server -> known.forget(routes.reachable(server).hostAndPort()));
     }
 }

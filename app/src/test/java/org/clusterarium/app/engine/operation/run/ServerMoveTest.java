@@ -52,7 +52,10 @@ class ServerMoveTest {
             Operations operations = operations(session);
             cluster.hold(true);
             done(operations.start(reshard(operations, cluster), OperationPace.FULL));
-            assertThat(now(operations).byServers()).as("known before any key has moved").isTrue(); Await.until("keys travel", () -> cluster.sends(1));
+            assertThat(now(operations).byServers())
+                    .as("known before any key has moved")
+                    .isTrue();
+            Await.until("keys travel", () -> cluster.sends(1));
             if (kind == Kind.REDIS) {
                 Await.until("it is told how many", () -> now(operations).movedKeys() > 0);
                 assertThat(now(operations).estimated()).isTrue();
