@@ -96,7 +96,8 @@ public final class ConnectionTester {
     }
 
     private ConnectReport report() {
-        List<NodeObservation> direct = new Survey(gateway.forPolling(), settings.addressMap()).of(settings.seeds());
+        Survey survey = new Survey(gateway.forPolling(), settings.addressMap());
+        List<NodeObservation> direct = survey.of(settings.seeds());
         refusedLogins = troubles.now().stream()
                 .filter(trouble -> trouble.kind() == TroubleKind.WRONG_PASSWORD)
                 .toList();
@@ -110,8 +111,8 @@ public final class ConnectionTester {
                 : NodeObservation.inGroups(
                         new Survey(gateway.forPolling(), settings.addressMap()).of(watched), sentinelReports);
         List<SeedAnswer> seeds = settings.seeds().stream()
-                .map(seed ->
-                        sentinelAnswer(seed, sentinelReports, answers).orElseGet(() -> serverAnswer(seed, answers)))
+                .map(seed -> sentinelAnswer(seed, sentinelReports, answers)
+                        .orElseGet(() -> serverAnswer(seed, survey.answerAt(seed))))
                 .toList();
         Shape shape = Shape.together(answers.stream().map(NodeObservation::shape));
         List<Permission> denied = troubles.denied().stream()
@@ -137,10 +138,19 @@ public final class ConnectionTester {
     }
 
     /** Returns a successful result for a seed that is a Sentinel, if a server that it monitors answers. */
-    private static Optional<SeedAnswer> sentinelAnswer(
+    private Optional<SeedAnswer> sentinelAnswer(
             NodeAddress seed, SentinelReports sentinelReports, List<NodeObservation> answers) {
+        if (sentinelReports.all().isEmpty()
+                || answers.isEmpty()
+                || troubles.speakingResp(List.of(seed)).isEmpty()) {
+            return Optional.empty();
+        }
+        // the report of a Sentinel has the address by which the others know it, which is seldom its host name
+        String info =
+                gateway.forPolling().ask(seed, NodeCommand.of("INFO")).text().orElse("");
         return sentinelReports.all().stream()
-                .filter(one -> one.address().hostAndPort().equals(seed.hostAndPort()) && !answers.isEmpty())
+                .filter(one -> one.address().hostAndPort().equals(seed.hostAndPort())
+                        || !one.runId().isEmpty() && info.contains("run_id:" + one.runId()))
                 .findFirst()
                 .map(one -> new SeedAnswer(
                         seed,
@@ -150,10 +160,7 @@ public final class ConnectionTester {
                         Optional.empty()));
     }
 
-    private SeedAnswer serverAnswer(NodeAddress seed, List<NodeObservation> answers) {
-        Optional<NodeObservation> answer = answers.stream()
-                .filter(candidate -> candidate.address().hostAndPort().equals(seed.hostAndPort()))
-                .findFirst();
+    private SeedAnswer serverAnswer(NodeAddress seed, Optional<NodeObservation> answer) {
         return answer.map(found -> new SeedAnswer(
                         seed,
                         Optional.empty(),

@@ -65,6 +65,11 @@ public final class Survey {
         return new ReplicationAssembler().assembleWithout(List.copyOf(answers.values()), hidden.all());
     }
 
+    /** The answer at this reachable address, even if the result lists that server under another one, such as its IP address. */
+    public Optional<NodeObservation> answerAt(NodeAddress address) {
+        return Optional.ofNullable(answers.get(address.withoutBus()));
+    }
+
     /** A server that was not asked has no usable address. */
     private boolean isUnreached(NodeAddress server, Set<NodeAddress> asked) {
         return !asked.contains(server) || reader.wasUnreached(server);

@@ -33,6 +33,7 @@ import org.clusterarium.testservers.Certificates;
 import org.clusterarium.testservers.FreePorts;
 import org.clusterarium.testservers.RedisProcess;
 import org.clusterarium.testservers.TestDeployment;
+import org.clusterarium.testservers.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,34 @@ class ConnectionTesterTest {
                         .contains(TroubleKind.PASSWORD_NOT_WANTED);
             }
         }
+    }
+
+    @Test
+    void aHostNameLeadsToAServerThatOthersKnowByItsIpAddress() {
+        try (RedisProcess master = RedisProcess.start();
+                RedisProcess replica = RedisProcess.start(
+                        "--replicaof", "127.0.0.1", "" + master.address().port());
+                RedisProcess first = sentinelOf(master);
+                RedisProcess second = sentinelOf(master)) {
+            Await.until(
+                    "all know each other",
+                    () -> master.ask("INFO").contains("state=online")
+                            && first.ask("INFO").contains("sentinels=2")
+                            && second.ask("INFO").contains("sentinels=2"));
+
+            assertThat(List.of(master, replica, first)).allSatisfy(server -> {
+                NodeAddress named =
+                        new NodeAddress("localhost", server.address().port(), 0);
+                assertThat(trouble(ConnectionSettings.to("t", List.of(named)), SecretSupplier.NONE))
+                        .isEmpty();
+            });
+        }
+    }
+
+    private static RedisProcess sentinelOf(RedisProcess master) {
+        return RedisProcess.startSentinel(
+                TestServer.REDIS_7,
+                "sentinel monitor shop 127.0.0.1 " + master.address().port() + " 2\n");
     }
 
     @Test
