@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import javafx.geometry.Point2D;
 import org.clusterarium.app.engine.monitor.remote.RemoteSession;
+import org.clusterarium.model.investigate.Investigator;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.TraceEvent;
@@ -173,6 +174,14 @@ class ReplicationWindowTest {
     @Test
     void aRemovedSeedLeavesUntilItFollowsAgain() {
         window.operate("localhost:" + server(1).port(), 3);
+        assertThat(session()
+                        .inspection()
+                        .orElseThrow()
+                        .investigate(Investigator::slowLogThresholds)
+                        .toCompletableFuture()
+                        .join())
+                .as("each server is asked once")
+                .hasSize(3);
         openRemoval(1);
         window.awaitText("wizard", "keeps its data and becomes a separate master");
         window.click("wizard-next");

@@ -364,7 +364,10 @@ final class ServerActors {
                 || node.has(NodeFlag.PFAIL)
                 || !events.suspecters(node.id()).isEmpty() && isDown(node)
                 || !downStates(node).isEmpty();
-        return isNoticed
+        // the other nodes count the node timeout
+        boolean isUncounted =
+                hasBus() && isDown(node) && snapshot.topology().nodes().stream().allMatch(this::isDown);
+        return isNoticed || isUncounted
                 ? Optional.empty()
                 : countedBySentinelsSince(node)
                         .or(() -> silentSince(node))

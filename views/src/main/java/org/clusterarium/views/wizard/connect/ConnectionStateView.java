@@ -41,7 +41,7 @@ public final class ConnectionStateView extends StackPane {
     private void show(ConnectionStateViewModel.State state) {
         panel.getChildren().clear();
         Parts.show(panel, !state.facts().isEmpty());
-        page.setHeadline(state.title(), "");
+        page.setHeadline(state.title(), state.facts().isEmpty() ? "" : texts.get("state.howToEdit"));
         brief(state.facts()).forEach(fact -> add(fact, "connection-fact"));
         section("state.staleTitle", state.stale(), "connection-stale");
         section("state.missingTitle", state.missing(), "connection-missing");

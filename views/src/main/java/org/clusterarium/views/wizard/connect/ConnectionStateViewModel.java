@@ -20,6 +20,7 @@ import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.deployment.Permission;
 import org.clusterarium.model.deployment.RemoteConnection;
 import org.clusterarium.model.deployment.Trouble;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.control.Changes;
@@ -83,6 +84,11 @@ public final class ConnectionStateViewModel {
 
     private State of(RemoteConnection connection) {
         List<String> facts = new ArrayList<>();
+        facts.add(texts.get(
+                "state.seeds",
+                connection.settings().seeds().stream()
+                        .map(NodeAddress::hostAndPort)
+                        .collect(Collectors.joining(", "))));
         Shape shape = moment.snapshot().get().topology().shape();
         facts.add(texts.get("state.shape", texts.get("shape." + shape.name())));
         Collection<NodeStatus> nodes = moment.snapshot().get().nodes().values();
@@ -95,9 +101,7 @@ public final class ConnectionStateViewModel {
         if (connection.settings().ssh().enabled()) {
             facts.add(texts.get("state.ssh", connection.settings().ssh().host()));
         }
-        if (connection.settings().tls().enabled()) {
-            facts.add(texts.get("state.tls"));
-        }
+        facts.add(texts.get(connection.settings().tls().enabled() ? "state.tls" : "state.noTls"));
         connection
                 .routes()
                 .asText()

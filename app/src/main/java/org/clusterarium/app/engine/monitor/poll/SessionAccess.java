@@ -35,6 +35,11 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
         /** Reachable addresses of all nodes, the seeds first. */
         List<NodeAddress> nodes();
 
+        /** One reachable address for each member among the {@link #nodes()}. A seed may be a second address of a member, such as its host name. */
+        default List<NodeAddress> members() {
+            return nodes();
+        }
+
         AddressMap routes();
 
         /** Adds the route to a future member that is reachable at another address than it announces. */

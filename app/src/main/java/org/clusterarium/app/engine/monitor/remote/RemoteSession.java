@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.GatewayOptions.Tunnel;
@@ -397,17 +398,25 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
     private final class Guide implements SessionAccess.Guide {
         @Override
         public List<NodeAddress> nodes() {
-            Set<NodeAddress> nodes = new LinkedHashSet<>();
-            for (ClusterNode node : cluster.latest().topology().nodes()) {
-                NodeAddress reachable =
-                        assembler.known().reachable(node.id(), node.address()).withoutBus();
-                if (isReachable(node)) {
-                    nodes.add(reachable);
-                }
-            }
+            Set<NodeAddress> nodes = addressesOf(RemoteSession.this::isReachable);
             nodes.removeIf(assembler.removed()::isAt);
             nodes.addAll(assembler.servers(watch.latest()));
             return List.copyOf(nodes);
+        }
+
+        @Override
+        public List<NodeAddress> members() {
+            Set<NodeAddress> members = addressesOf(any -> true);
+            return members.isEmpty()
+                    ? nodes()
+                    : nodes().stream().filter(members::contains).toList();
+        }
+
+        private Set<NodeAddress> addressesOf(Predicate<ClusterNode> filter) {
+            return latest().topology().nodes().stream()
+                    .filter(filter)
+                    .map(node -> routes().reachable(node.id(), node.address()).withoutBus())
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
         }
 
         @Override

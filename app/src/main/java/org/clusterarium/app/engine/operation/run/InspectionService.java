@@ -68,7 +68,7 @@ record InspectionService(
     public <T> CompletionStage<T> investigate(Function<Investigator, T> questions) {
         return tasks.submit(() -> questions.apply(new NodeInvestigator(
                 new NodeInvestigator.Access(session.gateway(), session.secrets()),
-                session.guide().nodes())));
+                session.guide().members())));
     }
 
     @Override

@@ -457,4 +457,16 @@ class TrueWordsTest {
                 .contains("No writes to some keys")
                 .doesNotContain("slots");
     }
+
+    @Test
+    void noTimerRunsWhenAllNodesAreDead() {
+        VirtualLab lab = form(CLUSTER);
+        lab.inject(new Fault.KillHost("host01"));
+        lab.inject(new Fault.KillHost("host02"));
+        play(lab, new Fault.KillHost("host03"), 1);
+
+        assertThat(lab.latest().topology().nodes())
+                .hasSize(6)
+                .allMatch(node -> timer(lab, node.id()).isEmpty());
+    }
 }
