@@ -108,7 +108,7 @@ public record ClusterObservation(
 
     /** The failure domain of a node: nodes with the same value fail together. */
     public String hostOf(ClusterNode node) {
-        return hosts.getOrDefault(node.id(), node.address().host());
+        return hosts.getOrDefault(node.id(), node.address().machine());
     }
 
     /** {@link ServerState#UNKNOWN} for a node that was not asked. */

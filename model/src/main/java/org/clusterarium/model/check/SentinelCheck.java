@@ -68,6 +68,9 @@ public final class SentinelCheck {
         findings.addAll(WatchedServerCheck.check(reports, servers, name, master));
         checkOutlook(name, master);
         checkAddresses(name, opinions);
+        reports.listedTwice(name)
+                .ifPresent(
+                        both -> findings.add(new SentinelFinding.ListedTwice(name, both.getFirst(), both.getLast())));
         checkServers(name, master, opinions);
         checkCountAndQuorum(name, master);
         checkVoters(name, opinions);
@@ -238,9 +241,9 @@ public final class SentinelCheck {
 
     private void checkCountAndQuorum(String name, MasterReport master) {
         Set<String> hosts = master.sentinels().stream()
-                .map(other -> other.address().host())
+                .map(other -> other.address().machine())
                 .collect(Collectors.toCollection(TreeSet::new));
-        reports.opinions(name).forEach(one -> hosts.add(one.sentinel().address().host()));
+        reports.opinions(name).forEach(one -> hosts.add(one.sentinel().address().machine()));
         // accept a single host if it is localhost, because the clients would fail with it too
         boolean isLocal = hosts.stream().allMatch(NodeAddress::isLoopback);
         boolean isTooHigh = master.settings().quorum() > master.voters();
@@ -259,7 +262,7 @@ public final class SentinelCheck {
     /** Whether several Sentinels share the host, and the others would be too few for a failover. */
     private boolean isCriticalHost(String host, String name) {
         List<Opinion> there = reports.opinions(name).stream()
-                .filter(one -> one.sentinel().address().host().equals(host))
+                .filter(one -> one.sentinel().address().machine().equals(host))
                 .toList();
         return there.size() > 1
                 && there.stream()

@@ -162,6 +162,11 @@ public sealed interface SentinelFinding extends Finding {
     @WireName("WatchedTwice")
     record WatchedTwice(String master, String other, NodeId server) implements SentinelFinding {}
 
+    /** A Sentinel lists one server under two addresses. If it promotes one, it tells the other to follow it, so the server follows itself. */
+    @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.DECIDE)
+    @WireName("ServerListedTwice")
+    record ListedTwice(String master, String address, String other) implements SentinelFinding {}
+
     /** A server answers Sentinels with errors only, or does not let them in. */
     @Judgement(area = Area.SENTINELS, state = HealthState.AT_RISK, remedy = Remedy.REPAIR)
     @WireName("RefusesSentinels")

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 
@@ -65,6 +66,15 @@ public record AddressMap(List<Entry> entries) {
                 .findFirst()
                 .map(Entry::reachable)
                 .orElseGet(() -> reachable(announced));
+    }
+
+    /** Returns the topology with each node at its reachable address. Command logs and slow logs name nodes by those. */
+    public ClusterTopology reachable(ClusterTopology announced) {
+        return entries.isEmpty()
+                ? announced
+                : announced.with(announced.nodes().stream()
+                        .map(node -> node.at(reachable(node.id(), node.address())))
+                        .toList());
     }
 
     /** The address announced by the node that is reached here: the reverse of {@link #reachable(NodeAddress)}. */

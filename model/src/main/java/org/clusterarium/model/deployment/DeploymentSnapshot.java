@@ -273,7 +273,7 @@ public record DeploymentSnapshot(
     public DeploymentSnapshot with(SentinelReports reports) {
         List<HostStatus> all = new ArrayList<>(hosts);
         for (SentinelReport one : reports.all()) {
-            String address = one.address().host();
+            String address = one.address().machine();
             if (all.stream().noneMatch(host -> host.has(one.address()))) {
                 all.add(new HostStatus(new Host(address, address), ProcessState.UNKNOWN, timeMicros, List.of()));
             }

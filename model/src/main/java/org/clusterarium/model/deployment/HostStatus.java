@@ -39,7 +39,7 @@ public record HostStatus(
 
     /** Whether the server or Sentinel at this address runs on this host. */
     public boolean has(NodeAddress address) {
-        return host.address().equals(address.host())
+        return host.address().equals(address.machine())
                 && listeners
                         .map(own -> own.stream().anyMatch(one -> one.port() == address.port()))
                         .orElse(true);

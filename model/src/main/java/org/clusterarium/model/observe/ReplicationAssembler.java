@@ -1,11 +1,13 @@
 package org.clusterarium.model.observe;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -28,6 +30,7 @@ public final class ReplicationAssembler {
     /** The servers that are known only as the master of a replica, and have never answered. */
     private final Set<NodeId> hearsay = new HashSet<>();
 
+    private List<NodeAddress> hidden = List.of();
     private boolean hasAssembled;
 
     public ReplicationAssembler() {
@@ -54,6 +57,11 @@ public final class ReplicationAssembler {
     /** Keeps these servers although they have never answered, because Sentinels watch them. */
     public void confirm(List<NodeAddress> servers) {
         servers.forEach(server -> hearsay.remove(AddressId.of(server)));
+    }
+
+    /** Leaves these servers out of the views until the next call. They are remembered, because their removal may fail. */
+    public void hide(List<NodeAddress> servers) {
+        hidden = List.copyOf(servers);
     }
 
     private boolean isMember(NodeObservation answer) {
@@ -86,22 +94,28 @@ public final class ReplicationAssembler {
         return seen;
     }
 
-    /** Detects addresses that lead to the same process. The canonical one is the address that other servers use, or else the one polled first. */
+    /** Detects addresses that lead to the same process. The canonical one is an address that other servers use. Among equals it stays the same, or is the one polled first. */
     private void learnAliases(List<NodeObservation> answers) {
         Set<NodeId> named = new HashSet<>();
         answers.forEach(answer -> answer.view().nodes().stream()
                 .filter(node -> !node.has(NodeFlag.MYSELF))
                 .forEach(node -> named.add(node.id())));
+        // an alias is not polled. If the others now use only that, it must be polled again, as a fresh survey would do
+        answers.forEach(answer -> answer.id()
+                .filter(id -> !named.contains(id))
+                .ifPresent(id -> named.forEach(alias -> aliases.remove(alias, id))));
         Map<String, NodeId> byProcess = new LinkedHashMap<>();
+        Comparator<NodeId> preferred = Comparator.comparing((NodeId id) -> !named.contains(id))
+                .thenComparing(id -> !remembered.containsKey(id));
         for (NodeObservation answer : answers) {
-            answer.id().filter(named::contains).ifPresent(id -> byProcess.putIfAbsent(answer.runId(), id));
+            answer.id().ifPresent(id -> byProcess.merge(answer.runId(), id, BinaryOperator.minBy(preferred)));
         }
         for (NodeObservation answer : answers) {
             if (answer.runId().isEmpty() || answer.id().isEmpty()) {
                 continue;
             }
             NodeId id = answer.id().get();
-            NodeId first = byProcess.putIfAbsent(answer.runId(), id);
+            NodeId first = byProcess.get(answer.runId());
             aliases.remove(id);
             if (first != null && !first.equals(id)) {
                 aliases.put(id, first);
@@ -138,6 +152,7 @@ public final class ReplicationAssembler {
 
     private List<ClusterNode> nodesAround(NodeId self) {
         return remembered.values().stream()
+                .filter(node -> node.id().equals(self) || !hidden.contains(node.address()))
                 .map(node -> canonical(node, node.id().equals(self)))
                 .toList();
     }

@@ -273,7 +273,7 @@ public final class SnapshotAssembler {
             for (ClusterNode node : topology.nodes()) {
                 LabNode process = around.processes().get(node.id());
                 Host host = process == null
-                        ? strangers.computeIfAbsent(node.address().host(), address -> announced(node, address))
+                        ? strangers.computeIfAbsent(node.address().machine(), address -> announced(node, address))
                         : process.host();
                 byHost.computeIfAbsent(host, unseen -> new ArrayList<>()).add(node.id());
             }

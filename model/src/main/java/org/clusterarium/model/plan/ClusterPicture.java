@@ -73,7 +73,7 @@ public record ClusterPicture(
 
     /** Returns the node's host, which is its failure domain. */
     public String hostOf(ClusterNode node) {
-        return hosts.getOrDefault(node.id(), node.address().host());
+        return hosts.getOrDefault(node.id(), node.address().machine());
     }
 
     /** Whether the Sentinel or server at this address runs on the host. */
@@ -82,9 +82,9 @@ public record ClusterPicture(
         if (known != null) {
             return known.equals(host);
         }
-        return address.host().equals(host)
+        return address.machine().equals(host)
                 || topology.nodes().stream()
-                        .anyMatch(node -> node.address().host().equals(address.host())
+                        .anyMatch(node -> node.address().machine().equals(address.machine())
                                 && hostOf(node).equals(host));
     }
 

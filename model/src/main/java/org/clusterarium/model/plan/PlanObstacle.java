@@ -262,6 +262,8 @@ public enum PlanObstacle {
     NOT_WATCHED("No Sentinel watches a master with the name {0}. They watch: {1}"),
     WATCHED_TWICE(
             "{0} and {1} are two names for the same servers. After a failover under one name, Sentinels start another failover under the other name, and writes are lost. Remove one of the names (sentinel remove)"),
+    LISTED_TWICE(
+            "The Sentinels list one server twice, as {0} and {1}. A failover could make it its own replica. Reset the Sentinels first (sentinel reset)"),
     NO_RESET_NOW(
             "{0} is down or failing over. If you reset the Sentinels now, they would stop the failover. Wait until it is over"),
     SERVER_FORGOTTEN(

@@ -42,12 +42,23 @@ final class SentinelFailover {
      * Creates the planner for a master; empty if no Sentinel monitors it.
      *
      * @param former the master at the time of the step; in a plan with several failovers, it may not be the current one
-     * @throws RefusedException if Sentinels monitor it under two names: each would get its own failover
+     * @throws RefusedException if Sentinels monitor it under two names: each would get its own failover. Also if they list a server twice
      */
     static Optional<SentinelFailover> of(ClusterPicture picture, ClusterNode former) {
         SentinelReports reports = picture.watching().reports();
         Optional<String> name = reports.nameOf(former.address());
-        name.ifPresent(known -> requireOneName(reports, known, former.address()));
+        name.ifPresent(known -> requireOneName(
+                reports,
+                known,
+                former
+                        .address())); // while the master is down, the Sentinels cannot be reset, and a failover is the
+                                      // only way out
+        name.filter(known -> reports.opinions(known).stream()
+                        .allMatch(one -> one.master().instance().isUsable()))
+                .flatMap(reports::listedTwice)
+                .ifPresent(both -> {
+                    throw new RefusedException(PlanObstacle.LISTED_TWICE, both.getFirst(), both.getLast());
+                });
         return name.flatMap(known -> reports.leading(known)
                 .map(opinion -> new SentinelFailover(picture.watching(), known, former.id(), opinion.master())));
     }

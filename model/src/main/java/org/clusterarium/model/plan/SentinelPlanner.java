@@ -73,8 +73,12 @@ public final class SentinelPlanner {
             if (!isCalm) {
                 throw new RefusedException(PlanObstacle.NO_RESET_NOW, name);
             }
-            int replicas = (int)
-                    one.master().promotableReplicas().stream().filter(stays).count();
+            int replicas = (int) one.master().promotableReplicas().stream()
+                    .filter(stays)
+                    .map(replica -> replica.instance().id())
+                    .filter(runId -> !runId.equals(one.master().instance().id()))
+                    .distinct()
+                    .count();
             steps.add(new SentinelStep.Reset(name, one.sentinel().address(), opinions.size() - 1, replicas));
         }
         return steps;

@@ -151,7 +151,7 @@ final class RiskAssessor {
     }
 
     private static String host(Map<NodeId, String> hosts, ClusterNode node) {
-        return hosts.getOrDefault(node.id(), node.address().host());
+        return hosts.getOrDefault(node.id(), node.address().machine());
     }
 
     private void assessCoverage() {

@@ -74,7 +74,7 @@ final class SnapshotBuilder {
         Map<String, List<NodeId>> hosts = new TreeMap<>();
         for (Member member : members) {
             statuses.put(member.id, member.status());
-            hosts.computeIfAbsent(member.address.host(), none -> new ArrayList<>())
+            hosts.computeIfAbsent(member.address.machine(), none -> new ArrayList<>())
                     .add(member.id);
         }
         List<HostStatus> hostStatuses = hosts.entrySet().stream()

@@ -75,6 +75,21 @@ public record MasterReport(
                 .toList();
     }
 
+    /** The addresses of a live server that this Sentinel lists more than once, such as by host name and by IP address; empty if there is none. */
+    List<NodeAddress> listedTwice() {
+        Map<String, NodeAddress> byRunId = new LinkedHashMap<>(Map.of(instance.id(), instance.address()));
+        for (ReplicaReport replica : replicas) {
+            InstanceReport server = replica.instance();
+            NodeAddress first = server.isUsable() && !server.id().isEmpty()
+                    ? byRunId.putIfAbsent(server.id(), server.address())
+                    : null;
+            if (first != null && !first.equals(server.address())) {
+                return List.of(first, server.address());
+            }
+        }
+        return List.of();
+    }
+
     /** Replicas that this Sentinel could promote, its first choice first. */
     public List<ReplicaReport> promotableReplicas() {
         return ReplicaFitness.promotableReplicas(this);

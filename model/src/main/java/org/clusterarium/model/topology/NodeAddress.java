@@ -38,6 +38,11 @@ public record NodeAddress(String host, int port, int busPort) {
         return host.startsWith("127.") || host.equals("::1") || host.equals("localhost");
     }
 
+    /** The host as a failure domain: {@code localhost} counts as 127.0.0.1. Other names are not resolved. */
+    public String machine() {
+        return host.equals("localhost") ? "127.0.0.1" : host;
+    }
+
     /** The address without the bus port. Clients do not need that port, and some sources do not report it. */
     public NodeAddress withoutBus() {
         return new NodeAddress(host, port, 0);

@@ -156,6 +156,17 @@ public record SentinelReports(List<SentinelReport> all, Map<NodeId, PromotionChe
                 .findFirst();
     }
 
+    /** Two addresses, as sorted {@code host:port}, under which a Sentinel lists one server of this master; empty if none does. */
+    public Optional<List<String>> listedTwice(String name) {
+        return opinions(name).stream()
+                .map(one -> one.master().listedTwice().stream()
+                        .map(NodeAddress::hostAndPort)
+                        .sorted()
+                        .toList())
+                .filter(both -> !both.isEmpty())
+                .findFirst();
+    }
+
     /** Another master name under which the server is also monitored, which is a misconfiguration. */
     public Optional<String> otherName(String name, NodeAddress server) {
         return masterNames().stream()

@@ -105,7 +105,7 @@ public final class SplitBrain {
     }
 
     /** Whether neither a cluster nor Sentinels exist, so that only an operator can end a split brain. */
-    static boolean isUnwatched(DeploymentSnapshot snapshot) {
+    public static boolean isUnwatched(DeploymentSnapshot snapshot) {
         return !snapshot.topology().has(Capability.SHARDS)
                 && snapshot.sentinels().isEmpty();
     }

@@ -1,6 +1,7 @@
 package org.clusterarium.model.watch;
 
 import java.util.Optional;
+import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.CommandLog;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.DeploymentKind;
@@ -75,6 +76,11 @@ public interface Deployment {
     /** The connection behind it, for external servers only. */
     default Optional<RemoteConnection> remote() {
         return Optional.empty();
+    }
+
+    /** Where the nodes are reached that announce another address. */
+    default AddressMap routes() {
+        return remote().map(RemoteConnection::routes).orElse(AddressMap.EMPTY);
     }
 
     /** The operations that can be run on it; absent if there are none, as in a recording. */

@@ -41,7 +41,7 @@ class HealthTest {
             ReplicaLinkDown ReplicaOfNoMaster ReplicaRefusesWrites ReplicasOnHostOfMaster RestartsEmpty
             SentinelCutOff SentinelDead SentinelFileUnwritable SentinelIdTwice SentinelIdle SentinelInTilt
             SentinelSettingsDiffer SentinelSilent SentinelUnknown SeveralMasters SlotOpen SlotOpenOnReplica
-            SlotsDisputed SlowNode StrayKeys ViewsDisagree WatchedTwice
+            SlotsDisputed SlowNode StrayKeys ViewsDisagree WatchedTwice ServerListedTwice
             NothingWatched QuorumTooHigh ReplicaWithoutData SentinelCommandsRenamed SentinelRefusesOthers
             SentinelRightsMissing WatchedReplicaDown
             AofRewriteFailed BufferBelowBacklog BusPortClosed MasterUnwatched ReplicaDropsWrites ReplicaEpochOld ReplicaLoginRefused

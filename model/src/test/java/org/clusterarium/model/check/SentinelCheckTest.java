@@ -354,4 +354,13 @@ class SentinelCheckTest {
         assertThat(SentinelCheck.check(new Sentinels(3).reports(), Optional.of(servers)))
                 .containsExactly(new SentinelFinding.RestartsEmpty(NAME, master));
     }
+
+    @Test
+    void aServerWithTwoAddressesIsFound() {
+        assertThat(check(new Sentinels(3).withAlias()))
+                .containsExactly(new SentinelFinding.ListedTwice(
+                        NAME,
+                        Sentinels.server(2).hostAndPort(),
+                        Sentinels.server(3).hostAndPort()));
+    }
 }

@@ -293,4 +293,14 @@ class SentinelPlannerTest {
         assertThatThrownBy(() -> RemoveNodePlanner.plan(picture(new Sentinels(3)), request))
                 .hasMessageContaining("if it is shut down too");
     }
+
+    @Test
+    void aServerThatIsListedTwiceNeedsAResetBeforeAFailover() {
+        ClusterPicture twice = picture(new Sentinels(3).withAlias());
+
+        assertThatThrownBy(() -> SentinelPlanner.failOver(twice, NAME, Optional.empty()))
+                .hasMessageContaining("one server twice");
+        assertThat(SentinelPlanner.forgetDead(twice, NAME).steps())
+                .contains(new SentinelStep.Reset(NAME, Sentinels.sentinel(1), 2, 1));
+    }
 }

@@ -26,6 +26,7 @@ public final class Sentinels {
     private int priority = 100;
     private long linkDownMillis;
     private int followed;
+    private boolean hasAlias;
     private long silentMillis = 200;
     private long infoMillis = 100;
     private String masterFlags = "master";
@@ -145,13 +146,19 @@ public final class Sentinels {
                 : List.of(master(NAME, sentinel), others.master(otherName, sentinel));
     }
 
+    /** Makes both replicas addresses of one process. */
+    public Sentinels withAlias() {
+        hasAlias = true;
+        return this;
+    }
+
     private MasterReport master(String name, int sentinel) {
         boolean isSwitched = elsewhere.contains(sentinel);
         int first = isSwitched ? 2 : 1;
         List<ReplicaReport> replicas = new ArrayList<>();
         for (int host : isSwitched ? List.of(1, 3) : List.of(2, 3)) {
             replicas.add(new ReplicaReport(
-                    instance(server(host), "run" + host, replicaFlags),
+                    instance(server(host), "run" + (hasAlias ? 2 : host), replicaFlags),
                     Optional.of(server(followed == 0 ? first : followed)),
                     linkDownMillis,
                     priority,

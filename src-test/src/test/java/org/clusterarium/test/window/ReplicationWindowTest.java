@@ -141,6 +141,35 @@ class ReplicationWindowTest {
         assertThat(server(successor).cli("GET", "key")).isEqualTo("value");
     }
 
+    @Test
+    void aServerWithTwoNamesStaysOneServerThroughFailovers() {
+        server(1).cli("REPLICAOF", "localhost", Integer.toString(server(0).port()));
+        awaitFollowing(0, 1, 2);
+
+        window.operate("localhost:" + server(0).port(), 3);
+        assertThat(session().latest().hosts()).hasSize(1);
+
+        failOverTo(1, false);
+        awaitFollowing(1, 0, 2);
+        Await.until(
+                "the window shows the new roles",
+                20,
+                () -> shown(0).isReplica() && shown(0).address().host().equals("127.0.0.1"),
+                () -> session().latest().topology().toString());
+        server(1).kill();
+        Await.until("the master is silent", 20, () -> window.answering() == 2);
+        assertThat(shown(0).address().host()).isEqualTo("127.0.0.1");
+        failOverTo(0, true);
+        awaitFollowing(0, 2);
+    }
+
+    private void failOverTo(int replica, boolean isDangerous) {
+        window.robot().clickOn(place(replica));
+        window.press("wizard.failover");
+        window.click("wizard-next");
+        apply(isDangerous);
+    }
+
     private void openRemoval(int index) {
         window.robot().clickOn(place(index));
         window.press("wizard.remove-node");

@@ -59,8 +59,7 @@ final class BlockedNodes {
 
     /** Each blocked node with its longest command, and when its last long command ended. */
     Map<NodeId, Slowness> found() {
-        return found(
-                log, moment.snapshot().get().topology(), moment.timeMicros().get());
+        return found(log, moment.reachableTopology(), moment.timeMicros().get());
     }
 
     static Map<NodeId, Slowness> found(SlowLog log, ClusterTopology topology, long nowMicros) {

@@ -34,6 +34,9 @@ final class SentinelActions {
             when f.actual().equals(f.server()) -> new FindingAction.Command(f.server(), "REPLICAOF NO ONE", "");
             case SentinelFinding.RestartsEmpty _ -> new FindingAction.Page("configuration", "appendonly");
             case SentinelFinding.DownAfterShort _ -> new FindingAction.Page("slowlog", "");
+            case SentinelFinding.ListedTwice f ->
+                new FindingAction.Staged(
+                        picture -> SentinelPlanner.forgetDead(picture, f.master()), "action.reset", "");
             case SentinelFinding.Dead f -> forgetDead(f.master());
             case SentinelFinding.ReplicaDown f -> forgetDead(f.master());
             case SentinelFinding.QuorumTooHigh f -> set(f.master(), "quorum", Integer.toString(f.sentinels() / 2 + 1));

@@ -18,6 +18,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.SimpleObjectProperty;
+import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.DeploymentKind;
@@ -27,6 +28,7 @@ import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.Operations;
 import org.clusterarium.model.preview.MoveRates;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.ShardNumbering;
 import org.clusterarium.model.trace.ShardHistory;
 import org.clusterarium.model.trace.ShownMoments;
@@ -479,5 +481,14 @@ public final class MomentViewModel {
         return Optional.ofNullable(lostWritesByTime.floorEntry(timeMicros.get()))
                 .map(Map.Entry::getValue)
                 .orElse(0L);
+    }
+
+    /** The topology shown, with each node at the address at which it is asked. */
+    public ClusterTopology reachableTopology() {
+        return deployment()
+                .get()
+                .map(Deployment::routes)
+                .orElse(AddressMap.EMPTY)
+                .reachable(snapshot().get().topology());
     }
 }

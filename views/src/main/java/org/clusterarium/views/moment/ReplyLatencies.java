@@ -60,8 +60,7 @@ public final class ReplyLatencies {
 
     private void refresh() {
         CommandLog log = moment.deployment().get().map(Deployment::commandLog).orElse(CommandLog.NONE);
-        latencies.update(
-                log, moment.snapshot().get().topology(), moment.timeMicros().get());
+        latencies.update(log, moment.reachableTopology(), moment.timeMicros().get());
         latest.set(latencies.latest());
         slow.set(latencies.slow().keySet());
     }

@@ -34,6 +34,7 @@ public final class OperationStrip extends VBox {
     private final UnfinishedBar unfinished;
     private final RunningView running;
     private final StagedView staged;
+    private final HBox queued;
     private final ReadOnlyBooleanWrapper needed = new ReadOnlyBooleanWrapper();
     private long waitedMicros;
     private final Subscription subscription;
@@ -45,6 +46,10 @@ public final class OperationStrip extends VBox {
         running = new RunningView(context, folded);
         staged = new StagedView(context, folded);
         VBox.setVgrow(staged, Priority.ALWAYS);
+        queued = RunningView.note(
+                Tone.INFO, "mdi2i-information-outline", "", context.messages().get("queued"));
+        queued.setId("operation-queued");
+        queued.getChildren().add(context.icon("queued.discard", "mdi2c-close", model.staged()::clear));
         setId("operation-strip");
         getStyleClass().addAll("panel", "operation-strip");
         Parts.style(this, PlanPreviewView.class, "Plan.css");
@@ -146,6 +151,8 @@ public final class OperationStrip extends VBox {
         VBox.setVgrow(running, showsPlan ? Priority.NEVER : Priority.ALWAYS);
         if (showsPlan) {
             parts.add(staged);
+        } else if (model.staged().staged().get().isPresent()) {
+            parts.add(queued);
         }
         model.staged().problem().get().ifPresent(problem -> parts.add(problem(problem)));
         if (!parts.equals(getChildren())) {

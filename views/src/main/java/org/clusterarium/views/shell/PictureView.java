@@ -107,7 +107,7 @@ final class PictureView extends StackPane {
 
     private List<MenuItem> pagesAbout(NodeId id, Messages texts) {
         List<MenuItem> items = new ArrayList<>();
-        window.moment().snapshot().get().topology().node(id).ifPresent(node -> {
+        window.moment().reachableTopology().node(id).ifPresent(node -> {
             for (DeploymentPage page : navigation.pages(Place.PERFORMANCE)) {
                 if (List.of("slowlog", "clients").contains(page.id())) {
                     MenuItem item = new MenuItem(texts.get("tab." + page.id()));

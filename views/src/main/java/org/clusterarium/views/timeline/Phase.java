@@ -19,6 +19,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.SplitBrain;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.Timeline;
@@ -185,6 +186,10 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
             return this;
         }
         DeploymentSnapshot then = timeline.snapshotAt(fromMicros - 1);
+        if (SplitBrain.isUnwatched(then)) {
+            // plain replication has no suspicion to wait for
+            return new Phase(Kind.EARLIER, fromMicros, toMicros);
+        }
         ProcessState stopped = kind == Kind.OFF ? ProcessState.KILLED : ProcessState.PAUSED;
         List<ClusterNode> hit = then.topology().nodes().stream()
                 .filter(node -> now.process(node.id()) == stopped)

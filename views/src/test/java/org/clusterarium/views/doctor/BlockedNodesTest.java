@@ -2,13 +2,17 @@ package org.clusterarium.views.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.health.Latencies.Slowness;
 import org.clusterarium.model.investigate.SlowCommand;
 import org.clusterarium.model.investigate.SlowLog;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.SampleDeployment;
 import org.junit.jupiter.api.Test;
@@ -41,5 +45,16 @@ class BlockedNodesTest {
 
     private SlowCommand ran(String command, long secondsAgo, long millis) {
         return new SlowCommand(node.address(), NOW_SECONDS - secondsAgo, millis * 1_000, List.of(command), "", "");
+    }
+
+    @Test
+    void aNodeThatIsAskedAtAnotherAddressIsFound() {
+        NodeAddress named = new NodeAddress("localhost", 7000, 0);
+        AddressMap routes = new AddressMap(List.of(new AddressMap.Entry(Optional.empty(), node.address(), named)));
+        SlowLog log = new SlowLog(
+                Collections.nCopies(3, new SlowCommand(named, NOW_SECONDS, 200_000, List.of("eval"), "", "")));
+
+        assertThat(BlockedNodes.found(log, routes.reachable(topology), NOW_SECONDS * 1_000_000))
+                .containsOnlyKeys(node.id());
     }
 }

@@ -122,7 +122,7 @@ final class WatchedDeployment {
         }
         lastJudged = now;
         judgedMicros = micros;
-        latencies.update(deployment.commandLog(), now.topology(), now.timeMicros());
+        latencies.update(deployment.commandLog(), deployment.routes().reachable(now.topology()), now.timeMicros());
         Diagnosis made = monitor.judge().diagnose(now, deployment, true, latencies.slow());
         HealthVerdict verdict = HealthJudge.verdict(made, now, underWay, suppression);
         lastTracked = now;

@@ -102,14 +102,14 @@ final class RemoteAssembler {
                 MemberViews.withoutRemoved(MemberViews.withoutStrangers(removed.filter(answers), seeds, members));
         forgotten.update(own, sentinels);
         replication.confirm(sentinels.servers());
+        replication.hide(removed.all());
         List<NodeObservation> seen = replication.assembleWithout(own, nonMembers());
         learnRoutesFrom(seen);
         return NodeObservation.inGroups(seen, sentinels);
     }
 
     private List<NodeAddress> nonMembers() {
-        return Stream.of(providerReplicas.all(), forgotten.all(), removed.all())
-                .flatMap(List::stream)
+        return Stream.concat(providerReplicas.all().stream(), forgotten.all().stream())
                 .toList();
     }
 

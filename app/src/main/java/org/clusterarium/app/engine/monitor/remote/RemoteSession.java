@@ -457,7 +457,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
 
         @Override
         public String hostOf(NodeAddress address) {
-            return address.host();
+            return address.machine();
         }
 
         @Override

@@ -25,6 +25,7 @@ import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeAddress.IpText;
 
 /** Checks whether servers can join a deployment, with the conditions of redis-cli ({@code redis-cli.c}, clusterManagerNodeIsEmpty). Blocks. */
 public final class JoinCandidates {
@@ -130,6 +131,18 @@ public final class JoinCandidates {
             throw new RefusedException(PlanObstacle.NOT_EMPTY, where, figures.keys());
         }
         NodeAddress known = routes.announced(address).withoutBus();
+        if (known.equals(address.withoutBus())
+                && !IpText.isAddress(known.host())
+                && info.number("tcp_port").orElse(0) == address.port()) {
+            // its master will list it by another name than the one that the user has typed
+            String host = configuredHost(address, "replica-announce-ip")
+                    .or(() -> localAddress(address))
+                    .orElse(address.machine());
+            known = new NodeAddress(host, address.port(), 0);
+            if (!host.equals(address.host())) {
+                found.accept(new AddressMap.Entry(Optional.of(AddressId.of(known)), known, address.withoutBus()));
+            }
+        }
         return new EmptyNode(AddressId.of(known), known, hostOf.apply(known));
     }
 
@@ -175,12 +188,14 @@ public final class JoinCandidates {
             return new NodeAddress(mapped.host(), mapped.port(), self.busPort());
         }
         int port = self.port() > 0 ? self.port() : address.port();
-        String host = configuredHost(address).or(() -> localAddress(address)).orElse(address.host());
+        String host = configuredHost(address, "cluster-announce-ip")
+                .or(() -> localAddress(address))
+                .orElse(address.host());
         return self.busPort() > 0 ? new NodeAddress(host, port, self.busPort()) : NodeAddress.of(host, port);
     }
 
-    private Optional<String> configuredHost(NodeAddress address) {
-        NodeReply reply = reply(address, "CONFIG", "GET", "cluster-announce-ip");
+    private Optional<String> configuredHost(NodeAddress address, String option) {
+        NodeReply reply = reply(address, "CONFIG", "GET", option);
         return reply instanceof NodeReply.Array pair && pair.items().size() == 2
                 ? pair.items().get(1).text().filter(host -> !host.isEmpty())
                 : Optional.empty();

@@ -227,11 +227,23 @@ final class PromoteStep implements Step {
     /** Sends REPLICAOF to the servers that follow the old master, or the new one by another address. Returns whether there were any. */
     private boolean redirectReplicas(StepIo io, List<Server> servers) {
         List<Question> orders = servers.stream()
-                .filter(one -> one.follows(master) || one.follows(listedReplica) && !one.follows(replica))
+                .filter(one -> followsOldMaster(one) || one.follows(listedReplica) && !one.follows(replica))
                 .flatMap(
                         one -> ServerRole.follow(replica).stream().map(command -> new Question(one.address(), command)))
                 .toList();
         io.askAll(orders);
         return !orders.isEmpty();
+    }
+
+    /** Whether the server follows the old master, perhaps by another name than ours. The survey has matched such names by run id. */
+    private boolean followsOldMaster(Server server) {
+        boolean hasOtherName = server.info()
+                        .filter(info -> !info.master() && info.masterAddress().port() == master.port())
+                        .isPresent()
+                && members.stream().noneMatch(server::follows);
+        return server.follows(master)
+                || hasOtherName
+                        && context.now().replicasOf(step.master()).stream()
+                                .anyMatch(one -> context.addressOf(one.id()).equals(server.address()));
     }
 }

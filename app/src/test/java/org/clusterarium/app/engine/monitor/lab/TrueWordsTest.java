@@ -25,6 +25,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.ShardHistory;
 import org.clusterarium.model.trace.TraceEvent;
+import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.virtual.VirtualLab;
 import org.clusterarium.views.chaos.MomentWriter;
@@ -468,5 +469,17 @@ class TrueWordsTest {
         assertThat(lab.latest().topology().nodes())
                 .hasSize(6)
                 .allMatch(node -> timer(lab, node.id()).isEmpty());
+    }
+
+    @Test
+    void plainReplicationWaitsForNoSuspicion() {
+        VirtualLab lab = form(LabOptions.of(new NewLab(NewLab.Kind.REPLICATION, true, 3, 1, 2, 0, 2_000, 5)));
+        play(lab, new Fault.KillHost("host01"), 6);
+        assertThat(phase(lab)).isEqualTo(Phase.Kind.EARLIER);
+
+        play(lab, new Fault.HealAll(), 10);
+        assertThat(Phase.of(lab.timeline(), lab.nowMicros()))
+                .extracting(Phase::kind)
+                .doesNotContain(Phase.Kind.OFF);
     }
 }

@@ -1,0 +1,53 @@
+package org.clusterarium.model.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.clusterarium.model.parse.InfoReply;
+import org.clusterarium.model.parse.NodeInfo;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.NodeAddress;
+import org.junit.jupiter.api.Test;
+
+class ReplicationAssemblerTest {
+    private static final NodeAddress MASTER = new NodeAddress("10.0.0.1", 6379, 0);
+    private static final NodeAddress REPLICA = new NodeAddress("10.0.0.2", 6379, 0);
+    private static final NodeAddress NAMED_REPLICA = new NodeAddress("replica.example", 6379, 0);
+    private static final String ALONE = "run_id:a role:master";
+    private static final String FOLLOWED =
+            ALONE + " connected_slaves:1 slave0:ip=10.0.0.2,port=6379,state=online,offset=1,lag=0";
+    private static final String FOLLOWING = "run_id:b role:slave master_host:10.0.0.1 master_port:6379";
+
+    private final ReplicationAssembler assembler = new ReplicationAssembler();
+
+    @Test
+    void aReplicaKeepsItsAddressWhenItsMasterDies() {
+        assertThat(members(answer(NAMED_REPLICA, FOLLOWING), answer(MASTER, FOLLOWED), answer(REPLICA, FOLLOWING)))
+                .containsExactlyInAnyOrder(MASTER, REPLICA);
+        assertThat(members(answer(NAMED_REPLICA, FOLLOWING), answer(REPLICA, FOLLOWING)))
+                .containsExactlyInAnyOrder(MASTER, REPLICA);
+    }
+
+    @Test
+    void aDeadReplicaReturnsIfItsRemovalFails() {
+        members(answer(MASTER, FOLLOWED));
+
+        assembler.hide(List.of(REPLICA));
+        assertThat(members(answer(MASTER, ALONE))).containsExactly(MASTER);
+
+        assembler.hide(List.of());
+        assertThat(members(answer(MASTER, ALONE))).containsExactlyInAnyOrder(MASTER, REPLICA);
+    }
+
+    private List<NodeAddress> members(NodeObservation... answers) {
+        return assembler.assembleWithout(List.of(answers), List.of()).getFirst().view().nodes().stream()
+                .map(ClusterNode::address)
+                .toList();
+    }
+
+    private static NodeObservation answer(NodeAddress address, String fields) {
+        InfoReply reply = InfoReply.parse(fields.replace(" ", "\r\n"));
+        NodeInfo info = NodeInfo.of(reply);
+        return NodeObservation.ofServer(address, 0, new ReplicationView(address, info, reply), info, 0);
+    }
+}
