@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
@@ -31,6 +32,7 @@ public final class ReplicationAssembler {
     private final Set<NodeId> hearsay = new HashSet<>();
 
     private List<NodeAddress> hidden = List.of();
+    private Set<NodeId> watched = Set.of();
     private boolean hasAssembled;
 
     public ReplicationAssembler() {
@@ -54,9 +56,10 @@ public final class ReplicationAssembler {
         return assembleWithout(members, removed);
     }
 
-    /** Keeps these servers although they have never answered, because Sentinels watch them. */
+    /** Notes the servers that Sentinels watch. They stay although they have never answered, and are known by these addresses. */
     public void confirm(List<NodeAddress> servers) {
-        servers.forEach(server -> hearsay.remove(AddressId.of(server)));
+        watched = servers.stream().map(AddressId::of).collect(Collectors.toSet());
+        hearsay.removeAll(watched);
     }
 
     /** Leaves these servers out of the views until the next call. They are remembered, because their removal may fail. */
@@ -94,7 +97,7 @@ public final class ReplicationAssembler {
         return seen;
     }
 
-    /** Detects addresses that lead to the same process. The canonical one is an address that other servers use. Among equals it stays the same, or is the one polled first. */
+    /** Detects addresses that lead to the same process. The canonical one is an address that Sentinels use, or else other servers. Among equals it stays the same, or is the one polled first. */
     private void learnAliases(List<NodeObservation> answers) {
         Set<NodeId> named = new HashSet<>();
         answers.forEach(answer -> answer.view().nodes().stream()
@@ -102,10 +105,11 @@ public final class ReplicationAssembler {
                 .forEach(node -> named.add(node.id())));
         // an alias is not polled. If the others now use only that, it must be polled again, as a fresh survey would do
         answers.forEach(answer -> answer.id()
-                .filter(id -> !named.contains(id))
+                .filter(id -> !named.contains(id) && !watched.contains(id))
                 .ifPresent(id -> named.forEach(alias -> aliases.remove(alias, id))));
         Map<String, NodeId> byProcess = new LinkedHashMap<>();
-        Comparator<NodeId> preferred = Comparator.comparing((NodeId id) -> !named.contains(id))
+        Comparator<NodeId> preferred = Comparator.comparing((NodeId id) -> !watched.contains(id))
+                .thenComparing(id -> !named.contains(id))
                 .thenComparing(id -> !remembered.containsKey(id));
         for (NodeObservation answer : answers) {
             answer.id().ifPresent(id -> byProcess.merge(answer.runId(), id, BinaryOperator.minBy(preferred)));

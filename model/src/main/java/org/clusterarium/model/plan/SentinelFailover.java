@@ -50,9 +50,8 @@ final class SentinelFailover {
         name.ifPresent(known -> requireOneName(
                 reports,
                 known,
-                former
-                        .address())); // while the master is down, the Sentinels cannot be reset, and a failover is the
-                                      // only way out
+                former.address())); // while the master is down, the Sentinels cannot be reset, and a failover is the
+        // only way out
         name.filter(known -> reports.opinions(known).stream()
                         .allMatch(one -> one.master().instance().isUsable()))
                 .flatMap(reports::listedTwice)

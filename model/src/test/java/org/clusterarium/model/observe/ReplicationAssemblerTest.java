@@ -29,6 +29,16 @@ class ReplicationAssemblerTest {
     }
 
     @Test
+    void aServerIsKnownByTheAddressThatItsSentinelsUse() {
+        assembler.confirm(List.of(MASTER, NAMED_REPLICA));
+
+        assertThat(members(answer(MASTER, FOLLOWED), answer(REPLICA, FOLLOWING), answer(NAMED_REPLICA, FOLLOWING)))
+                .containsExactlyInAnyOrder(MASTER, NAMED_REPLICA);
+        assertThat(members(answer(MASTER, FOLLOWED), answer(NAMED_REPLICA, FOLLOWING)))
+                .containsExactlyInAnyOrder(MASTER, NAMED_REPLICA);
+    }
+
+    @Test
     void aDeadReplicaReturnsIfItsRemovalFails() {
         members(answer(MASTER, FOLLOWED));
 

@@ -107,15 +107,11 @@ public record Session(
 
     /** Surveys these nodes, and records errors for those that no longer answer. */
     private Session of(List<NodeAddress> nodes) {
-        List<NodeObservation> observations = new Survey(gateway.forPolling(), gateway.routes()).of(nodes);
+        List<NodeObservation> observations =
+                new Survey(gateway.forPolling(), gateway.routes()).of(nodes, watching.known());
         MappedSurvey survey = new MappedSurvey(observations, gateway.routes(), AddressMap.EMPTY);
         return new Session(
-                gateway,
-                secrets,
-                NodeObservation.inGroups(observations, watching.known()),
-                survey.missed(troublesNow.get(), nodes),
-                troublesNow,
-                watching);
+                gateway, secrets, observations, survey.missed(troublesNow.get(), nodes), troublesNow, watching);
     }
 
     /** Nodes that answered, but belong to another cluster, or to none. */

@@ -78,7 +78,8 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             Session.SentinelLookup sentinels =
                     new Session.SentinelLookup(gateway, environment.sentinelSecret(request), settings.seeds());
             List<NodeAddress> seeds = settings.seeds();
-            MappedSurvey survey = MappedSurvey.of(gateway.forPolling(), seeds, settings.addressMap());
+            MappedSurvey survey =
+                    MappedSurvey.of(gateway.forPolling(), seeds, settings.addressMap(), sentinels.known());
             List<Trouble> atFirst = troubles.now();
             boolean mayBeSentinels =
                     survey.answers().isEmpty() && !troubles.speakingResp(seeds).isEmpty();
@@ -86,7 +87,7 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
                 seeds = sentinels.known().servers().stream()
                         .map(settings.addressMap()::reachable)
                         .toList();
-                survey = MappedSurvey.of(gateway.forPolling(), seeds, settings.addressMap());
+                survey = MappedSurvey.of(gateway.forPolling(), seeds, settings.addressMap(), sentinels.known());
             }
             boolean isEnough = !options.needsServers() && !sentinels.known().isEmpty();
             if (survey.answers().isEmpty() && !isEnough) {
@@ -101,7 +102,7 @@ public record Sessions(Environment environment, Consumer<String> warnings, Funct
             }
             gateway.timeout(options.limits().commandTimeout());
             gateway.routes(survey.routes());
-            List<NodeObservation> answers = NodeObservation.inGroups(survey.answers(), sentinels.known());
+            List<NodeObservation> answers = survey.answers();
 
             warnOfGuessedAddresses(survey.guessed());
             warnOfUnencryptedPassword(settings, secrets, answers);

@@ -72,8 +72,7 @@ public record SessionAccess(WorkGateway gateway, SecretSupplier secrets, Guide g
 
     /** Asks all nodes now. Blocks. */
     public List<NodeObservation> pollAll() {
-        return NodeObservation.inGroups(
-                new Survey(gateway.forPolling(), guide.routes()).of(guide.nodes()), guide.sentinels());
+        return new Survey(gateway.forPolling(), guide.routes()).of(guide.nodes(), guide.sentinels());
     }
 
     /**

@@ -108,8 +108,7 @@ public final class ConnectionTester {
         List<NodeAddress> watched = reachable(sentinelReports);
         List<NodeObservation> answers = watched.isEmpty()
                 ? direct
-                : NodeObservation.inGroups(
-                        new Survey(gateway.forPolling(), settings.addressMap()).of(watched), sentinelReports);
+                : new Survey(gateway.forPolling(), settings.addressMap()).of(watched, sentinelReports);
         List<SeedAnswer> seeds = settings.seeds().stream()
                 .map(seed -> sentinelAnswer(seed, sentinelReports, answers)
                         .orElseGet(() -> serverAnswer(seed, survey.answerAt(seed))))

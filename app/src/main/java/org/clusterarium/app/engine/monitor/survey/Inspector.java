@@ -125,7 +125,7 @@ public final class Inspector {
      * @throws IllegalStateException if no node answers
      */
     public ClusterSurvey at(List<NodeAddress> seeds, Map<NodeId, String> hosts, Set<Measure> measures) {
-        return of(NodeObservation.inGroups(new Survey(queries, routes).of(seeds), sentinels), hosts, measures);
+        return of(new Survey(queries, routes).of(seeds, sentinels), hosts, measures);
     }
 
     /** Surveys nodes that have just been found. */

@@ -28,6 +28,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeAddress.IpText;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +50,11 @@ public final class Survey {
 
     /** The answers of all nodes that gave one, the seeds' first. */
     public List<NodeObservation> of(List<NodeAddress> seeds) {
+        return of(seeds, SentinelReports.EMPTY);
+    }
+
+    /** The answers of all nodes that gave one. A server with several addresses appears under the one that these Sentinels use. */
+    public List<NodeObservation> of(List<NodeAddress> seeds, SentinelReports sentinels) {
         Set<NodeAddress> asked = new LinkedHashSet<>();
         Collection<NodeAddress> next =
                 seeds.stream().map(NodeAddress::withoutBus).distinct().toList();
@@ -62,7 +68,10 @@ public final class Survey {
                         answers.values(),
                         replica -> isUnreached(routes.reachable(replica).withoutBus(), asked))
                 .join();
-        return new ReplicationAssembler().assembleWithout(List.copyOf(answers.values()), hidden.all());
+        ReplicationAssembler replication = new ReplicationAssembler();
+        replication.confirm(sentinels.servers());
+        return NodeObservation.inGroups(
+                replication.assembleWithout(List.copyOf(answers.values()), hidden.all()), sentinels);
     }
 
     /** The answer at this reachable address, even if the result lists that server under another one, such as its IP address. */
@@ -106,8 +115,9 @@ public final class Survey {
          *
          * @param watcher a gateway that takes reachable addresses
          */
-        public static MappedSurvey of(ClusterGateway watcher, List<NodeAddress> seeds, AddressMap given) {
-            List<NodeObservation> answers = surveyMembers(watcher, seeds, given);
+        public static MappedSurvey of(
+                ClusterGateway watcher, List<NodeAddress> seeds, AddressMap given, SentinelReports sentinels) {
+            List<NodeObservation> answers = surveyMembers(watcher, seeds, given, sentinels);
             NodeLocations found = NodeLocations.of(answers);
             AddressMap routes = given.with(AddressMap.of(found.routes()).entries());
             if (!found.isInOtherNetwork() || !found.isIncomplete()) {
@@ -120,7 +130,7 @@ public final class Survey {
             AddressMap all = routes.with(guessed);
             return guessed.isEmpty()
                     ? new MappedSurvey(answers, routes, AddressMap.EMPTY)
-                    : new MappedSurvey(surveyMembers(watcher, seeds, all), all, new AddressMap(guessed));
+                    : new MappedSurvey(surveyMembers(watcher, seeds, all, sentinels), all, new AddressMap(guessed));
         }
 
         /** Where the seeds and all members are reached, whether they answer or not, as {@code host:port}. */
@@ -159,9 +169,9 @@ public final class Survey {
         }
 
         private static List<NodeObservation> surveyMembers(
-                ClusterGateway watcher, List<NodeAddress> seeds, AddressMap routes) {
+                ClusterGateway watcher, List<NodeAddress> seeds, AddressMap routes, SentinelReports sentinels) {
             return MemberViews.withoutStrangers(
-                    new Survey(watcher, routes).of(seeds),
+                    new Survey(watcher, routes).of(seeds, sentinels),
                     seeds.stream().map(NodeAddress::withoutBus).collect(Collectors.toSet()),
                     new HashSet<>());
         }
