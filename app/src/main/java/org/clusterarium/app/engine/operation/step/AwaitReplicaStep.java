@@ -1,4 +1,5 @@
 package org.clusterarium.app.engine.operation.step;
+import java.util.Collections;
 
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +59,7 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                     deadline.restart();
                 }
                 deadline.retry(Reason.of(what, step.replica(), step.master()));
-            } else if (followsThisMaster(io, replica.orElseThrow())) {
+            } else if (followsThisMaster(io, replica.orElseThrow(), master.orElseThrow())) {
                 return;
             } else {
                 deadline.retry(Reason.of(PlanObstacle.FOLLOWS_NOT, step.replica()));
@@ -93,11 +94,11 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
         return attempt.isOver();
     }
 
-    private boolean followsThisMaster(StepIo io, NodeInfo replica) {
+    private boolean followsThisMaster(StepIo io, NodeInfo replica, NodeInfo master) {
         return context.isCluster()
                 ? StepIo.ownEntry(io.view(step.replica()), step.replica())
                         .masterId()
                         .equals(Optional.of(step.master()))
-                : ServerRole.follows(replica, context.addressOf(step.master()));
+                : ServerRole.follows(replica, context.addressOf(step.master())) || context.mayFollowByAlias(replica, step.master()) && !Collections.disjoint(replica.histories(), master.histories());
     }
 }

@@ -1,4 +1,6 @@
 package org.clusterarium.app.engine.operation.step;
+import org.clusterarium.app.engine.operation.ServerRole;
+import org.clusterarium.model.parse.NodeInfo;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -212,4 +214,7 @@ public final class StepContext {
     List<NodeAddress> members() {
         return routes.addressesExcept(departed());
     }
+
+/** Whether the server follows an address that has this master's port and is no member's. That may be another name of the master. */
+boolean mayFollowByAlias(NodeInfo server, NodeId master) { return !server.master() && server.masterAddress().port() == addressOf(master).port() && members().stream().noneMatch(member -> ServerRole.follows(server, member)); }
 }
