@@ -61,11 +61,39 @@ final class RollbackSteps {
         if (isGone(step)) {
             return;
         }
+        if (step instanceof PlanStep.Forget forget) {
+            sendReplicasHome(forget.node());
+        } else if (step instanceof PlanStep.Reset reset
+                && then.node(reset.node()).isPresent()) {
+            // the others could not forget it, and a member that knows no slots would disagree with them
+            impossible.add(step);
+            return;
+        }
         StepRevision revision = StepRevision.of(step, undo, before, now, then);
         if (revision.obstacle().isPresent()) {
             impossible.add(step);
         } else if (revision.needed()) {
             add(revision.step());
+        }
+    }
+
+    /** A spare replica migrates to a new master by itself, and no replica can forget its own master. */
+    private void sendReplicasHome(NodeId leaving) {
+        if (!then.slotsOf(leaving).isEmpty()) {
+            return;
+        }
+        for (ClusterNode replica : then.replicasOf(leaving)) {
+            before.node(replica.id())
+                    .flatMap(ClusterNode::masterId)
+                    .flatMap(master -> Successor.of(master, before, then))
+                    .filter(home -> !home.slots().isEmpty())
+                    .or(() ->
+                            then.owners().stream().filter(ClusterNode::isUsable).findFirst())
+                    .filter(home -> replica.isUsable())
+                    .ifPresent(home -> {
+                        add(new PlanStep.Replicate(replica.id(), home.id()));
+                        add(new PlanStep.AwaitReplica(replica.id(), home.id()));
+                    });
         }
     }
 

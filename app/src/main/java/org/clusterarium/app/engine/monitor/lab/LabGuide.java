@@ -103,9 +103,10 @@ record LabGuide(
             if (step instanceof PlanStep.Shutdown shutdown) {
                 plan.node(shutdown.node()).ifPresent(node -> lab.removeNode(node.address()));
             } else if (step instanceof PlanStep.Forget forget) {
-                // the plan cannot shut down a node that is off
+                // the plan cannot shut down a node that is off, and an undo never shuts one down
                 lab.nodes().stream()
-                        .filter(node -> node.id().equals(forget.node()) && node.state() != ProcessState.RUNNING)
+                        .filter(node -> node.id().equals(forget.node()))
+                        .filter(node -> node.state() != ProcessState.RUNNING || plan.kind() == Plan.PlanKind.UNDO)
                         .forEach(node -> lab.removeNode(node.address()));
             }
         }
