@@ -133,7 +133,14 @@ public final class SentinelPlanner {
             throw new RefusedException(PlanObstacle.LEAVING_SENTINEL_SILENT);
         }
         SentinelPlanner planner = new SentinelPlanner(picture, PlanKind.REMOVE_NODE);
-        for (MasterReport master : leaving.masters()) {
+        // the others still count one that has stopped watching
+        List<MasterReport> masters = leaving.masters().isEmpty()
+                ? planner.reports.masterNames().stream()
+                        .flatMap(name -> planner.reports.leading(name).stream())
+                        .map(SentinelReports.Opinion::master)
+                        .toList()
+                : leaving.masters();
+        for (MasterReport master : masters) {
             List<SentinelReports.Opinion> others = planner.opinions(master.name()).stream()
                     .filter(one -> !one.sentinel().address().equals(leaving.address()))
                     .toList();
@@ -147,6 +154,23 @@ public final class SentinelPlanner {
             resets(master.name(), others, any -> true).forEach(planner.plan::add);
         }
         return planner.plan.build();
+    }
+
+    /**
+     * Plans that the Sentinel which a plan has added leaves again. Reversed steps would not do, because the others have discovered it since.
+     *
+     * @return empty if the plan has added none that is known
+     * @throws RefusedException as {@link #retire}, except that the only Sentinel may leave
+     */
+    public static Optional<Plan> undoAdd(ClusterPicture picture, Plan added) {
+        List<SentinelReport> all = picture.watching().reports().all();
+        return added.joiningSentinels().stream()
+                .flatMap(joined ->
+                        all.stream().filter(one -> one.address().hostAndPort().equals(joined.hostAndPort())))
+                .findFirst()
+                .map(one -> all.size() > 1
+                        ? retire(picture, one)
+                        : PlanBuilder.of(PlanKind.REMOVE_NODE, picture).build().after(remove(picture, FIRST_NAME)));
     }
 
     private void limitQuorum(SentinelReports.Opinion one, int limit) {

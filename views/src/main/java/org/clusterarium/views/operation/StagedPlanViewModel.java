@@ -30,6 +30,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -166,8 +167,11 @@ public final class StagedPlanViewModel {
     public void stageRollback(OperationState operation) {
         isSurveyOutdated = true;
         edit((now, seen) -> {
-            Plan back = RecoveryAdvisor.advise(operation, seen.observation().views())
-                    .rollBack();
+            Plan back = SentinelPlanner.undoAdd(
+                            seen.picture(), operation.operation().plan())
+                    .orElseGet(() -> RecoveryAdvisor.advise(
+                                    operation, seen.observation().views())
+                            .rollBack());
             if (back.isEmpty()) {
                 throw new RefusedException(PlanObstacle.NOTHING_TO_UNDO);
             }
