@@ -244,10 +244,8 @@ public final class SentinelCheck {
                 .map(other -> other.address().machine())
                 .collect(Collectors.toCollection(TreeSet::new));
         reports.opinions(name).forEach(one -> hosts.add(one.sentinel().address().machine()));
-        // accept a single host if it is localhost, because the clients would fail with it too
-        boolean isLocal = hosts.stream().allMatch(NodeAddress::isLoopback);
         boolean isTooHigh = master.settings().quorum() > master.voters();
-        if (!isTooHigh && (master.voters() < MIN_SENTINELS || hosts.size() < MIN_SENTINELS && !isLocal)) {
+        if (!isTooHigh && areTooFew(master.voters(), hosts)) {
             findings.add(new SentinelFinding.Few(name, master.voters(), hosts.size()));
         } else if (isTooHigh || master.settings().quorum() == master.voters()) {
             findings.add(
@@ -257,6 +255,24 @@ public final class SentinelCheck {
         } else if (master.voters() % 2 == 0) {
             findings.add(new SentinelFinding.Even(name, master.voters()));
         }
+    }
+
+    private static boolean areTooFew(int sentinels, Set<String> hosts) {
+        // accept a single host if it is localhost, because the clients would fail with it too
+        boolean isLocal = hosts.stream().allMatch(NodeAddress::isLoopback);
+        return sentinels < MIN_SENTINELS || hosts.size() < MIN_SENTINELS && !isLocal;
+    }
+
+    /** Predicts the finding after a Sentinel has left and the dead ones are forgotten. Empty if enough stay, or none. */
+    public static Optional<Finding> tooFewWithout(SentinelReports reports, String name, NodeAddress leaving) {
+        List<NodeAddress> left = reports.opinions(name).stream()
+                .map(one -> one.sentinel().address())
+                .filter(address -> !address.equals(leaving))
+                .toList();
+        Set<String> hosts = left.stream().map(NodeAddress::machine).collect(Collectors.toSet());
+        return !left.isEmpty() && areTooFew(left.size(), hosts)
+                ? Optional.of(new SentinelFinding.Few(name, left.size(), hosts.size()))
+                : Optional.empty();
     }
 
     /** Whether several Sentinels share the host, and the others would be too few for a failover. */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.PlacementCheck;
 import org.clusterarium.model.check.PlacementFinding;
+import org.clusterarium.model.check.SentinelCheck;
 import org.clusterarium.model.check.ServerState;
 import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.model.parse.NodeInfo;
@@ -249,6 +250,7 @@ final class RiskAssessor {
                 assessHandover(failover.master(), failover.replica(), failover.mode());
             }
             case SentinelStep.Reset reset -> assess(reset);
+            case SentinelStep.Remove remove when plan.kind() == PlanKind.REMOVE_NODE -> assess(remove);
             case PlanStep.Configure set
             when plan.kind() == PlanKind.CONFIGURE ->
                 recordCheck(RiskCheck.SETTINGS, SettingRisks.examines(set, plan, picture));
@@ -399,6 +401,12 @@ final class RiskAssessor {
                         picture.topology().replicasOf(old).stream().map(ClusterNode::id))
                 .filter(node -> !node.equals(successor))
                 .forEach(node -> assessVersions(node, successor));
+    }
+
+    private void assess(SentinelStep.Remove remove) {
+        SentinelCheck.tooFewWithout(picture.watching().reports(), remove.name(), remove.sentinel())
+                .map(Risk.Placement::new)
+                .ifPresent(risks::add);
     }
 
     private void assess(SentinelStep.Reset reset) {

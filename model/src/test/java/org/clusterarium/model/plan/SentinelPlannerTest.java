@@ -303,4 +303,31 @@ class SentinelPlannerTest {
         assertThat(SentinelPlanner.forgetDead(twice, NAME).steps())
                 .contains(new SentinelStep.Reset(NAME, Sentinels.sentinel(1), 2, 1));
     }
+
+    @Test
+    void aSentinelThatWatchesNothingCanLeave() {
+        var all = new Sentinels(4).reports().all();
+        var idle = all.getLast().with(List.of());
+        SentinelReports reports = new SentinelReports(List.of(all.get(0), all.get(1), all.get(2), idle));
+
+        Plan plan = SentinelPlanner.retire(picture(new Sentinels(4)).with(new Watching(reports, Map.of())), idle);
+
+        assertThat(plan.leavingSentinels()).containsExactly(idle.address());
+        assertThat(plan.steps())
+                .filteredOn(SentinelStep.Reset.class::isInstance)
+                .hasSize(3);
+    }
+
+    @Test
+    void leavingFewerThanThreeSentinelsIsARisk() {
+        assertThat(risksOfRetiringOneOf(3)).containsExactly(new Risk.Placement(new SentinelFinding.Few(NAME, 2, 2)));
+        assertThat(risksOfRetiringOneOf(4)).isEmpty();
+    }
+
+    private static List<Risk> risksOfRetiringOneOf(int sentinels) {
+        ClusterPicture picture = picture(new Sentinels(sentinels));
+        Plan plan = SentinelPlanner.retire(
+                picture, picture.watching().reports().all().getLast());
+        return PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks();
+    }
 }
