@@ -159,7 +159,7 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
             TraceEvent event = events.get(i);
             boolean isSymptom = event instanceof TraceEvent.Answering answering && !answering.answers()
                     || event instanceof TraceEvent.Failed failed && failed.failed()
-                    || event instanceof TraceEvent.ProcessChanged change && change.state() == ProcessState.KILLED
+                    || event instanceof TraceEvent.ProcessChanged change && endsMember(timeline, change)
                     || event instanceof TraceEvent.SentinelPublished published
                             && SENTINEL_SIGNS.contains(published.event())
                     || event instanceof TraceEvent.Refusing refusing
@@ -201,6 +201,15 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
                 && snapshot.topology().nodes().stream().allMatch(node -> node.isUsable() && snapshot.answers(node.id()))
                 && (!snapshot.topology().has(Capability.SLOTS)
                         || snapshot.health().coveredSlots().size() == HashSlot.COUNT);
+    }
+
+    /** A lab also ends servers that never joined or were removed, which is no incident. */
+    private static boolean endsMember(Timeline timeline, TraceEvent.ProcessChanged change) {
+        return change.state() == ProcessState.KILLED
+                && timeline.snapshotAt(change.timeMicros() - 1)
+                        .topology()
+                        .node(change.node())
+                        .isPresent();
     }
 
     private static boolean losesSlots(Timeline timeline, TraceEvent.CoverageChanged change) {

@@ -418,4 +418,15 @@ class FailoverStoryTest {
                 .extracting(StoryStep::count)
                 .containsExactly(0, 5_462, 10_922, 16_384);
     }
+
+    @Test
+    void theEndOfAServerThatNeverJoinedBeginsNoStory() {
+        timeline.append(withLinks(KILL + 90_000_000, true));
+        timeline.append(new TraceEvent.ProcessChanged(
+                KILL + 100_000_000, new NodeId("9".repeat(NodeId.LENGTH)), ProcessState.KILLED));
+        assertThat(story(KILL + 101_000_000).startMicros()).isEqualTo(KILL);
+
+        timeline.append(new TraceEvent.ProcessChanged(KILL + 102_000_000, M1, ProcessState.KILLED));
+        assertThat(story(KILL + 103_000_000).startMicros()).isEqualTo(KILL + 102_000_000);
+    }
 }
