@@ -75,8 +75,20 @@ final class WatchedServerCheck {
                     .map(ClusterNode::id)
                     .filter(this::answers)
                     .orElse(server);
-            findings.add(new SentinelFinding.MasterIsReplica(name, server, actual));
+            if (!isAboutToBeNamed(actual)) {
+                findings.add(new SentinelFinding.MasterIsReplica(name, server, actual));
+            }
         }
+    }
+
+    /** In an orderly failover the servers swap roles first. The leader learns of it with its next INFO, within a second. */
+    private boolean isAboutToBeNamed(NodeId promoted) {
+        return reports.opinions(name).stream()
+                .map(SentinelReports.Opinion::master)
+                .filter(one -> one.failoverState().equals("wait_promotion"))
+                .flatMap(one -> one.replicas().stream())
+                .map(ReplicaReport::instance)
+                .anyMatch(replica -> replica.isUsable() && idOf(replica).equals(promoted));
     }
 
     /** Whether the master has the replica role, by its own reply or, if it was not polled, by the Sentinel's report. */

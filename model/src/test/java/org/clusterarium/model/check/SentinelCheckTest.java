@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.observe.SentinelViews;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -362,5 +363,30 @@ class SentinelCheckTest {
                         NAME,
                         Sentinels.server(2).hostAndPort(),
                         Sentinels.server(3).hostAndPort()));
+    }
+
+    @Test
+    void aMasterThatHasJustHandedOverIsNoOutage() {
+        ClusterTopology swapped = SentinelViews.of(
+                        new Sentinels(1).switched(1).following(2).reports())
+                .getFirst()
+                .topology();
+        NodeId old = AddressId.of(Sentinels.server(1));
+        NodeId promoted = AddressId.of(Sentinels.server(2));
+        Optional<ClusterObservation> seen = Optional.of(new ClusterObservation(
+                List.of(new NodeView(old, swapped)),
+                Map.of(),
+                Map.of(old, ServerState.UNKNOWN, promoted, ServerState.UNKNOWN),
+                Map.of(),
+                Map.of()));
+        Finding outage = new SentinelFinding.MasterIsReplica(NAME, old, promoted);
+        Sentinels sentinels = new Sentinels(3);
+
+        assertThat(SentinelCheck.check(sentinels.reports(), seen)).contains(outage);
+        assertThat(SentinelCheck.check(sentinels.failingOver("wait_promotion").reports(), seen))
+                .doesNotContain(outage);
+        assertThat(SentinelCheck.check(sentinels.replicas("slave,s_down").reports(), seen))
+                .as("they cannot see the promotion")
+                .contains(outage);
     }
 }
