@@ -23,7 +23,7 @@ import org.clusterarium.views.words.Messages;
 final class StateColumn extends VBox {
     private static final int MAX_HOSTS = 100;
     /** In a lower column, as beside a failed plan, the story leaves room for the first finding and its button. */
-    private static final double ROOMY_EM = 20;
+    private static final double ROOMY_EM = 26;
 
     private static final PseudoClass SHORT = PseudoClass.getPseudoClass("short");
     private static final PseudoClass RECORDED = PseudoClass.getPseudoClass("recorded");
