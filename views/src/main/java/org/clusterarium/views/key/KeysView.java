@@ -143,8 +143,10 @@ public final class KeysView extends StackPane {
             return;
         }
         KeySearchViewModel.State now = state.get();
+        boolean isComplete =
+                !now.isRunning() && !now.isStopped() && now.failure().isEmpty();
         InvestigationWords.Summary summary =
-                words.found(now.search(), now.found().size(), now.seen(), now.all(), !now.isStopped());
+                words.found(now.search(), now.found().size(), now.seen(), now.all(), isComplete);
         page.setHeadline(
                 summary.answer(),
                 now.isRunning()

@@ -150,9 +150,10 @@ public final class KeyWords {
      * @param isComplete whether it scanned all keys, or found as many as were wanted
      */
     public InvestigationWords.Summary found(KeySearch search, int found, long seen, long all, boolean isComplete) {
+        String whole = search.slot().isPresent() ? "found.slot" : "found";
         String answer = found < search.most()
                 ? texts.get(
-                        search.slot().isPresent() ? "found.slot" : "found",
+                        isComplete ? whole : "found.part",
                         found,
                         search.pattern(),
                         search.slot().orElse(0))
@@ -165,9 +166,9 @@ public final class KeyWords {
         long scanned = Math.max(seen, found);
         return new InvestigationWords.Summary(
                 answer,
-                texts.get(
-                        isComplete ? "found.seen" : "found.stopped",
-                        quantities.count(scanned),
-                        quantities.count(Math.max(all, scanned))));
+                // until the servers have answered, the number of keys is unknown
+                !isComplete && all == 0 && scanned == 0
+                        ? ""
+                        : texts.get("found.seen", quantities.count(scanned), quantities.count(Math.max(all, scanned))));
     }
 }

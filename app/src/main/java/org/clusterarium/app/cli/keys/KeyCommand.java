@@ -298,7 +298,7 @@ public abstract class KeyCommand extends ServerCommand {
                 }
                 table.write(
                         console,
-                        words.found(search(), found.size(), seen, all, !isStopped),
+                        words.found(search(), found.size(), seen, all, !isStopped && gap.isEmpty()),
                         KeySearch.table(found),
                         List.of());
                 // the keys of the other masters are still worth showing
