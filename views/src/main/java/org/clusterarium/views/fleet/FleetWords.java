@@ -120,8 +120,13 @@ final class FleetWords {
     /** The key of the texts of a row whose state is known. */
     private static String key(FleetRow row) {
         HealthState state = row.state().orElseThrow();
-        return state == HealthState.UNKNOWN && row.needsPassword()
-                ? "password"
+        if (state == HealthState.UNKNOWN && row.needsPassword()) {
+            return "password";
+        }
+        // one silent node can make the state unknown, although the deployment answers
+        boolean answers = figures(row).filter(figures -> figures.nodesUp() > 0).isPresent();
+        return state == HealthState.UNKNOWN && answers
+                ? "unclear"
                 : state.name().toLowerCase(Locale.ROOT);
     }
 

@@ -174,6 +174,23 @@ class FleetViewModelTest {
         assertThat(words.lastDaySummary(fleet.rows().get(), false)).isEmpty();
     }
 
+    @Test
+    void aDayWithAnIncidentWasRecordedInPart() {
+        remember(List.of(), List.of());
+
+        assertThat(words.lastDaySummary(fleet.rows().get(), false))
+                .startsWith("Most of these hours were not recorded.");
+    }
+
+    @Test
+    void aDeploymentWithAnsweringNodesIsNotCalledSilent() {
+        see(HealthState.UNKNOWN, HealthState.HEALTHY);
+        assertThat(words.headline(fleet.rows().get())).isEqualTo("The state of shop is unknown.");
+
+        see(HealthState.UNKNOWN, HealthState.OUTAGE);
+        assertThat(words.otherStates(fleet.rows().get())).isEqualTo("1 is in an unknown state");
+    }
+
     private List<DayLog.Slice> lastHours(int hours) {
         return IntStream.rangeClosed(1, 6 * hours)
                 .mapToObj(i -> new DayLog.Slice(
