@@ -57,8 +57,11 @@ final class Episode {
         return gap.equals(other);
     }
 
+    /** While writes are refused, all symptoms join. A second incident would report the end of an outage that still lasts. */
     boolean acceptsSymptom(long nowMicros) {
-        return nowMicros - lastChangeMicros() <= RELATED_MICROS && symptoms.size() < MAX_SYMPTOMS;
+        boolean isRelated = nowMicros - lastChangeMicros() <= RELATED_MICROS
+                || report(nowMicros).filter(Incident::isRefusing).isPresent();
+        return isRelated && symptoms.size() < MAX_SYMPTOMS;
     }
 
     /** Notes the state of the deployment, and the findings that it rests on. */

@@ -1308,4 +1308,20 @@ class IncidentTrackerTest {
                 .last()
                 .isInstanceOf(IncidentFact.NotWatched.class);
     }
+
+    @Test
+    void whatHappensDuringALongOutageBelongsToIt() {
+        poll(3);
+        dead = Set.of(M2);
+        flag(M2);
+        isClusterOk = false;
+        poll(120);
+        dead = Set.of(M2, M1);
+        long second = poll(10);
+        dead = Set.of(M2);
+        poll(10);
+
+        assertThat(only().isRefusing()).isTrue();
+        assertThat(only().facts()).contains(new IncidentFact.MasterFailed(second, M1));
+    }
 }
