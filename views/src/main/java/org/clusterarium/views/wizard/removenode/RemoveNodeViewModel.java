@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
-import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -33,6 +32,7 @@ public final class RemoveNodeViewModel extends WizardRequest {
     /** What becomes of a removed node unless the user stops its process. */
     public enum Outcome {
         EMPTY,
+        DEAD,
         MASTER,
         WATCHED,
         LOST,
@@ -40,7 +40,7 @@ public final class RemoveNodeViewModel extends WizardRequest {
 
         /** Whether the user decides about its process. The lab always stops a Sentinel. */
         public boolean offersShutdown() {
-            return this != SENTINEL && this != LOST;
+            return this != SENTINEL && this != LOST && this != DEAD;
         }
     }
 
@@ -111,7 +111,7 @@ public final class RemoveNodeViewModel extends WizardRequest {
 
     private Outcome outcomeOf(NodeOption option, WizardSubject surveyed) {
         if (resettable.get()) {
-            return Outcome.EMPTY;
+            return option.usable() ? Outcome.EMPTY : Outcome.DEAD;
         } else if (sentinel(option).isPresent()) {
             return Outcome.SENTINEL;
         } else if (surveyed.lostReplicas().contains(option)) {
@@ -142,9 +142,10 @@ public final class RemoveNodeViewModel extends WizardRequest {
         return hardReset;
     }
 
-    /** Whether a hard reset is offered. Only cluster nodes have an id that it could change. */
-    public ReadOnlyBooleanProperty resettable() {
-        return resettable.getReadOnlyProperty();
+    /** Whether a hard reset is offered. Only cluster nodes have an id that it could change, and a dead one takes no command. */
+    public ObservableValue<Boolean> resettable() {
+        return resettable.flatMap(
+                isCluster -> outcome().map(Outcome.EMPTY::equals).orElse(isCluster));
     }
 
     public BooleanProperty shutdown() {
