@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.HostStatus;
-import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.views.control.LabelPlacer.Box;
@@ -86,7 +85,6 @@ final class Arrangement {
                 Stream.concat(cells.spots().stream(), full.spots().stream()).toList());
     }
 
-    /** The hosts of a real cluster stand in the order of their first masters' slots, so that the ribbons do not cross. */
     private List<Column> hosts() {
         List<Actor> sentinels = actors.values().stream()
                 .filter(actor -> actor.kind() == Actor.Kind.SENTINEL)
@@ -116,14 +114,10 @@ final class Arrangement {
                             .map(Actor::id)
                             .toList()));
         }
-        if (!moment.isLab() && moment.snapshot().topology().has(Capability.SLOTS)) {
-            hosts.sort(Comparator.comparingInt(host -> host.servers().stream()
-                    .filter(moment.firstMasters()::contains)
-                    .mapToInt(moment.shards()::of)
-                    .filter(shard -> shard >= 0)
-                    .min()
-                    .orElse(Integer.MAX_VALUE)));
-        }
+        hosts.sort(Comparator.comparingInt(column -> column.host()
+                .map(status -> moment.hostOrder().indexOf(status.host().address()))
+                .filter(place -> place >= 0)
+                .orElse(Integer.MAX_VALUE)));
         return hosts;
     }
 

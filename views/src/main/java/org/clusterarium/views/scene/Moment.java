@@ -1,5 +1,6 @@
 package org.clusterarium.views.scene;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.deployment.LabNames;
 import org.clusterarium.model.plan.Plan.SlotMove;
+import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -31,6 +33,7 @@ import org.clusterarium.model.watch.Deployment;
  * @param faults the network, disk and clock faults that are active at that time
  * @param shards the number of each shard, which gives it its colour
  * @param firstMasters the masters that served when the deployment was first seen. They stay in the upper row, even after a failover
+ * @param hostOrder the addresses of the hosts from left to right; hosts that it lacks come last
  * @param isLab whether the user can kill and add hosts
  * @param findings the results of the latest check; they show which masters refuse writes
  * @param nodeTimeoutMillis {@code cluster-node-timeout}; empty if it is unknown
@@ -44,6 +47,7 @@ public record Moment(
         LastingFaults faults,
         ShardNumbering shards,
         Set<NodeId> firstMasters,
+        List<String> hostOrder,
         boolean isLab,
         List<Finding> findings,
         OptionalLong nodeTimeoutMillis,
@@ -61,6 +65,7 @@ public record Moment(
             LastingFaults.NONE,
             ShardNumbering.EMPTY,
             Set.of(),
+            List.of(),
             false,
             List.of(),
             OptionalLong.empty(),
@@ -72,7 +77,8 @@ public record Moment(
         Timeline past = deployment.timeline();
         DeploymentSnapshot snapshot = past.snapshotAt(nowMicros);
         // from the start of the record, so that the picture is the same whenever the user opens it
-        Set<NodeId> first = serving(past.snapshotAt(Long.MIN_VALUE));
+        DeploymentSnapshot start = past.snapshotAt(Long.MIN_VALUE);
+        Set<NodeId> first = serving(start);
         return new Moment(
                 snapshot,
                 nowMicros,
@@ -80,11 +86,29 @@ public record Moment(
                 LastingFaults.at(past, nowMicros),
                 shards,
                 first.isEmpty() ? namedFirst(snapshot) : first,
+                deployment.lab().isPresent() ? List.of() : hostsBySlots(first.isEmpty() ? snapshot : start),
                 deployment.lab().isPresent(),
                 List.of(),
                 deployment.lab().map(Lab::timeoutMillis).orElse(OptionalLong.empty()),
                 List.of(),
                 KeyTrail.at(past, nowMicros));
+    }
+
+    /** The hosts in the order of their masters' slots, so that the ribbons do not cross. Empty while no master has slots. */
+    private static List<String> hostsBySlots(DeploymentSnapshot snapshot) {
+        Set<NodeId> masters = serving(snapshot);
+        if (masters.isEmpty() || !snapshot.topology().has(Capability.SLOTS)) {
+            return List.of();
+        }
+        ShardNumbering numbers = ShardNumbering.EMPTY.next(snapshot.topology());
+        return snapshot.hosts().stream()
+                .sorted(Comparator.comparingInt(host -> host.nodes().stream()
+                        .filter(masters::contains)
+                        .mapToInt(numbers::of)
+                        .min()
+                        .orElse(Integer.MAX_VALUE)))
+                .map(host -> host.host().address())
+                .toList();
     }
 
     private static Set<NodeId> serving(DeploymentSnapshot snapshot) {
@@ -108,11 +132,17 @@ public record Moment(
      * Returns a copy with data from checks and operations.
      *
      * @param first replaces {@link #firstMasters}, because a timeline drops its oldest part after a while
+     * @param hosts replaces {@link #hostOrder}, for the same reason
      * @param timeoutMillis the node timeout; empty keeps the current value
      */
-    public Moment with(Set<NodeId> first, List<Finding> found, OptionalLong timeoutMillis, List<SlotMove> moves) {
+    public Moment with(
+            Set<NodeId> first,
+            List<String> hosts,
+            List<Finding> found,
+            OptionalLong timeoutMillis,
+            List<SlotMove> moves) {
         OptionalLong timeout = timeoutMillis.isPresent() ? timeoutMillis : nodeTimeoutMillis;
-        return new Moment(snapshot, nowMicros, events, faults, shards, first, isLab, found, timeout, moves, key);
+        return new Moment(snapshot, nowMicros, events, faults, shards, first, hosts, isLab, found, timeout, moves, key);
     }
 
     /** The first slot that each master has in MIGRATING state. Empty while an operation reports its own moves in {@link #moving}. */

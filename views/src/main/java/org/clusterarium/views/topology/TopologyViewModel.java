@@ -1,6 +1,7 @@
 package org.clusterarium.views.topology;
 
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,6 +66,8 @@ public final class TopologyViewModel {
 
     /** The masters when the deployment was first seen. They stay in the upper row, even after a failover. */
     private Set<NodeId> firstMasters = Set.of();
+
+    private final Set<String> hostOrder = new LinkedHashSet<>();
 
     private @Nullable CachedScene cachedScene;
     private DeploymentSnapshot shownSnapshot = DeploymentSnapshot.EMPTY;
@@ -143,6 +146,7 @@ public final class TopologyViewModel {
         if (!watched.equals(moment.deployment().get())) {
             watched = moment.deployment().get();
             firstMasters = Set.of();
+            hostOrder.clear();
             zoomed.set(Focus.ALL_SLOTS);
         }
         Focus focus = new Focus(
@@ -212,7 +216,12 @@ public final class TopologyViewModel {
         if (firstMasters.isEmpty() || base.firstMasters().containsAll(firstMasters) && !hasPromoted(base, before)) {
             firstMasters = base.firstMasters();
         }
-        return base.with(firstMasters, findings.get(), nodeTimeout.get(), moves.get());
+        hostOrder.addAll(base.hostOrder());
+        if (!hostOrder.isEmpty()) {
+            // a new host comes last, so that the others keep their places
+            snapshot.hosts().forEach(status -> hostOrder.add(status.host().address()));
+        }
+        return base.with(firstMasters, List.copyOf(hostOrder), findings.get(), nodeTimeout.get(), moves.get());
     }
 
     /** Whether a known replica outside a cluster has become a master. It must keep its place, although its former master is also a master for a while. */

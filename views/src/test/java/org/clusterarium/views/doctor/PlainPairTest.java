@@ -124,6 +124,7 @@ class PlainPairTest {
                 LastingFaults.NONE,
                 ShardNumbering.EMPTY,
                 Set.of(),
+                List.of(),
                 false,
                 List.of(SPLIT),
                 OptionalLong.empty(),

@@ -6,6 +6,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.views.control.LabelPlacer.Box;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,5 +148,23 @@ class SceneLayoutTest {
                     .as(deployment + ": " + curve)
                     .noneMatch(spot -> Math.hypot(spot.x() - x, spot.y() - y) < spot.radius());
         }
+    }
+
+    @Test
+    void noHostMovesWhenAFirstMasterIsRemoved() {
+        SampleShapes cluster = new SampleShapes(6, 3, 3, false);
+        DeploymentSnapshot first = cluster.timeline().snapshotAt(SampleShapes.START);
+        ClusterTopology rest = first.topology().with(first.topology().nodes().subList(1, 6));
+        ((RecordedTimeline) cluster.timeline())
+                .append(new DeploymentSnapshot(
+                        SampleShapes.END, rest, first.hosts(), first.nodes(), first.health(), first.probe()));
+
+        Layout after = Scenes.at(cluster, SampleShapes.END)
+                .scene(Scenes.small(Locale.ENGLISH))
+                .layout();
+
+        assertThat(after.groups())
+                .map(group -> group.host().orElseThrow().host().address())
+                .containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3");
     }
 }

@@ -170,6 +170,7 @@ class OneTruthTest {
                 LastingFaults.NONE,
                 ShardNumbering.EMPTY,
                 Set.of(),
+                List.of(),
                 true,
                 List.of(),
                 OptionalLong.empty(),
@@ -325,7 +326,7 @@ class OneTruthTest {
 
     private int flowingKeys(SlotMove move) {
         Moment moment = Moment.of(lab, lab.nowMicros(), ShardNumbering.EMPTY)
-                .with(Set.of(), List.of(), OptionalLong.empty(), List.of(move));
+                .with(Set.of(), List.of(), List.of(), OptionalLong.empty(), List.of(move));
         Motion motion = new Motion(
                 new LiveScene(moment, Focus.NONE, new Viewport(1280, 520, Locale.ENGLISH, false, false)),
                 lab.nowMicros());
