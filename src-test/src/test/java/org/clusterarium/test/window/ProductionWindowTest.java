@@ -184,12 +184,12 @@ class ProductionWindowTest {
 
         plan("hz", "25", false);
         window.awaitText("staged-plan", "until its next restart");
-        apply("Apply the plan “Change an option” to shop?");
+        apply("Apply the plan “Change an option” to the deployment shop?");
         assertThat(server.cli("CONFIG", "GET", "hz")).endsWith("25");
         assertThat(file).hasContent(before);
         window.picture("production-verified");
         press("operation-undo");
-        apply("Apply the plan “Undo” to shop?");
+        apply("Apply the plan “Undo” to the deployment shop?");
         assertThat(file).hasContent(before);
         press("operation-close");
 
