@@ -15,6 +15,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param slots the number of slots it owns, 0 … 16384
  * @param keys the number of keys it holds, empty if it could not be queried
  * @param lagBytes a replica's lag behind its master; empty if unknown, and for masters
+ * @param lacksKeys whether a replica has far fewer keys than its master, which its lag does not explain
  * @param usable whether no node reports it as failed
  */
 public record NodeOption(
@@ -27,6 +28,7 @@ public record NodeOption(
         int slots,
         OptionalLong keys,
         OptionalLong lagBytes,
+        boolean lacksKeys,
         boolean usable) {
     public boolean isMaster() {
         return masterId.isEmpty();

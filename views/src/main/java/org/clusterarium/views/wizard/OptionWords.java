@@ -45,6 +45,9 @@ public final class OptionWords {
 
     /** How far a replica is behind. */
     public String lag(NodeOption node) {
+        if (node.lacksKeys()) {
+            return texts.get("option.lacksKeys");
+        }
         if (node.lagBytes().isEmpty()) {
             return texts.get("option.lagUnknown");
         }

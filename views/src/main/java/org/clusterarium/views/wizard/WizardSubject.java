@@ -109,6 +109,7 @@ public record WizardSubject(
                         0,
                         OptionalLong.empty(),
                         OptionalLong.empty(),
+                        false,
                         true))
                 .sorted(Comparator.comparing(NodeOption::name))
                 .toList();
@@ -137,6 +138,8 @@ public record WizardSubject(
                 node.slots().size(),
                 facts.map(known -> OptionalLong.of(known.keys())).orElse(OptionalLong.empty()),
                 lag(node, facts),
+                node.isReplica()
+                        && picture().factsOf(node.id()).mayLackKeysOf(picture().factsOf(leader)),
                 node.isUsable());
     }
 

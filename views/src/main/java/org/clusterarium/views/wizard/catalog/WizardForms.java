@@ -188,11 +188,12 @@ public final class WizardForms {
         form.node("master", request.master());
         form.node("replica", request.replica(), node -> words.lag(node) + " · " + node.host() + " · " + node.address());
         BooleanExpression dead = request.masterDown();
-        // before the survey has come, no master is chosen, and nothing is known about it
-        BooleanExpression isChosen = BooleanExpression.booleanExpression(
-                request.master().value().map(any -> true).orElse(false));
+        // before the survey has come, no replica is chosen, and nothing is known about it
+        BooleanExpression hasAllKeys = BooleanExpression.booleanExpression(
+                request.replica().value().map(node -> !node.lacksKeys()).orElse(false));
         form.sentence(
-                "explain.orderly", isChosen.and(dead.or(request.masterSilent()).not()));
+                "explain.orderly",
+                hasAllKeys.and(dead.or(request.masterSilent()).not()));
         BooleanExpression hangs = dead.not().and(request.masterSilent());
         form.sentence("explain.silent", hangs.and(request.needsVotes()));
         form.sentence("explain.hangs", hangs.and(request.needsVotes().not()));

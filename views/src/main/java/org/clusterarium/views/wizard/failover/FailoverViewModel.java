@@ -57,7 +57,7 @@ public final class FailoverViewModel extends WizardRequest {
         needsVotes.set(surveyed.picture().topology().has(Capability.BUS));
         offerReplicas(surveyed);
         if (isFirst) {
-            bestForBalance(surveyed.picture()).ifPresent(best -> {
+            bestForBalance(surveyed).ifPresent(best -> {
                 best.masterId().ifPresent(master::choose);
                 replica.choose(best.id());
             });
@@ -65,10 +65,14 @@ public final class FailoverViewModel extends WizardRequest {
     }
 
     /** The replica whose promotion would best even out the masters per host. There usually is one after a failed host has come back. */
-    private static Optional<ClusterNode> bestForBalance(ClusterPicture picture) {
+    private static Optional<ClusterNode> bestForBalance(WizardSubject surveyed) {
+        ClusterPicture picture = surveyed.picture();
         Map<String, Long> masters = picture.topology().masters().stream()
                 .filter(node -> !node.slots().isEmpty())
                 .collect(Collectors.groupingBy(picture::hostOf, Collectors.counting()));
+        List<NodeId> incomplete = surveyed.nodes(NodeOption::lacksKeys).stream()
+                .map(NodeOption::id)
+                .toList();
         ToLongFunction<ClusterNode> gain = replica -> replica.masterId()
                 .flatMap(picture.topology()::node)
                 .map(own -> masters.getOrDefault(picture.hostOf(own), 0L)
@@ -76,11 +80,12 @@ public final class FailoverViewModel extends WizardRequest {
                         - 1)
                 .orElse(0L);
         return picture.topology().nodes().stream()
+                .filter(node -> !incomplete.contains(node.id()))
                 .filter(node -> !node.has(NodeFlag.FAIL) && gain.applyAsLong(node) > 0)
                 .max(Comparator.comparingLong(gain));
     }
 
-    /** Offers the chosen master's replicas: usable ones first, then by their replication offsets, which are known also when the master is down. */
+    /** Offers the chosen master's replicas: usable ones with all keys first, then by their replication offsets, which are known also when the master is down. */
     private void offerReplicas(WizardSubject surveyed) {
         Optional<NodeId> of = master.chosen().map(NodeOption::id);
         ClusterPicture picture = surveyed.picture();
@@ -91,6 +96,7 @@ public final class FailoverViewModel extends WizardRequest {
                 .nodes(node -> of.isPresent() && node.masterId().equals(of))
                 .stream()
                 .sorted(Comparator.comparing((NodeOption node) -> !node.usable())
+                        .thenComparing(NodeOption::lacksKeys)
                         .thenComparing(node -> -picture.factsOf(node.id()).replicationOffset())
                         .thenComparing(NodeOption::name))
                 .toList();
