@@ -66,6 +66,18 @@ public final class RemoveNodePlanner {
         return plan.awaitAgreement(picture.topology().memberCount() - 1).build();
     }
 
+    /**
+     * Turns the undo of a new replica outside a cluster into its removal with a shutdown, where it must not go on running. Returns other plans as they are.
+     *
+     * @param isLab whether a lab has started it. Otherwise it stops only if Sentinels would make it a replica again
+     */
+    public static Plan withShutdown(Plan undo, ClusterPicture picture, boolean isLab) {
+        boolean mustStop = isLab || !picture.watching().reports().masterNames().isEmpty();
+        return mustStop && undo.steps().size() == 1 && undo.steps().getFirst() instanceof PlanStep.Detach detach
+                ? detach(picture, picture.member(detach.node()), true)
+                : undo;
+    }
+
     /** Plans the removal of a dead replica outside a cluster. Its master has dropped it, so only this program and the Sentinels still know it. */
     public static Plan forget(ClusterPicture picture, ClusterNode dead) {
         PlanBuilder plan = PlanBuilder.of(PlanKind.REMOVE_NODE, picture).absent(dead, picture);

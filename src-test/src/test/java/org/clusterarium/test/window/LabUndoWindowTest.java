@@ -55,6 +55,33 @@ class LabUndoWindowTest {
     }
 
     @Test
+    void anUndoneReplicaIsStoppedAndTheSentinelsForgetIt() {
+        try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 720);
+                OwnLabs labs = new OwnLabs(window.window())) {
+            window.onFx(labs::install);
+            labs.start(new NewLab(NewLab.Kind.SENTINELS, false, 3, 1, 2, 3, 5_000, 42));
+            await(window, "the lab is shown", now -> now.nodes().size() == 3 && allCount(now, 3));
+            openWizard(window);
+            window.click("wizard-next");
+            Await.until("the second page is shown", TIMEOUT_SECONDS, () -> !window.isShown("add-node-host"));
+            window.click("wizard-next");
+            window.click("operation-apply");
+            await(
+                    window,
+                    "the Sentinels know it",
+                    now -> now.sentinels().servers().size() == 4);
+
+            window.click("operation-undo");
+            window.click("operation-apply");
+
+            await(
+                    window,
+                    "it is gone",
+                    now -> now.nodes().size() == 3 && now.sentinels().servers().size() == 3);
+        }
+    }
+
+    @Test
     void aMasterThatHasAttractedAReplicaIsRolledBack() {
         try (ConnectedWindow window = new ConnectedWindow(folder, 1280, 670);
                 OwnLabs labs = new OwnLabs(window.window())) {

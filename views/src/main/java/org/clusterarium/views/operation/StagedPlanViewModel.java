@@ -30,6 +30,7 @@ import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
+import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.topology.ClusterNode;
@@ -175,7 +176,8 @@ public final class StagedPlanViewModel {
             if (back.isEmpty()) {
                 throw new RefusedException(PlanObstacle.NOTHING_TO_UNDO);
             }
-            return Optional.of(back.withWholeMoves());
+            boolean isLab = moment.deployment().get().flatMap(Deployment::lab).isPresent();
+            return Optional.of(RemoveNodePlanner.withShutdown(back.withWholeMoves(), seen.picture(), isLab));
         });
     }
 

@@ -1,7 +1,7 @@
 package org.clusterarium.app.engine.operation.step;
-import java.util.Collections;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.app.engine.operation.ServerRole;
@@ -99,6 +99,8 @@ record AwaitReplicaStep(StepContext context, PlanStep.AwaitReplica step) impleme
                 ? StepIo.ownEntry(io.view(step.replica()), step.replica())
                         .masterId()
                         .equals(Optional.of(step.master()))
-                : ServerRole.follows(replica, context.addressOf(step.master())) || context.mayFollowByAlias(replica, step.master()) && !Collections.disjoint(replica.histories(), master.histories());
+                : ServerRole.follows(replica, context.addressOf(step.master()))
+                        || context.mayFollowByAlias(replica, step.master())
+                                && !Collections.disjoint(replica.histories(), master.histories());
     }
 }

@@ -237,7 +237,9 @@ final class PromoteStep implements Step {
 
     /** Whether the server follows the old master, perhaps by another name than ours. The survey has matched such names by run id. */
     private boolean followsOldMaster(Server server) {
-        boolean hasOtherName = server.info().filter(info -> context.mayFollowByAlias(info, step.master())).isPresent();
+        boolean hasOtherName = server.info()
+                .filter(info -> context.mayFollowByAlias(info, step.master()))
+                .isPresent();
         return server.follows(master)
                 || hasOtherName
                         && context.now().replicasOf(step.master()).stream()

@@ -1,6 +1,4 @@
 package org.clusterarium.app.engine.operation.step;
-import org.clusterarium.app.engine.operation.ServerRole;
-import org.clusterarium.model.parse.NodeInfo;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +17,7 @@ import org.clusterarium.app.engine.operation.OperationContext;
 import org.clusterarium.app.engine.operation.OperationContext.StepTime;
 import org.clusterarium.app.engine.operation.RunnerOptions;
 import org.clusterarium.app.engine.operation.ServerCapabilities;
+import org.clusterarium.app.engine.operation.ServerRole;
 import org.clusterarium.app.engine.operation.Throttle;
 import org.clusterarium.app.engine.operation.verify.MoveCheck;
 import org.clusterarium.app.engine.operation.verify.ServerReader;
@@ -29,6 +28,7 @@ import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Successor;
 import org.clusterarium.model.operation.Verification;
+import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -215,6 +215,10 @@ public final class StepContext {
         return routes.addressesExcept(departed());
     }
 
-/** Whether the server follows an address that has this master's port and is no member's. That may be another name of the master. */
-boolean mayFollowByAlias(NodeInfo server, NodeId master) { return !server.master() && server.masterAddress().port() == addressOf(master).port() && members().stream().noneMatch(member -> ServerRole.follows(server, member)); }
+    /** Whether the server follows an address that has this master's port and is no member's. That may be another name of the master. */
+    boolean mayFollowByAlias(NodeInfo server, NodeId master) {
+        return !server.master()
+                && server.masterAddress().port() == addressOf(master).port()
+                && members().stream().noneMatch(member -> ServerRole.follows(server, member));
+    }
 }

@@ -1,6 +1,4 @@
 package org.clusterarium.app.engine.operation.step;
-import org.clusterarium.model.topology.Shape;
-import org.clusterarium.model.topology.ClusterTopology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,8 +28,10 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.Shape;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +42,8 @@ class WaitingStepsTest {
     private static final String NODES = AWAY + " 10.0.0.1:6379@16379 master - 0 0 1 connected 0-99\n" + OTHER
             + " 10.0.0.2:6379@16379 myself,master - 0 0 2 connected 100-16383\n";
 
-    private final Clock clock = new Clock(); private ClusterTopology topology = ClusterNodesParser.parse(NODES);
+    private final Clock clock = new Clock();
+    private ClusterTopology topology = ClusterNodesParser.parse(NODES);
 
     private StepContext context(Function<NodeCommand, CompletionStage<NodeReply>> away, String other) {
         return context(PlanKind.FIX, away, other);
@@ -58,7 +59,8 @@ class WaitingStepsTest {
                         },
                         Path.of(""),
                         clock),
-                new Plan(kind, new DeploymentIdentity(List.of(), 0, 0), List.of(), List.of()), topology,
+                new Plan(kind, new DeploymentIdentity(List.of(), 0, 0), List.of(), List.of()),
+                topology,
                 ServerCapabilities.MINIMAL,
                 RunnerOptions.DEFAULT);
     }
@@ -145,17 +147,24 @@ class WaitingStepsTest {
         });
     }
 
-    @Test void aReplicaMayFollowItsMasterByAHostName() { topology = new ClusterTopology(Shape.REPLICATION, topology.nodes());
-String history = "master_replid:" + "1".repeat(40);
-Function<NodeCommand, CompletionStage<NodeReply>> named = command -> CompletableFuture.completedStage(NodeReply.Text.of("role:slave\r\nmaster_host:db.example\r\nmaster_port:6379\r\nmaster_link_status:up\r\n" + history));
-PlanStep await = new PlanStep.AwaitReplica(AWAY, OTHER);
-RunningStep same = start(context(named, "role:master\r\n" + history), await);
-RunningStep foreign = start(context(named, "role:master\r\n" + history.replace('1', '2')), await);
-clock.pass(100);
+    @Test
+    void aReplicaMayFollowItsMasterByAHostName() {
+        topology = new ClusterTopology(Shape.REPLICATION, topology.nodes());
+        String history = "master_replid:" + "1".repeat(40);
+        Function<NodeCommand, CompletionStage<NodeReply>> named =
+                command -> CompletableFuture.completedStage(NodeReply.Text.of(
+                        "role:slave\r\nmaster_host:db.example\r\nmaster_port:6379\r\nmaster_link_status:up\r\n"
+                                + history));
+        PlanStep await = new PlanStep.AwaitReplica(AWAY, OTHER);
+        RunningStep same = start(context(named, "role:master\r\n" + history), await);
+        RunningStep foreign = start(context(named, "role:master\r\n" + history.replace('1', '2')), await);
+        clock.pass(100);
 
-assertThat(same.isComplete()).isTrue(); assertThat(foreign.failure()).isPresent(); }
+        assertThat(same.isComplete()).isTrue();
+        assertThat(foreign.failure()).isPresent();
+    }
 
-private record TwoNodes(Function<NodeCommand, CompletionStage<NodeReply>> away, String other)
+    private record TwoNodes(Function<NodeCommand, CompletionStage<NodeReply>> away, String other)
             implements ClusterGateway {
         @Override
         public ConnectionMode mode() {
