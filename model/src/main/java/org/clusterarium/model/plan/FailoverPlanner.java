@@ -120,6 +120,35 @@ public final class FailoverPlanner {
     }
 
     /**
+     * Plans the way back to a former master that has another address now. Outside a cluster, replicas may follow a host name, but a master lists IP addresses.
+     *
+     * @param before the servers before the failover
+     * @return empty unless exactly one server has left, a master, and exactly one has come, a replica with its port
+     */
+    public static Optional<Plan> backToRenamed(ClusterPicture picture, ClusterTopology before) {
+        ClusterTopology now = picture.topology();
+        List<ClusterNode> gone = missing(before, now);
+        List<ClusterNode> come = missing(now, before);
+        boolean isRenamed = !now.has(Capability.BUS)
+                && gone.size() == 1
+                && come.size() == 1
+                && gone.getFirst().isMaster()
+                && gone.getFirst().address().port() == come.getFirst().address().port();
+        return isRenamed
+                ? come.getFirst()
+                        .masterId()
+                        .map(master -> plan(
+                                picture,
+                                new FailoverRequest(
+                                        master, Optional.of(come.getFirst().id()), false)))
+                : Optional.empty();
+    }
+
+    private static List<ClusterNode> missing(ClusterTopology of, ClusterTopology in) {
+        return of.nodes().stream().filter(node -> in.node(node.id()).isEmpty()).toList();
+    }
+
+    /**
      * A request to fail over a master.
      *
      * @param replica empty for the one that has received most of the master's data

@@ -163,6 +163,40 @@ class ReplicationWindowTest {
         awaitFollowing(0, 2);
     }
 
+    @Test
+    void aFailoverAwayFromAHostNameCanBeUndone() {
+        server(1).cli("REPLICAOF", "localhost", Integer.toString(server(0).port()));
+        awaitFollowing(0, 1, 2);
+        window.operate("localhost:" + server(0).port(), 3);
+        window.robot().clickOn(place(1));
+        window.press("wizard.failover");
+        window.click("wizard-next");
+        window.click("operation-apply");
+        awaitFollowing(1, 0, 2);
+
+        window.click("operation-undo");
+        apply(false);
+
+        awaitFollowing(0, 1, 2);
+    }
+
+    @Test
+    void aReplicaThatIsAddedByItsHostNameIsShownOnce() throws IOException {
+        servers.add(CliNode.standalone(Kind.REDIS_SERVER, FreePorts.next(1), folder));
+        window.operate("localhost:" + server(0).port(), 3);
+        window.press("wizard.add-node");
+        window.type("add-node-address", "localhost:" + server(3).port());
+        window.click("wizard-next");
+        Await.until("the second page is shown", 20, () -> !window.isShown("add-node-address"));
+        window.click("wizard-next");
+        apply(false);
+        awaitShown(4);
+
+        failOverTo(3, false);
+        awaitFollowing(3, 0, 1, 2);
+        awaitShown(4);
+    }
+
     private void failOverTo(int replica, boolean isDangerous) {
         window.robot().clickOn(place(replica));
         window.press("wizard.failover");

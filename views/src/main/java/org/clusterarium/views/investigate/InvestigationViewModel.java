@@ -75,11 +75,23 @@ public final class InvestigationViewModel {
                 .map(operation -> operation.operation().id());
         boolean hasJustEnded = ended.isPresent() && !ended.equals(lastEnded);
         lastEnded = ended;
-        if (hasJustEnded) {
+        if (hasJustEnded || isOutdated()) {
             refresh(true);
         } else if (untilRefreshMicros <= 0 && !state.get().isAsking()) {
             refresh(state.get().report().isEmpty());
         }
+    }
+
+    /** A hidden page gets no pulse, so its report ages unnoticed. */
+    private boolean isOutdated() {
+        State now = state.get();
+        return now.report().isPresent()
+                && !now.isAsking()
+                && now.failure().isEmpty()
+                && moment.deployment()
+                        .get()
+                        .filter(shown -> shown.nowMicros() - now.asOfMicros() > REFRESH_MICROS * 3 / 2)
+                        .isPresent();
     }
 
     public void dispose() {

@@ -25,6 +25,7 @@ import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
+import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanDraft;
@@ -168,10 +169,14 @@ public final class StagedPlanViewModel {
     public void stageRollback(OperationState operation) {
         isSurveyOutdated = true;
         edit((now, seen) -> {
-            Plan back = SentinelPlanner.undoAdd(
-                            seen.picture(), operation.operation().plan())
-                    .orElseGet(() -> RecoveryAdvisor.advise(
-                                    operation, seen.observation().views())
+            Plan done = operation.operation().plan();
+            Optional<Plan> replanned =
+                    done.kind() == Plan.PlanKind.FAILOVER && operation.phase() == OperationState.OperationPhase.DONE
+                            ? FailoverPlanner.backToRenamed(
+                                    seen.picture(), operation.operation().before())
+                            : SentinelPlanner.undoAdd(seen.picture(), done);
+            Plan back = replanned.orElseGet(
+                    () -> RecoveryAdvisor.advise(operation, seen.observation().views())
                             .rollBack());
             if (back.isEmpty()) {
                 throw new RefusedException(PlanObstacle.NOTHING_TO_UNDO);

@@ -32,7 +32,7 @@ final class RemoteAssembler {
     private final Set<NodeAddress> unlisted = ConcurrentHashMap.newKeySet();
 
     private final NodeTroubles troubles;
-    private AddressMap saved;
+    private volatile AddressMap saved;
     private final Consumer<AddressMap> onRoutesChanged;
     private final Set<NodeAddress> seeds;
     private final Set<NodeId> members = new HashSet<>();
@@ -53,6 +53,11 @@ final class RemoteAssembler {
 
     AddressMap known() {
         return known;
+    }
+
+    /** Returns the address by which the others know the server that is reached here, also if it has only just been added. */
+    NodeAddress announced(NodeAddress reachable) {
+        return saved.announced(reachable);
     }
 
     RemovedServers removed() {

@@ -132,7 +132,7 @@ public final class RemoteSession implements Deployment, RemoteConnection, AutoCl
                         () -> assembler.servers(watch.latest()),
                         PollRhythm.REMOTE,
                         (id, announced) -> assembler.known().reachable(id, announced),
-                        reachable -> settings.addressMap().announced(reachable),
+                        assembler::announced,
                         answers -> witness.note(assembler.complete(answers, watch.latest()))),
                 WallClock::micros,
                 () -> Surroundings.REMOTE);

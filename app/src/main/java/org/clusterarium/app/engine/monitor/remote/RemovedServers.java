@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.clusterarium.model.deployment.AddressMap;
@@ -35,7 +36,7 @@ final class RemovedServers {
     synchronized void expect(Plan plan, AddressMap routes) {
         for (NodeAddress server : plan.leavingServers()) {
             Set<NodeAddress> reachedAt = runIds.keySet().stream()
-                    .filter(address -> runIds.get(address).equals(announcedRunIds.get(server)))
+                    .filter(address -> Objects.equals(runIds.get(address), announcedRunIds.get(server)))
                     .collect(Collectors.toCollection(HashSet::new));
             reachedAt.add(routes.reachable(server).withoutBus());
             removals.put(server, new Removal(reachedAt, Long.MAX_VALUE));
