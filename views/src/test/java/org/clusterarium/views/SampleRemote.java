@@ -156,4 +156,8 @@ public final class SampleRemote implements Deployment, RemoteConnection {
     public Optional<Lab> lab() {
         return Optional.empty();
     }
+
+    public void setNow(long micros) {
+        sample.setNow(micros);
+    }
 }

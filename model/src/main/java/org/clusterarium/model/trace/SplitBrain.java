@@ -20,6 +20,8 @@ public final class SplitBrain {
     /** An event can be earlier than the poll that shows it. */
     private static final long POLL_MICROS = 3_000_000;
 
+    private static final long HANDOVER_MICROS = 1_000_000;
+
     private SplitBrain() {}
 
     /** Whether one of these masters was seen to take the place of another of them, both answer in the snapshot, and no Sentinel watches them. */
@@ -54,6 +56,12 @@ public final class SplitBrain {
                 timeline.snapshots(event.timeMicros(), event.timeMicros() + POLL_MICROS).stream()
                         .filter(then -> event instanceof TraceEvent.Promoted || then.answers(former))
                         .toList();
+        if (event instanceof TraceEvent.Promoted
+                && polls.stream()
+                        .filter(poll -> poll.timeMicros() - event.timeMicros() <= HANDOVER_MICROS)
+                        .anyMatch(poll -> hasHandedOver(former, poll))) {
+            return Optional.empty();
+        }
         // With a cluster or Sentinels, require two polls in a row. The first ones may have begun before the event.
         // In a planned failover, one poll can find the new master before the old one has stepped down.
         boolean isSplit = !polls.isEmpty()
@@ -108,6 +116,13 @@ public final class SplitBrain {
     public static boolean isUnwatched(DeploymentSnapshot snapshot) {
         return !snapshot.topology().has(Capability.SHARDS)
                 && snapshot.sentinels().isEmpty();
+    }
+
+    /** Sentinels wait eight seconds before they demote an old master. A planned failover does it at once, and pauses its writes meanwhile, which INFO may not tell. */
+    private static boolean hasHandedOver(NodeId former, DeploymentSnapshot poll) {
+        return !poll.sentinels().isEmpty()
+                && poll.answers(former)
+                && poll.topology().node(former).filter(ClusterNode::isReplica).isPresent();
     }
 
     private static boolean areRivals(NodeId former, NodeId successor, DeploymentSnapshot snapshot) {

@@ -147,14 +147,17 @@ public final class KeysView extends StackPane {
                 !now.isRunning() && !now.isStopped() && now.failure().isEmpty();
         InvestigationWords.Summary summary =
                 words.found(now.search(), now.found().size(), now.seen(), now.all(), isComplete);
+        // the total lacks the keys of a master that has failed
+        String progress = now.failure().isEmpty() ? summary.detail() : "";
         page.setHeadline(
                 summary.answer(),
                 now.isRunning()
-                        ? texts.get("searching", summary.detail())
+                        ? texts.get("searching", progress)
                         : texts.get(
-                                "searched",
-                                summary.detail(),
-                                clock.format(Instant.EPOCH.plus(now.startMicros(), ChronoUnit.MICROS))));
+                                        "searched",
+                                        progress,
+                                        clock.format(Instant.EPOCH.plus(now.startMicros(), ChronoUnit.MICROS)))
+                                .strip());
         page.note(now.failure().map(words::problem).stream().toList());
         // a long search reports progress many times a second without finding anything new
         if (!now.found().equals(listed)) {

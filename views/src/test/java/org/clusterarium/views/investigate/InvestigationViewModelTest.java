@@ -105,4 +105,17 @@ class InvestigationViewModelTest {
 
         assertThat(answer()).isEqualTo("Answer 2");
     }
+
+    @Test
+    void aPageThatWasHiddenAsksAgainAtOnce() {
+        SampleRemote remote = new SampleRemote(ConnectionLabel.NONE).offering(servers);
+        moment.deployment().set(Optional.of(remote));
+        page.pulse(FRAME);
+
+        remote.setNow(remote.nowMicros() + 2 * InvestigationViewModel.REFRESH_MICROS);
+        page.pulse(FRAME);
+        page.pulse(FRAME);
+
+        assertThat(answer()).isEqualTo("Answer 2");
+    }
 }

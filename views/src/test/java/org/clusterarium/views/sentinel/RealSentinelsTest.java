@@ -42,6 +42,8 @@ import org.clusterarium.views.scene.SentinelMessages;
 import org.clusterarium.views.timeline.Phase;
 import org.clusterarium.views.words.FindingWords;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the window makes of the events of real Sentinels. */
 class RealSentinelsTest {
@@ -138,24 +140,9 @@ class RealSentinelsTest {
 
     @Test
     void aReplacedMasterThatTakesWritesAgainIsASplitBrainInTheStory() {
-        DeploymentSnapshot sample = SampleSentinels.snapshot();
-        List<ClusterNode> masters = Stream.of("10.0.0.1", "10.0.0.2")
-                .map(host -> new NodeAddress(host, 6379, 0))
-                .map(address -> ClusterNode.of(
-                        AddressId.of(address), address, NodeFlag.MASTER, Optional.empty(), SlotSet.EMPTY))
-                .toList();
-        Map<NodeId, NodeStatus> answering =
-                masters.stream().collect(Collectors.toMap(ClusterNode::id, master -> status(master.id(), true)));
         publish(AT + 1, 1, "-sdown", "slave 10.0.0.2:6379 10.0.0.2 6379 @ shop 10.0.0.1 6379");
         for (long micros : List.of(AT + 2, AT + 3)) {
-            timeline.append(new DeploymentSnapshot(
-                            micros,
-                            sample.topology().with(masters),
-                            List.of(),
-                            answering,
-                            sample.health(),
-                            sample.probe())
-                    .with(sample.sentinels()));
+            poll(micros, master("10.0.0.1"), master("10.0.0.2"));
         }
 
         assertThat(FailoverStory.since(timeline, AT + 1, AT + 10).steps())
@@ -184,6 +171,40 @@ class RealSentinelsTest {
 
         assertThat(new FindingWords(Locale.ENGLISH, any -> "S2", 10).brief(silent, silent))
                 .contains("Sentinel S2 does not answer");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300000, false", "2000000, true"})
+    void aMasterThatFollowsItsSuccessorAtOnceMakesNoSplitBrain(long demotedAfterMicros, boolean isSplit) {
+        ClusterNode former = master("10.0.0.1");
+        ClusterNode successor = master("10.0.0.2");
+        timeline.append(new TraceEvent.Promoted(AT + 1, successor.id(), former.id(), 0));
+        poll(AT + 1, former, successor);
+        poll(AT + 2, former, successor);
+        poll(AT + demotedAfterMicros, former.asReplicaOf(successor.id()), successor);
+
+        assertThat(FailoverStory.since(timeline, AT + 1, AT + 3_000_000).steps())
+                .filteredOn(step -> step.kind() == StoryKind.SPLIT_BRAIN)
+                .hasSize(isSplit ? 1 : 0);
+    }
+
+    private static ClusterNode master(String host) {
+        NodeAddress address = new NodeAddress(host, 6379, 0);
+        return ClusterNode.of(AddressId.of(address), address, NodeFlag.MASTER, Optional.empty(), SlotSet.EMPTY);
+    }
+
+    private void poll(long micros, ClusterNode... servers) {
+        DeploymentSnapshot sample = SampleSentinels.snapshot();
+        Map<NodeId, NodeStatus> answering =
+                Stream.of(servers).collect(Collectors.toMap(ClusterNode::id, server -> status(server.id(), true)));
+        timeline.append(new DeploymentSnapshot(
+                        micros,
+                        sample.topology().with(List.of(servers)),
+                        List.of(),
+                        answering,
+                        sample.health(),
+                        sample.probe())
+                .with(sample.sentinels()));
     }
 
     private static NodeStatus status(NodeId node, boolean answers) {

@@ -99,7 +99,9 @@ final class KeyScan {
 
     private static NodeReply required(NodeAddress master, NodeReply reply) {
         if (!(reply instanceof NodeReply.Array)) {
-            throw new KeyRefusedException(KeyProblem.REFUSED, master.hostAndPort() + ": " + reply.complaint());
+            throw new KeyRefusedException(
+                    reply.answered() ? KeyProblem.REFUSED : KeyProblem.NO_ANSWER,
+                    master.hostAndPort() + ": " + reply.complaint());
         }
         return reply;
     }
