@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.clusterarium.model.plan.Plan.PlanBuilder;
 import org.clusterarium.model.plan.Plan.PlanKind;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -120,32 +121,17 @@ public final class FailoverPlanner {
     }
 
     /**
-     * Plans the way back to a former master that has another address now. Outside a cluster, replicas may follow a host name, but a master lists IP addresses.
+     * Plans the way back to a former master that has {@link AddressId#renamed another address} now.
      *
      * @param before the servers before the failover
-     * @return empty unless exactly one server has left, a master, and exactly one has come, a replica with its port
+     * @return empty if no master has become a replica under another address
      */
     public static Optional<Plan> backToRenamed(ClusterPicture picture, ClusterTopology before) {
-        ClusterTopology now = picture.topology();
-        List<ClusterNode> gone = missing(before, now);
-        List<ClusterNode> come = missing(now, before);
-        boolean isRenamed = !now.has(Capability.BUS)
-                && gone.size() == 1
-                && come.size() == 1
-                && gone.getFirst().isMaster()
-                && gone.getFirst().address().port() == come.getFirst().address().port();
-        return isRenamed
-                ? come.getFirst()
-                        .masterId()
-                        .map(master -> plan(
-                                picture,
-                                new FailoverRequest(
-                                        master, Optional.of(come.getFirst().id()), false)))
-                : Optional.empty();
-    }
-
-    private static List<ClusterNode> missing(ClusterTopology of, ClusterTopology in) {
-        return of.nodes().stream().filter(node -> in.node(node.id()).isEmpty()).toList();
+        return before.masters().stream()
+                .flatMap(former -> AddressId.renamed(former, before, picture.topology()).stream())
+                .findFirst()
+                .flatMap(former -> former.masterId()
+                        .map(master -> plan(picture, new FailoverRequest(master, Optional.of(former.id()), false))));
     }
 
     /**

@@ -4,6 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 
 /** Derives node ids from addresses. Outside a cluster, a server's run id changes with every start, so only its address is stable. */
 public final class AddressId {
@@ -18,5 +20,25 @@ public final class AddressId {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every Java runtime has SHA-1", e);
         }
+    }
+
+    /**
+     * Finds a server outside a cluster that was known by a host name and has another address now. Replicas may follow a host name, but a master lists IP addresses.
+     *
+     * @return empty unless it has left, and exactly one server with its port is new or on its machine
+     */
+    public static Optional<ClusterNode> renamed(ClusterNode server, ClusterTopology before, ClusterTopology now) {
+        NodeAddress name = server.address();
+        if (now.has(Capability.BUS)
+                || NodeAddress.IpText.isAddress(name.host())
+                || now.node(server.id()).isPresent()) {
+            return Optional.empty();
+        }
+        List<ClusterNode> same = now.nodes().stream()
+                .filter(node -> node.address().port() == name.port())
+                .filter(node -> before.node(node.id()).isEmpty()
+                        || node.address().machine().equals(name.machine()))
+                .toList();
+        return same.size() == 1 ? Optional.of(same.get(0)) : Optional.empty();
     }
 }

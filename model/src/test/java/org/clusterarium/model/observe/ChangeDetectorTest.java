@@ -312,4 +312,16 @@ class ChangeDetectorTest {
         assertThat(ChangeDetector.between(suspected, at(2, true, WELL)))
                 .contains(new TraceEvent.Suspected(2, MASTER, REPLICA, false));
     }
+
+    @Test
+    void aSilentServerThatReturnsUnderItsIpAddressAnswersAgain() {
+        String named = MASTER.value() + " db.example:6379@0 master - 0 0 0 connected\n";
+        String listed = REPLICA.value() + " 10.0.0.1:6379@0 master - 0 0 0 connected\n";
+        TraceEvent back = new TraceEvent.Answering(2, MASTER, true);
+
+        assertThat(ChangeDetector.between(servers(1, named), servers(2, listed)))
+                .contains(back);
+        assertThat(ChangeDetector.between(servers(1, named), servers(2, listed.replace("6379", "6380"))))
+                .doesNotContain(back);
+    }
 }

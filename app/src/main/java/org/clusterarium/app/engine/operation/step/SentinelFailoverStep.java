@@ -87,6 +87,7 @@ final class SentinelFailoverStep implements Step {
     @Override
     public void run(StepIo io) {
         FailoverPoll first = findMaster(io);
+        requireOneName(io, first);
         // if the step fails, closing sends CLIENT UNPAUSE
         try (WritePause pause = new WritePause(io, master, PAUSE)) {
             FailoverPoll poll = first;
@@ -290,6 +291,27 @@ final class SentinelFailoverStep implements Step {
         List<Question> questions = FailoverPoll.questions(replica, context.addressOf(master), step);
         return new FailoverPoll(
                 replica, context.addressOf(master), hasTimeout ? io.askWithTimeout(questions) : io.askAll(questions));
+    }
+
+    /** Refuses a replica that its master lists under another name than the Sentinels do. They list it twice within ten seconds, perhaps in the middle of the failover. */
+    private void requireOneName(StepIo io, FailoverPoll poll) {
+        List<NodeAddress> listed = InfoReply.of(poll.replies().get(1)).connectedReplicas();
+        if (NodeAddress.IpText.isAddress(replica.host())
+                || listed.stream().anyMatch(one -> one.hostAndPort().equals(replica.hostAndPort()))) {
+            return;
+        }
+        Optional<String> runId = runId(io, replica);
+        for (NodeAddress other : listed) {
+            if (other.port() == replica.port()
+                    && runId.isPresent()
+                    && runId(io, other).equals(runId)) {
+                throw new RefusedException(PlanObstacle.LISTED_TWICE, other.hostAndPort(), replica.hostAndPort());
+            }
+        }
+    }
+
+    private static Optional<String> runId(StepIo io, NodeAddress server) {
+        return InfoReply.of(io.askEach(List.of(server), StepIo.INFO).getFirst()).text("run_id");
     }
 
     /** Throws {@link RefusedException} unless the failover can be ordered. */

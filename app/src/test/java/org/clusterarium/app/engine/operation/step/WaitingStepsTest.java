@@ -23,11 +23,13 @@ import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.FailoverMode;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
@@ -162,6 +164,31 @@ class WaitingStepsTest {
 
         assertThat(same.isComplete()).isTrue();
         assertThat(foreign.failure()).isPresent();
+    }
+
+    @Test
+    void aSentinelDoesNotPromoteAReplicaThatItsMasterListsUnderAnotherName() {
+        topology = new ClusterTopology(
+                Shape.REPLICATION,
+                List.of(
+                        topology.node(AWAY).orElseThrow().at(new NodeAddress("db.example", 6379, 0)),
+                        topology.node(OTHER).orElseThrow()));
+        NodeReply master = new NodeReply.Array(List.of(NodeReply.Text.of("10.0.0.2"), NodeReply.Text.of("6379")));
+        String info =
+                "run_id:same\r\nconnected_slaves:1\r\nslave0:ip=10.0.0.3,port=6379,state=online,offset=1,lag=0\r\n";
+        RunningStep step = start(
+                context(command -> CompletableFuture.completedStage(master), info),
+                new SentinelStep.FailOver(
+                        "shop",
+                        AWAY,
+                        OTHER,
+                        FailoverMode.ORDERLY,
+                        100,
+                        false,
+                        List.of(new NodeAddress("10.0.0.1", 26379, 0))));
+        clock.pass(1);
+
+        assertThat(step.failure().orElseThrow().text()).contains("twice, as 10.0.0.3:6379 and db.example:6379");
     }
 
     private record TwoNodes(Function<NodeCommand, CompletionStage<NodeReply>> away, String other)
