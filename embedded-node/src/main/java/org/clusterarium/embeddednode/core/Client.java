@@ -142,11 +142,6 @@ public final class Client {
         return Math.abs(id);
     }
 
-    /** Whether it waits for a key, for replicas, or for the end of a pause. */
-    public boolean isWaiting() {
-        return blocked || !waiting.isEmpty() && running.length == 0;
-    }
-
     /** Whether it subscribed to anything. */
     public boolean isSubscriber() {
         return channels + patterns + shardedChannels > 0;

@@ -43,4 +43,9 @@ public interface Clients {
 
     /** Ends a block; the reply must have been written before. Runs the commands that waited. */
     void unblock(Client client);
+
+    /** Whether a client waits for a key, for replicas, or for the end of a pause. One that only waits for its turn after a {@link #hold} does not. */
+    default boolean isBlocked(Client client) {
+        return client.blocked || writesPaused() && !client.waiting.isEmpty() && client.running.length == 0;
+    }
 }

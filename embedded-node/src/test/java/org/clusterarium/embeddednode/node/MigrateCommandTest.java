@@ -187,4 +187,22 @@ class MigrateCommandTest {
         assertThat(node.ask("EXISTS refused")).isEqualTo(":1\r\n");
         assertThat(node.ask("EXISTS moved")).isEqualTo(":0\r\n");
     }
+
+    /** A blocked write is the sign of CLIENT PAUSE, so a busy source would look like an outage. */
+    @Test
+    void clientsThatWaitedForItAreNotListedAsBlocked() {
+        node.ask("SET a 1");
+        long monitor = node.connect();
+        long writer = node.connect();
+        node.ask(MIGRATE + "KEYS a");
+        node.send(monitor, "INFO clients", "CLIENT LIST");
+        node.send(writer, "SET b 2");
+        node.step(new Input.PeerLinkConnected(opened().link(), "127.0.0.1"));
+
+        List<Effect> end = node.step(new Input.PeerLinkReceived(opened().link(), bytes("+OK\r\n+OK\r\n")));
+
+        assertThat(TestNode.text(monitor, end))
+                .contains("blocked_clients:0", "cmd=set")
+                .doesNotContain("flags=b");
+    }
 }

@@ -87,13 +87,13 @@ public final class ClientListing {
         return bytes;
     }
 
-    private static String flags(Client client) {
+    private String flags(Client client) {
         StringBuilder flags = new StringBuilder();
         flags.append(client.isMonitor ? "O" : client.isReplica ? "S" : "");
         flags.append(client.isMasterLink ? "M" : "");
         flags.append(client.isSubscriber() ? "P" : "");
         flags.append(client.transaction != null ? "x" : "");
-        flags.append(client.isWaiting() ? "b" : "");
+        flags.append(node.clients().isBlocked(client) ? "b" : "");
         TrackingMode tracking = client.tracking;
         if (tracking != null) {
             flags.append('t').append(tracking.brokenRedirect ? "R" : "").append(tracking.broadcast ? "B" : "");

@@ -137,7 +137,7 @@ public final class InfoSections {
         field(
                 text,
                 "blocked_clients",
-                node.clients().all().stream().filter(Client::isWaiting).count());
+                node.clients().all().stream().filter(node.clients()::isBlocked).count());
         field(
                 text,
                 "tracking_clients",

@@ -151,8 +151,9 @@ public final class MasterProbes {
                 hasFailed.compareAndSet(false, !reply.answered());
             }
         });
+        // a busy server delays the probe too, but then it lists no waiting write afterwards
         boolean isPaused = hasBlockedClients && replyMatches(questions, node, PAUSED, "CLIENT", "LIST")
-                ? !letsProbePass(questions, node)
+                ? !letsProbePass(questions, node) && replyMatches(questions, node, PAUSED, "CLIENT", "LIST")
                 : isPausedByProbe(questions, node);
         return hasFailed.get() ? Optional.empty() : Optional.of(isPaused);
     }
