@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -67,7 +69,7 @@ public record ClusterObservation(
         return views.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        new ClusterObservation(views, snapshot.hostNames(), serversOf(snapshot), Map.of(), Map.of()));
+                        new ClusterObservation(views, hostsOf(snapshot), serversOf(snapshot), Map.of(), Map.of()));
     }
 
     /** The state of each server that answered the last poll of the snapshot. */
@@ -104,6 +106,18 @@ public record ClusterObservation(
             }
         }
         return servers;
+    }
+
+    /** The hosts of the servers, and of the Sentinels on machines with several names. */
+    private static Map<NodeId, String> hostsOf(DeploymentSnapshot snapshot) {
+        Map<NodeId, String> hosts = new TreeMap<>(snapshot.hostNames());
+        for (HostStatus host : snapshot.hosts()) {
+            snapshot.sentinels().all().stream()
+                    .filter(one -> host.aliases().isPresent() && host.has(one.address()))
+                    .forEach(one ->
+                            hosts.put(AddressId.of(one.address()), host.host().name()));
+        }
+        return hosts;
     }
 
     /** The failure domain of a node: nodes with the same value fail together. */

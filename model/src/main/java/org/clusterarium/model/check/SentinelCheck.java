@@ -241,9 +241,9 @@ public final class SentinelCheck {
 
     private void checkCountAndQuorum(String name, MasterReport master) {
         Set<String> hosts = master.sentinels().stream()
-                .map(other -> other.address().machine())
+                .map(other -> machineOf(other.address()))
                 .collect(Collectors.toCollection(TreeSet::new));
-        reports.opinions(name).forEach(one -> hosts.add(one.sentinel().address().machine()));
+        reports.opinions(name).forEach(one -> hosts.add(machineOf(one.sentinel().address())));
         boolean isTooHigh = master.settings().quorum() > master.voters();
         if (!isTooHigh && areTooFew(master.voters(), hosts)) {
             findings.add(new SentinelFinding.Few(name, master.voters(), hosts.size()));
@@ -275,10 +275,17 @@ public final class SentinelCheck {
                 : Optional.empty();
     }
 
+    /** The failure domain of a Sentinel. A host name may stand for the IP address that another one announces. */
+    private String machineOf(NodeAddress sentinel) {
+        return servers.filter(any -> !IpText.isAddress(sentinel.machine()))
+                .map(seen -> seen.hosts().get(AddressId.of(sentinel)))
+                .orElse(sentinel.machine());
+    }
+
     /** Whether several Sentinels share the host, and the others would be too few for a failover. */
     private boolean isCriticalHost(String host, String name) {
         List<Opinion> there = reports.opinions(name).stream()
-                .filter(one -> one.sentinel().address().machine().equals(host))
+                .filter(one -> machineOf(one.sentinel().address()).equals(host))
                 .toList();
         return there.size() > 1
                 && there.stream()

@@ -278,13 +278,7 @@ public record DeploymentSnapshot(
                 all.add(new HostStatus(new Host(address, address), ProcessState.UNKNOWN, timeMicros, List.of()));
             }
             all.replaceAll(host -> one.answers() && host.state() == ProcessState.KILLED && host.has(one.address())
-                    ? new HostStatus(
-                            host.host(),
-                            ProcessState.RUNNING,
-                            host.sinceMicros(),
-                            host.nodes(),
-                            host.listeners(),
-                            host.names())
+                    ? host.with(ProcessState.RUNNING)
                     : host);
         }
         return new DeploymentSnapshot(timeMicros, topology, all, nodes, health, probe, views, links, reports);
@@ -296,6 +290,11 @@ public record DeploymentSnapshot(
         hosts.forEach(
                 host -> host.nodes().forEach(node -> names.put(node, host.host().name())));
         return names;
+    }
+
+    /** Returns a copy with other hosts. */
+    public DeploymentSnapshot withHosts(List<HostStatus> others) {
+        return new DeploymentSnapshot(timeMicros, topology, others, nodes, health, probe, views, links, sentinels);
     }
 
     /** The host on which the server or Sentinel at this address runs. */

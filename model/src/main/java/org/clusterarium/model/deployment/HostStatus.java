@@ -18,6 +18,7 @@ import org.clusterarium.model.topology.NodeId;
  * @param nodes in port order
  * @param listeners addresses of its servers and Sentinels, if other hosts of a lab have the same IP address; otherwise empty
  * @param names of its servers and Sentinels, as {@link LabNames} gives them; empty for real servers and the simulated copies of those
+ * @param aliases host names that some of its servers or Sentinels announce in place of its IP address; empty if there are none
  */
 public record HostStatus(
         Host host,
@@ -25,8 +26,10 @@ public record HostStatus(
         long sinceMicros,
         List<NodeId> nodes,
         @RecordCodec.Added Optional<List<NodeAddress>> listeners,
-        @RecordCodec.Added Optional<Map<NodeId, String>> names) {
+        @RecordCodec.Added Optional<Map<NodeId, String>> names,
+        @RecordCodec.Added Optional<List<String>> aliases) {
     public HostStatus {
+        aliases = aliases.map(List::copyOf);
         nodes = List.copyOf(nodes);
         listeners = listeners.map(List::copyOf);
         names = names.map(given -> Collections.unmodifiableMap(new LinkedHashMap<>(given)));
@@ -34,12 +37,18 @@ public record HostStatus(
 
     /** Creates the status of a host that does not share its IP address. */
     public HostStatus(Host host, ProcessState state, long sinceMicros, List<NodeId> nodes) {
-        this(host, state, sinceMicros, nodes, Optional.empty(), Optional.empty());
+        this(host, state, sinceMicros, nodes, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns a copy in another state. */
+    HostStatus with(ProcessState other) {
+        return new HostStatus(host, other, sinceMicros, nodes, listeners, names, aliases);
     }
 
     /** Whether the server or Sentinel at this address runs on this host. */
     public boolean has(NodeAddress address) {
-        return host.address().equals(address.machine())
+        return (host.address().equals(address.machine())
+                        || aliases.orElse(List.of()).contains(address.host()))
                 && listeners
                         .map(own -> own.stream().anyMatch(one -> one.port() == address.port()))
                         .orElse(true);

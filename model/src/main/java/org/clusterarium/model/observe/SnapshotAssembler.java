@@ -317,13 +317,15 @@ public final class SnapshotAssembler {
                             ? Optional.of(around.addressesOn(host))
                             : Optional.empty();
             if (processes.isEmpty()) {
-                return new HostStatus(host, ProcessState.UNKNOWN, firstSeenMicros, nodes, listeners, names);
+                return new HostStatus(
+                        host, ProcessState.UNKNOWN, firstSeenMicros, nodes, listeners, names, Optional.empty());
             }
             ProcessState first = processes.get(0).state();
             boolean same = processes.stream().allMatch(process -> process.state() == first);
             long since =
                     processes.stream().mapToLong(LabNode::sinceMicros).max().orElse(firstSeenMicros);
-            return new HostStatus(host, same ? first : ProcessState.RUNNING, since, nodes, listeners, names);
+            return new HostStatus(
+                    host, same ? first : ProcessState.RUNNING, since, nodes, listeners, names, Optional.empty());
         }
     }
 }

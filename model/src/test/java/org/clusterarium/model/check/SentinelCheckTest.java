@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.clusterarium.model.Sample;
 import org.clusterarium.model.check.ClusterObservation.NodeView;
 import org.clusterarium.model.check.Health.HealthState;
 import org.clusterarium.model.observe.SentinelViews;
@@ -388,5 +389,22 @@ class SentinelCheckTest {
         assertThat(SentinelCheck.check(sentinels.replicas("slave,s_down").reports(), seen))
                 .as("they cannot see the promotion")
                 .contains(outage);
+    }
+
+    @Test
+    void aSentinelThatAnnouncesANameSharesTheHostOfThatName() {
+        List<SentinelReport> all = new ArrayList<>(new Sentinels(4).reports().all());
+        SentinelReport last = all.getLast();
+        NodeAddress named = new NodeAddress("db1", 26380, 0);
+        all.set(3, new SentinelReport(named, last.id(), last.runId(), true, 1, false, "", last.masters()));
+        ClusterObservation seen = new ClusterObservation(
+                List.of(new NodeView(Sample.M1, Sample.healthy())),
+                Map.of(AddressId.of(named), Sentinels.sentinel(1).host()),
+                Map.of(),
+                Map.of(),
+                Map.of());
+
+        assertThat(SentinelCheck.check(new SentinelReports(all), Optional.of(seen)))
+                .hasAtLeastOneElementOfType(SentinelFinding.Few.class);
     }
 }

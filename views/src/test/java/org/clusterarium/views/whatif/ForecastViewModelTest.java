@@ -129,6 +129,7 @@ class ForecastViewModelTest {
                         0,
                         host.nodes(),
                         Optional.of(List.of(master.address())),
+                        Optional.empty(),
                         Optional.empty()))
                 .toList();
         DeploymentSnapshot shared =

@@ -16,6 +16,7 @@ import org.clusterarium.app.cli.base.ServerCommand;
 import org.clusterarium.app.cli.lab.LabArguments;
 import org.clusterarium.app.engine.monitor.lab.RunCopy;
 import org.clusterarium.app.engine.monitor.lab.TwinMaker;
+import org.clusterarium.app.engine.monitor.survey.HostResolver;
 import org.clusterarium.app.engine.monitor.survey.WallClock;
 import org.clusterarium.app.engine.session.ConnectionRequest;
 import org.clusterarium.app.engine.session.Session;
@@ -108,7 +109,10 @@ public abstract class SimulationCommand extends ServerCommand {
                         DeploymentSnapshot.EMPTY, session.answers(), Surroundings.REMOTE, WallClock.micros()),
                 session.sentinels(),
                 ClusterTopology.EMPTY);
-        return TwinMaker.of(snapshot, session.survey(Set.of()).observation().configuration(), roundTrips(session));
+        return TwinMaker.of(
+                new HostResolver().mergeHosts(snapshot),
+                session.survey(Set.of()).observation().configuration(),
+                roundTrips(session));
     }
 
     private static LongStream roundTrips(Session session) {

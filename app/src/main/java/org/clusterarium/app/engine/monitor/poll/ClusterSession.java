@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.monitor.survey.HostResolver;
 import org.clusterarium.app.engine.monitor.survey.SlotRounds;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.CommandLog;
@@ -54,6 +55,7 @@ public final class ClusterSession implements Deployment, AutoCloseable {
     private final SlotRounds slots;
     private final NodePolls polls;
     private final PauseWatch pauses;
+    private final HostResolver resolver = new HostResolver();
     private final AclWatch acl;
     private final CommandCounts counts;
     private final PollPlan plan;
@@ -318,7 +320,8 @@ public final class ClusterSession implements Deployment, AutoCloseable {
             polls.pollLinks(polled);
         }
         DeploymentSnapshot linked = withObstacles(polled).withLinks(polls.links());
-        DeploymentSnapshot snapshot = SentinelViews.withSentinels(linked, sentinels.get(), latest.topology());
+        DeploymentSnapshot snapshot =
+                resolver.mergeHosts(SentinelViews.withSentinels(linked, sentinels.get(), latest.topology()));
         List<TraceEvent> changes = identity.kind() == DeploymentKind.REMOTE
                 ? ChangeDetector.between(latest, snapshot, poller.sinceMicros())
                 : ChangeDetector.inLab(latest, snapshot);

@@ -162,10 +162,11 @@ public final class Inspector {
                                             .put(one.node(), keys)),
                             () -> silent.add(one.node()));
         }
+        Map<NodeId, String> machines = hosts.isEmpty() ? new HostResolver().hostsOf(merged, sentinels) : hosts;
         return new ClusterSurvey(
                         nowMicros.getAsLong(),
-                        new ClusterObservation(views, hosts, facts, epochs, configuration),
-                        new ClusterPicture(merged, hosts, facts, figures(merged, details)),
+                        new ClusterObservation(views, machines, facts, epochs, configuration),
+                        new ClusterPicture(merged, machines, facts, figures(merged, details)),
                         new SlotHoldings(holdings, silent),
                         troublesOfMembers(answers, merged))
                 .with(sentinels.isEmpty() ? sentinels : sentinels.with(promotionChecks(answers, facts)));

@@ -1,0 +1,97 @@
+package org.clusterarium.app.engine.monitor.survey;
+
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.observe.HostAliases;
+import org.clusterarium.model.topology.ClusterTopology;
+import org.clusterarium.model.topology.NodeAddress;
+import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.SentinelReports;
+
+/** Resolves the host names that servers announce, to find their {@link HostAliases}. A slow name server delays only the first call for a name. Thread-safe. */
+public final class HostResolver {
+    private static final long FIRST_WAIT_MILLIS = 500;
+
+    /** Platform threads, because a lookup would block the carrier of a virtual thread. */
+    private static final Executor THREADS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().name("resolve").daemon().factory());
+
+    /** A name keeps its addresses when a lookup fails, because the name of a dead container often vanishes. */
+    private final Map<String, List<String>> resolved = new ConcurrentHashMap<>();
+
+    private final Map<String, CompletableFuture<Void>> lookups = new HashMap<>();
+    private final NameService service;
+
+    /** Looks up the addresses of a name, and blocks. */
+    interface NameService {
+        InetAddress[] lookUp(String name) throws UnknownHostException;
+    }
+
+    /** Uses the system's name service, whose answers the Java runtime caches. */
+    public HostResolver() {
+        this(InetAddress::getAllByName);
+    }
+
+    HostResolver(NameService service) {
+        this.service = service;
+    }
+
+    /** Returns the snapshot with one host for each machine. */
+    public DeploymentSnapshot mergeHosts(DeploymentSnapshot snapshot) {
+        return aliases(HostAliases.members(snapshot.topology(), snapshot.sentinels())
+                        .values())
+                .mergeHosts(snapshot);
+    }
+
+    /** Returns the IP address of each server and Sentinel that announces an alias. */
+    Map<NodeId, String> hostsOf(ClusterTopology servers, SentinelReports sentinels) {
+        Map<NodeId, NodeAddress> members = HostAliases.members(servers, sentinels);
+        return aliases(members.values()).hostsOf(members);
+    }
+
+    HostAliases aliases(Collection<NodeAddress> members) {
+        return HostAliases.of(members, this::resolve);
+    }
+
+    private synchronized Map<String, List<String>> resolve(Set<String> names) {
+        lookups.keySet().retainAll(names);
+        boolean hasNewNames = lookups.size() < names.size();
+        names.forEach(name -> lookups.compute(
+                name,
+                (same, last) -> last == null || last.isDone()
+                        ? CompletableFuture.runAsync(() -> lookUp(name), THREADS)
+                        : last));
+        if (hasNewNames) {
+            CompletableFuture.allOf(lookups.values().toArray(CompletableFuture<?>[]::new))
+                    .completeOnTimeout(null, FIRST_WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                    .join();
+        }
+        resolved.keySet().retainAll(names);
+        return Map.copyOf(resolved);
+    }
+
+    private void lookUp(String name) {
+        try {
+            resolved.put(
+                    name,
+                    Stream.of(service.lookUp(name))
+                            .map(NetUtil::toAddressString)
+                            .toList());
+        } catch (UnknownHostException unknown) {
+            resolved.putIfAbsent(name, List.of());
+        }
+    }
+}
