@@ -2,10 +2,12 @@ package org.clusterarium.model.history;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -31,12 +33,13 @@ final class TopologyChanges {
             return changes;
         }
         TopologyChanges both = new TopologyChanges(before, now);
+        Map<NodeId, NodeId> renames = AddressId.renames(before, now);
         SlotSet moved = SlotSet.EMPTY;
         for (ClusterNode node : now.nodes()) {
             Optional<ClusterNode> former = both.formerMasterOf(node);
             former.ifPresent(master ->
                     changes.add(new Change.MasterReplaced(fromMicros, toMicros, node.address(), master.address())));
-            if (before.node(node.id()).isEmpty()) {
+            if (before.node(node.id()).isEmpty() && !renames.containsValue(node.id())) {
                 changes.add(new Change.NodeAdded(fromMicros, toMicros, node.address()));
             }
             both.moveOf(node, fromMicros, toMicros).ifPresent(changes::add);
@@ -112,6 +115,8 @@ final class TopologyChanges {
         Stream<NodeAddress> servers = before.topology().nodes().stream()
                 .filter(node -> before.answers(node.id())
                         && now.topology().node(node.id()).isEmpty())
+                .filter(node -> AddressId.renamed(node, before.topology(), now.topology())
+                        .isEmpty())
                 .map(ClusterNode::address);
         // without any Sentinel, the search for them may not be over
         Stream<NodeAddress> sentinels = answeringSentinels(before)

@@ -16,6 +16,7 @@ import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeFlag;
@@ -60,6 +61,9 @@ final class NodeSymptoms {
 
     /** The masters that fell silent together with all other servers, and have not answered since. */
     private final Set<NodeId> silentWithAll = new HashSet<>();
+
+    /** The servers that the latest poll lists by their IP address in place of their host name. They have not left. */
+    private Set<NodeId> renamed = Set.of();
 
     private KeyCounts keyCounts = new KeyCounts();
     private Optional<Symptom> clusterDown = Optional.empty();
@@ -115,6 +119,7 @@ final class NodeSymptoms {
      */
     void note(PollResult before, PollResult now, long changeMicros, long answersSinceMicros) {
         this.answersSinceMicros = answersSinceMicros;
+        renamed = AddressId.renames(before.topology(), now.topology()).keySet();
         successors.note(before, now, changeMicros, changeMicros == gapEndMicros);
         detectLostServers(before, now, changeMicros);
         detectLostSuccessors(now);
@@ -337,10 +342,7 @@ final class NodeSymptoms {
      * pauses the old master or closes its connections, and late answers make that look long.
      */
     private boolean hasFailed(NodeId master, PollResult now) {
-        return now.topology()
-                        .node(master)
-                        .filter(node -> !now.isReportedDown(node))
-                        .isEmpty()
+        return now.topology().node(master).map(now::isReportedDown).orElse(!renamed.contains(master))
                 || unlinked.contains(master)
                         && unserved.entrySet().stream()
                                 .anyMatch(one -> one.getKey().id().equals(master)
@@ -428,7 +430,9 @@ final class NodeSymptoms {
 
     private void updateLostServers(PollResult now, long changeMicros) {
         Map<NodeId, ClusterNode> nodes = now.topology().byId();
-        lost.keySet().stream().filter(id -> !nodes.containsKey(id)).forEach(removed::add);
+        lost.keySet().stream()
+                .filter(id -> !nodes.containsKey(id) && !renamed.contains(id))
+                .forEach(removed::add);
         Symptom.endWhere(lost, id -> !nodes.containsKey(id) || !now.isLost(nodes.get(id)), changeMicros);
         lost.forEach((id, symptom) -> {
             // count the silence only after the request has failed: until then, this program may be the slow one

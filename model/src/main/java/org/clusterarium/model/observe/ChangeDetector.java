@@ -108,12 +108,11 @@ public final class ChangeDetector {
             }
         }
         // otherwise the story would say that it was removed
-        before.topology().nodes().stream()
-                .filter(node -> AddressId.renamed(node, before.topology(), now.topology())
-                                .filter(same -> now.answers(same.id()))
-                                .isPresent()
-                        && !before.answers(node.id()))
-                .forEach(node -> events.add(new TraceEvent.Answering(now.timeMicros(), node.id(), true)));
+        AddressId.renames(before.topology(), now.topology()).forEach((former, same) -> {
+            if (now.answers(same) && !before.answers(former)) {
+                events.add(new TraceEvent.Answering(now.timeMicros(), former, true));
+            }
+        });
     }
 
     /** Dates a silence back to the last sign of life, because the question to a hanging Sentinel takes seconds to fail. */

@@ -5,7 +5,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Derives node ids from addresses. Outside a cluster, a server's run id changes with every start, so only its address is stable. */
 public final class AddressId {
@@ -40,5 +42,13 @@ public final class AddressId {
                         || node.address().machine().equals(name.machine()))
                 .toList();
         return same.size() == 1 ? Optional.of(same.get(0)) : Optional.empty();
+    }
+
+    /** Maps the former id of each {@link #renamed} server to its present one. */
+    public static Map<NodeId, NodeId> renames(ClusterTopology before, ClusterTopology now) {
+        Map<NodeId, NodeId> renames = new TreeMap<>();
+        before.nodes()
+                .forEach(server -> renamed(server, before, now).ifPresent(same -> renames.put(server.id(), same.id())));
+        return renames;
     }
 }

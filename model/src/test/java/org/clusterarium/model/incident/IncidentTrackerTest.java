@@ -1324,4 +1324,31 @@ class IncidentTrackerTest {
         assertThat(only().isRefusing()).isTrue();
         assertThat(only().facts()).contains(new IncidentFact.MasterFailed(second, M1));
     }
+
+    @Test
+    void aMasterThatAPlannedFailoverListsByItsIpAddressHasNotFailed() {
+        NodeAddress name = new NodeAddress("db1", Sentinels.server(1).port(), 0);
+        ClusterNode master = new ClusterNode(
+                AddressId.of(name),
+                name,
+                "",
+                Set.of(NodeFlag.MASTER),
+                Optional.empty(),
+                0,
+                0,
+                0,
+                true,
+                SlotSet.EMPTY,
+                List.of());
+        ClusterNode successor = server(2, Optional.empty());
+        topology = new ClusterTopology(Shape.REPLICATION, List.of(master, server(2, Optional.of(master.id()))));
+        poll(30);
+
+        dead = Set.of(master.id());
+        poll(1);
+        topology = topology.with(List.of(server(1, Optional.of(successor.id())), successor));
+        poll(10);
+
+        assertThat(tracker.incidents()).isEmpty();
+    }
 }
