@@ -177,18 +177,13 @@ public final class RunningOperationViewModel {
         act(port -> port.setPace(pace));
     }
 
-    /** Stages the rollback; a stopped operation is cancelled first. */
+    /** Stages the rollback; a stopped operation is cancelled first. After a refusal the operation stays, so that the user can try again. */
     public void stageUndo() {
         Optional<OperationSummary> operation = shown.get();
         if (operation.filter(OperationSummary::isStopped).isPresent()) {
             cancel();
         }
-        operation.ifPresent(known -> {
-            staged.stageRollback(known.progress().state());
-            if (!isUnderWay()) {
-                dismiss();
-            }
-        });
+        operation.ifPresent(known -> staged.stageRollback(known.progress().state(), this::dismiss));
     }
 
     /** Ends an operation that has failed, and shows it no longer. */

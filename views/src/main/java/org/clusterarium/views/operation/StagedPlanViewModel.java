@@ -21,18 +21,15 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Lab;
 import org.clusterarium.model.operation.Inspection;
 import org.clusterarium.model.operation.OperationState;
-import org.clusterarium.model.operation.RecoveryAdvisor;
+import org.clusterarium.model.operation.Rollbacks;
 import org.clusterarium.model.plan.ClusterPicture;
 import org.clusterarium.model.plan.ClusterSurvey;
 import org.clusterarium.model.plan.ClusterSurvey.SurveyProgress;
-import org.clusterarium.model.plan.FailoverPlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanDraft;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.RefusedException;
-import org.clusterarium.model.plan.RemoveNodePlanner;
-import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.preview.MoveContents;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.ClusterTopology;
@@ -165,24 +162,19 @@ public final class StagedPlanViewModel {
         change(draft -> draft.withReplica(node, master));
     }
 
-    /** Replaces the staged plan with the rollback of an ended or stopped operation. It is based on the cluster's actual state, not on the operation's plan. */
-    public void stageRollback(OperationState operation) {
+    /**
+     * Replaces the staged plan with the rollback of an ended or stopped operation. It is based on the cluster's actual state, not on the operation's plan.
+     *
+     * @param onPlanned does not run if the survey fails or the rollback is refused
+     */
+    void stageRollback(OperationState operation, Runnable onPlanned) {
         isSurveyOutdated = true;
         edit((now, seen) -> {
-            Plan done = operation.operation().plan();
-            Optional<Plan> replanned =
-                    done.kind() == Plan.PlanKind.FAILOVER && operation.phase() == OperationState.OperationPhase.DONE
-                            ? FailoverPlanner.backToRenamed(
-                                    seen.picture(), operation.operation().before())
-                            : SentinelPlanner.undoAdd(seen.picture(), done);
-            Plan back = replanned.orElseGet(
-                    () -> RecoveryAdvisor.advise(operation, seen.observation().views())
-                            .rollBack());
-            if (back.isEmpty()) {
-                throw new RefusedException(PlanObstacle.NOTHING_TO_UNDO);
-            }
             boolean isLab = moment.deployment().get().flatMap(Deployment::lab).isPresent();
-            return Optional.of(RemoveNodePlanner.withShutdown(back.withWholeMoves(), seen.picture(), isLab));
+            Plan back =
+                    Rollbacks.plan(operation, seen.picture(), seen.observation().views(), isLab);
+            onPlanned.run();
+            return Optional.of(back);
         });
     }
 

@@ -269,4 +269,19 @@ class RunningOperationViewModelTest {
 
         assertThat(running.isHandOverUnsafe().getValue()).isTrue();
     }
+
+    @Test
+    void aRefusedUndoCanBeTriedAgain() {
+        port.finishSteps(4);
+        running.pulse(0);
+
+        running.stageUndo();
+        assertThat(operations.staged().problem().get()).isPresent();
+        assertThat(shown().canBeUndone()).isTrue();
+
+        moved(SLOTS);
+        running.stageUndo();
+        assertThat(operations.staged().staged().get()).isPresent();
+        assertThat(running.shown().get()).isEmpty();
+    }
 }
