@@ -96,15 +96,32 @@ public final class SentinelPlanner {
         return planner.plan.build();
     }
 
-    private static Plan addFirst(ClusterPicture picture, NodeAddress sentinel) {
+    /**
+     * Plans that all Sentinels monitor the only master, as {@link #FIRST_NAME}. The quorum is their majority.
+     *
+     * @throws RefusedException unless exactly one master answers
+     */
+    public static Plan monitorOnlyMaster(ClusterPicture picture) {
+        return monitor(
+                picture,
+                FIRST_NAME,
+                onlyMaster(picture),
+                picture.watching().reports().all().size() / 2 + 1);
+    }
+
+    private static NodeAddress onlyMaster(ClusterPicture picture) {
         List<ClusterNode> masters = picture.topology().masters().stream()
                 .filter(master -> picture.facts().containsKey(master.id()))
                 .toList();
         if (masters.size() != 1) {
             throw new RefusedException(PlanObstacle.NO_MASTER_TO_WATCH, masters.size());
         }
+        return masters.getFirst().address();
+    }
+
+    private static Plan addFirst(ClusterPicture picture, NodeAddress sentinel) {
         PlanBuilder plan = PlanBuilder.of(PlanKind.ADD_NODE, picture);
-        watch(plan, FIRST_NAME, masters.getFirst().address(), FIRST_SETTINGS, sentinel);
+        watch(plan, FIRST_NAME, onlyMaster(picture), FIRST_SETTINGS, sentinel);
         return plan.build();
     }
 

@@ -3,9 +3,11 @@ package org.clusterarium.test.window;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.testservers.Await;
@@ -31,14 +33,7 @@ class FindingButtonWindowTest {
             window.press("connect");
             window.type("connect-seeds", pair.server(0).address().hostAndPort());
             window.click("connect-connect");
-            window.awaitText("doctor", "Enter CONFIG SET masterauth");
-
-            window.onFx(() -> window.find(".doctor-action").stream()
-                    .map(Button.class::cast)
-                    .filter(button -> button.getText().contains("masterauth"))
-                    .findFirst()
-                    .orElseThrow()
-                    .fire());
+            pressButton(window, "Enter CONFIG SET masterauth");
             window.awaitText("notice", "this connection only observes");
             window.settle();
             Node notice = window.node("notice");
@@ -60,5 +55,69 @@ class FindingButtonWindowTest {
             assertThat(window.mode()).isEqualTo(ConnectionMode.OPERATE);
             Await.until("the finding is gone", () -> !window.text("doctor").contains("masterauth"));
         }
+    }
+
+    @Test
+    void anUnwatchedMasterGetsItsSentinelFromTheFindings() {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                RedisProcess sentinel = RedisProcess.startSentinel(TestServer.REDIS_7, "");
+                ConnectedWindow window = new ConnectedWindow(folder, 1280, 720)) {
+            String master = pair.server(0).address().hostAndPort();
+            window.operate(master, 2);
+
+            pressButton(window, "Connect to Sentinels");
+            window.type("connect-seeds", master + " " + sentinel.address().hostAndPort());
+            window.click("connect-connect");
+            pressButton(window, "Let all Sentinels watch");
+            window.click("mode-pill");
+            window.click("operation-apply");
+
+            Await.until(
+                    "it watches",
+                    () -> sentinel.send("INFO", "sentinel").text().orElseThrow().contains("address=" + master));
+        }
+    }
+
+    @Test
+    void aPromotionThatIsConfirmedTooLateMakesNoSecondMaster() {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                ConnectedWindow window = new ConnectedWindow(folder, 1280, 720)) {
+            window.operate(pair.server(0).address().hostAndPort(), 2);
+            pair.server(0)
+                    .send(
+                            "REPLICAOF",
+                            pair.server(1).address().host(),
+                            Integer.toString(pair.server(1).address().port()));
+            pressButton(window, "Send REPLICAOF NO ONE");
+            window.node("console-agree");
+            TextInputControl output = (TextInputControl) window.node("console-output");
+            int chosen = window.get(output::getText)
+                            .contains(":" + pair.server(0).address().port())
+                    ? 0
+                    : 1;
+
+            pair.server(1 - chosen).send("REPLICAOF", "NO", "ONE");
+            Await.until("the finding is gone", () -> !window.text("doctor").contains("Send REPLICAOF"));
+            window.click("console-agree");
+
+            Await.until("it is not sent", () -> window.get(output::getText).contains("no finding asks"));
+            assertThat(pair.server(chosen).send("INFO", "replication").text().orElseThrow())
+                    .contains("role:slave");
+        }
+    }
+
+    private static void pressButton(ConnectedWindow window, String text) {
+        Await.until(
+                "a finding offers " + text,
+                60,
+                () -> window.get(() -> {
+                    Optional<Button> found = window.find(".doctor-action").stream()
+                            .map(Button.class::cast)
+                            .filter(button -> button.getText().contains(text))
+                            .findFirst();
+                    found.ifPresent(Button::fire);
+                    return found.isPresent();
+                }),
+                () -> window.text("doctor"));
     }
 }

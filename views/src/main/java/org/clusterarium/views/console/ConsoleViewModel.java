@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -62,6 +63,9 @@ public final class ConsoleViewModel {
     private Optional<ServerConsole.Sent> sent = Optional.empty();
     private boolean isTableRequested;
 
+    /** Whether the command that awaits confirmation still has its reason. */
+    private BooleanSupplier isNeeded = () -> true;
+
     private final LatestRequest request;
 
     /** A part of the output. */
@@ -76,6 +80,9 @@ public final class ConsoleViewModel {
 
         /** The command was not sent, because the server has not supplied its command table. */
         record Undescribed() implements Entry {}
+
+        /** A repair was not sent, because its finding has ended before the user agreed. */
+        record Outdated() implements Entry {}
 
         /** @param wasSent whether the command had been sent, so that its outcome is unknown */
         record Cancelled(boolean wasSent) implements Entry {}
@@ -147,10 +154,18 @@ public final class ConsoleViewModel {
         return moment.mode();
     }
 
-    /** Enters a line for one node. The node stays the target. */
-    public void enterAt(NodeAddress node, String line) {
+    /**
+     * Enters a repair for one node. The node stays the target.
+     *
+     * @param applies whether the repair is still needed. A late REPLICAOF NO ONE, for example, would make a second master.
+     */
+    public void enterAt(NodeAddress node, String line, BooleanSupplier applies) {
         aimAt(node);
-        enter(line);
+        if (!applies.getAsBoolean()) {
+            add(new Entry.Outdated());
+        } else if (enter(line)) {
+            isNeeded = applies;
+        }
     }
 
     /** Begins a line for one node, which the user completes. The node stays the target. */
@@ -222,6 +237,7 @@ public final class ConsoleViewModel {
         }
         // entering a new command cancels a pending confirmation
         cancel();
+        isNeeded = () -> true;
         NodeCommand command = NodeCommand.ofBytes(QuotedWords.bytes(line));
         history.add(line);
         add(new Entry.Command(withoutSecrets(line, words), target.get()));
@@ -303,7 +319,12 @@ public final class ConsoleViewModel {
     /** Confirms and sends the command of {@link State.AwaitingConfirmation}. */
     public void confirm() {
         if (state.get() instanceof State.AwaitingConfirmation asked) {
-            send(asked.line(), asked.command(), asked.nodes());
+            if (isNeeded.getAsBoolean()) {
+                send(asked.line(), asked.command(), asked.nodes());
+            } else {
+                abortCommand();
+                add(new Entry.Outdated());
+            }
         }
     }
 

@@ -46,6 +46,7 @@ final class ConsoleWords {
                         .collect(Collectors.joining("\n\n"));
             case Entry.Refused refused -> refusal(refused);
             case Entry.Undescribed undescribed -> texts.get("undescribed");
+            case Entry.Outdated _ -> texts.get("outdated");
             case Entry.Cancelled cancelled -> texts.get(cancelled.wasSent() ? "cancelled" : "declined");
             case Entry.Problem problem -> problem.text();
         };

@@ -106,6 +106,14 @@ public sealed interface FindingAction {
         }
     }
 
+    /** Opens the connection's settings, where the user adds the addresses of Sentinels. Nothing else leads to those that watch no master yet. */
+    record AddSentinelAddresses() implements FindingAction {
+        @Override
+        public String key() {
+            return "action.sentinelAddresses";
+        }
+    }
+
     /** Ends a fault of a lab. */
     record Heal(Fault repair, String key, String subject) implements FindingAction {}
 }

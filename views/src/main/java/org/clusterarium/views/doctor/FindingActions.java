@@ -112,6 +112,7 @@ final class FindingActions {
                 permit(f.replica(), f.refusesWrites() ? "+@write ~*" : "+@read ~*");
             case ReplicationFinding.MasterLacksUsers f -> createUser(f.master(), f.users());
             case ReplicationFinding.PasswordsDiffer f -> createUser(f.server(), f.users());
+            case ReplicationFinding.NoAutomaticFailover _ -> Optional.of(new FindingAction.AddSentinelAddresses());
             case ReplicationFinding.MasterLostKeys _ -> showPage("history");
             case ReplicationFinding.ReplicaMissing _ -> openWizard(WizardKind.ADD_NODE, Optional.empty());
             case ReplicationFinding.ReplicaLacksKeys f -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.replica()));

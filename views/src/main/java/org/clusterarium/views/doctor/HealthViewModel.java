@@ -142,6 +142,21 @@ public final class HealthViewModel {
         return diagnosisState.get().diagnosis().map(Diagnosis::findings).orElse(List.of());
     }
 
+    /** Whether a finding of the present has this command as its repair. */
+    public boolean proposes(FindingAction.Command command) {
+        return moment.live().get()
+                && diagnosisState
+                        .get()
+                        .diagnosis()
+                        .filter(known -> {
+                            FindingActions actions = new FindingActions(known.merged(), known.observation());
+                            return known.findings().stream()
+                                    .flatMap(finding -> actions.of(finding).stream())
+                                    .anyMatch(command::equals);
+                        })
+                        .isPresent();
+    }
+
     /** The shortest {@code cluster-node-timeout} that the latest survey found, in milliseconds; empty before the first one. */
     public OptionalLong nodeTimeoutMillis() {
         return monitor.flatMap(known -> known.judge().latest()).stream()

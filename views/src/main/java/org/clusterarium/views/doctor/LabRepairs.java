@@ -43,6 +43,8 @@ final class LabRepairs {
             when f.sentinels() == 1 -> Optional.of(FindingAction.Wizard.ADD_SENTINEL);
             case SlotFinding.ClusterDown _,
                     SlotFinding.SlotsClaimedTwice _,
+                    SlotFinding.ViewsDisagree _,
+                    SlotFinding.SlotsDisputed _,
                     ReplicationFinding.SplitMasters _,
                     SentinelFinding.Disagree _,
                     SentinelFinding.CutOff _ -> connect();

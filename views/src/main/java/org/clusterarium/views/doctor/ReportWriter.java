@@ -231,6 +231,9 @@ final class ReportWriter {
         Optional<? extends Finding> cause = switch (finding) {
             // if the Sentinels' master has been made a replica, a failover is not needed
             case ServiceFinding.NoMaster _ -> first(all, SentinelFinding.MasterIsReplica.class, any -> true);
+            // views that disagree settle by themselves, unless gossip cannot reach a node
+            case SlotFinding.ViewsDisagree _, SlotFinding.SlotsDisputed _ ->
+                first(all, MembershipFinding.BusPortClosed.class, any -> true);
             case SentinelFinding.NoFitReplica f ->
                 first(
                         all,

@@ -50,6 +50,12 @@ final class SentinelActions {
             case SentinelFinding.Idle f ->
                 new FindingAction.Staged(
                         picture -> SentinelPlanner.monitorAgain(picture, f.master()), "action.monitor", f.master());
+            case SentinelFinding.NothingWatched _
+            when cluster.masters().size() == 1 ->
+                new FindingAction.Staged(
+                        SentinelPlanner::monitorOnlyMaster,
+                        "action.monitor",
+                        cluster.masters().getFirst().address().hostAndPort());
             case SentinelFinding.WatchedTwice f ->
                 new FindingAction.Staged(
                         picture -> SentinelPlanner.remove(picture, f.other()), "action.unwatch", f.other());

@@ -28,13 +28,17 @@ final class FindingButtons {
     private final WindowViewModel window;
     private final WizardDialogs wizards;
     private final LabControl lab;
-    private final Runnable operate;
+    private final ConnectionDialogs connection;
     private final Messages texts;
     private final PlanStager plans;
 
-    /** @param operate switches the connection to OPERATE mode, or asks for its name first */
-    FindingButtons(WindowViewModel window, WizardDialogs wizards, LabControl lab, Runnable operate, Locale language) {
-        this.operate = operate;
+    FindingButtons(
+            WindowViewModel window,
+            WizardDialogs wizards,
+            LabControl lab,
+            ConnectionDialogs connection,
+            Locale language) {
+        this.connection = connection;
         texts = Messages.of(WindowView.class, "Shell", language);
         this.window = window;
         this.wizards = wizards;
@@ -68,11 +72,19 @@ final class FindingButtons {
                                 : Set.of(),
                         survey -> fix(survey, Set.of(it.option())));
             case FindingAction.Repair _ -> plans.planFromSurvey(Set.of(), survey -> fix(survey, Set.of()));
+            case FindingAction.AddSentinelAddresses _ ->
+                connection.current().ifPresent(shown -> connection.edit(shown.settings()));
             case FindingAction.Heal it -> lab.inject(it.repair());
             case FindingAction.Command it ->
                 whenOperating(
                         it,
-                        () -> inConsole(it.server(), address -> window.console().enterAt(address, it.line())));
+                        () -> inConsole(
+                                it.server(),
+                                address -> window.console()
+                                        .enterAt(
+                                                address,
+                                                it.line(),
+                                                () -> window.health().proposes(it))));
             case FindingAction.Draft it ->
                 whenOperating(
                         it,
@@ -101,7 +113,7 @@ final class FindingButtons {
 
     private void operateAndRun(Runnable task) {
         if (window.moment().mode() == ConnectionMode.OBSERVE) {
-            operate.run();
+            connection.toggleMode();
         }
         // a production connection first asks for its name
         if (window.moment().mode() == ConnectionMode.OPERATE) {

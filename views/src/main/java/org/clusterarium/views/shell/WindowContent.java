@@ -72,7 +72,7 @@ final class WindowContent extends StackPane {
                 window.moment(), window.windowThread(), (fault, reason) -> showFaultFailure(faults.of(fault), reason));
         dialogs = new ConnectionDialogs(window, language);
         wizards = new WizardDialogs(window, language);
-        new FindingButtons(window, wizards, lab, dialogs::toggleMode, language).install();
+        new FindingButtons(window, wizards, lab, dialogs, language).install();
         Messages operationTexts = Messages.of(OperationStrip.class, "Operation", language);
         ghost = new DragGhost(window.operations().drag(), window.moment(), operationTexts);
         ghost.follow(this);

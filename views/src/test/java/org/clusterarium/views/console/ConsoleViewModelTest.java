@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -217,5 +218,24 @@ class ConsoleViewModelTest {
     void anOpenQuoteCanBeCorrected() {
         assertThat(console.enter("ECHO \"a")).isFalse();
         assertThat(shown()).startsWith("A quote is not closed");
+    }
+
+    @Test
+    void aRepairIsNotSentWhenItsFindingHasEnded() {
+        shop.switchMode(ConnectionMode.OPERATE, "");
+        AtomicBoolean applies = new AtomicBoolean(true);
+        NodeAddress server = console.nodes().getFirst();
+        console.enterAt(server, "SET k v", applies::get);
+
+        applies.set(false);
+        console.confirm();
+        assertThat(shown()).contains("Not sent: no finding asks for this repair");
+        console.enterAt(server, "SET k v", applies::get);
+        console.confirm();
+        assertThat(servers.got).isEmpty();
+
+        console.enter("SET k v");
+        console.confirm();
+        assertThat(servers.got).as("a typed command needs no finding").hasSize(1);
     }
 }

@@ -64,6 +64,7 @@ public final class SentinelWatch implements AutoCloseable {
     /** Addresses found by {@link SentinelSurvey#unlisted}. The polls ask them too. */
     private volatile List<NodeAddress> unlisted = List.of();
 
+    private boolean hasAskedSeeds;
     private long eventNanos = System.nanoTime() - UNREST_NANOS;
     private long triedNanos = System.nanoTime() - TRIAL_NANOS;
     private long searchedNanos = System.nanoTime() - SEARCH_NANOS;
@@ -223,7 +224,20 @@ public final class SentinelWatch implements AutoCloseable {
             closed = true;
         } else {
             latest = survey.around(servers.get(), latest);
+            askOtherSeedsOnce(servers.get());
         }
+    }
+
+    /** No server leads to a Sentinel that watches no master yet, so only the user can name it. */
+    private void askOtherSeedsOnce(List<NodeAddress> servers) {
+        List<NodeAddress> others = sources.seeds().stream()
+                .filter(seed -> servers.stream()
+                        .noneMatch(server -> server.hostAndPort().equals(seed.hostAndPort())))
+                .toList();
+        if (!hasAskedSeeds && latest.isEmpty()) {
+            latest = survey.of(others, latest);
+        }
+        hasAskedSeeds = true;
     }
 
     private void subscribeToAll() {
