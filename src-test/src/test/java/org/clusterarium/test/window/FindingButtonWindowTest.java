@@ -120,4 +120,24 @@ class FindingButtonWindowTest {
                 }),
                 () -> window.text("doctor"));
     }
+
+    @Test
+    void aFinishedPlanReturnsWhenAPauseHasEnded() {
+        try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
+                ConnectedWindow window = new ConnectedWindow(folder, 1280, 720)) {
+            window.operate(pair.server(0).address().hostAndPort(), 2);
+            window.press("wizard.failover");
+            window.click("wizard-next");
+            window.click("operation-apply");
+            window.awaitText("operation-phase", "DONE");
+            window.awaitText("doctor", "Connect to Sentinels");
+
+            pair.server(1).send("CLIENT", "PAUSE", "600000", "WRITE");
+            Await.until("the outage takes the room of the plan", 60, () -> !window.isShown("operation-undo"));
+            pressButton(window, "Send CLIENT UNPAUSE");
+            window.click("console-agree");
+
+            Await.until("the plan can still be undone", 60, () -> window.isShown("operation-undo"));
+        }
+    }
 }

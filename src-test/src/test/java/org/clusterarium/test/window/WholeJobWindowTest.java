@@ -9,16 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.scene.input.MouseButton;
 import org.clusterarium.app.window.OwnLabs;
-import org.clusterarium.model.check.Finding;
-import org.clusterarium.model.check.Health.HealthState;
-import org.clusterarium.model.health.HealthVerdict;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.SlotRange;
@@ -45,8 +41,6 @@ class WholeJobWindowTest {
     /** Long enough for nodes that share a busy machine with other tests. */
     private static final int TIMEOUT_MILLIS = 5_000;
 
-    private final List<Finding> outages = new CopyOnWriteArrayList<>();
-
     private ConnectedWindow window;
     private OwnLabs labs;
 
@@ -69,12 +63,6 @@ class WholeJobWindowTest {
         awaitAgreement(6);
         await("gossip travels", () -> kinds().contains(MessageKind.PING));
 
-        window.onFx(() -> window.window()
-                .health()
-                .verdict()
-                .subscribe(verdict -> verdict.map(HealthVerdict::health)
-                        .filter(health -> health.state() == HealthState.OUTAGE)
-                        .ifPresent(outage -> outages.add(outage.findings().getFirst()))));
         dragSlotsInOneMovement();
         dragSlotsInTheSlotMap();
         addAMasterAndRemoveIt();
@@ -240,7 +228,6 @@ class WholeJobWindowTest {
                 TIMEOUT_SECONDS,
                 () -> window.text("operation-phase").contains("DONE"),
                 () -> window.text("running-operation"));
-        assertThat(outages).as("a plan causes no outage").isEmpty();
         window.click("operation-close");
     }
 

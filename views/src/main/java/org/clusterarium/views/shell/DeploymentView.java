@@ -105,9 +105,7 @@ final class DeploymentView extends StackPane {
         if (isOutage) {
             strip.makeRoom();
         }
-        if (isOutage || now.equals(Optional.of(HealthState.HEALTHY))) {
-            column.setFailing(isOutage);
-        }
+        now.ifPresent(column::noteHealth);
         if ((isOutage || isNewRisk)
                 && before.isPresent()
                 && window.moment().live().get()) {

@@ -7,6 +7,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.Hint;
 import org.clusterarium.views.control.Parts;
@@ -42,6 +44,9 @@ final class SideColumn extends VBox {
 
     /** The tab on which the operation finished. A finished operation is shown only there and on the Live tab; other tabs need their width. */
     private Place finishedOn = Place.LIVE;
+
+    /** When the outage began that took the room of the operation, by the deployment's clock. */
+    private long outageMicros;
 
     /** Whether an outage has begun since the operation finished, and the deployment is not healthy again. A short column then gives the operation's room to the story. */
     private boolean isFailing;
@@ -161,14 +166,29 @@ final class SideColumn extends VBox {
         strip.setMaxHeight(stripFillsColumn ? Double.MAX_VALUE : STRIP_SHARE * holder.getHeight());
     }
 
-    /** Tells the column that an outage has begun, or that the deployment is healthy again. */
-    void setFailing(boolean failing) {
-        if (!failing && yieldsToStory()) {
-            // back after an outage, the card would read as news, and its undo would be out of date
-            strip.dismissFinished();
+    /** Tells the column that the health has changed. A finished operation returns after a mere stall, so that it can still be undone. */
+    void noteHealth(HealthState state) {
+        if (state == HealthState.OUTAGE) {
+            outageMicros =
+                    isFailing ? outageMicros : window.moment().snapshot().get().timeMicros();
+            isFailing = true;
+        } else if (isFailing && !hasFailureStory()) {
+            isFailing = false;
+        } else if (state == HealthState.HEALTHY) {
+            if (yieldsToStory()) {
+                // back after a failure, the card would read as news, and its undo would be out of date
+                strip.dismissFinished();
+            }
+            isFailing = false;
         }
-        isFailing = failing;
         arrange();
+    }
+
+    /** Whether a fault was injected or healed, or a replica took over since the outage began. */
+    private boolean hasFailureStory() {
+        return window.moment().timeline().stream()
+                .flatMap(past -> past.events(outageMicros, Long.MAX_VALUE).stream())
+                .anyMatch(event -> event instanceof TraceEvent.FaultInjected || event instanceof TraceEvent.Promoted);
     }
 
     /** Clears the selection, so that its details no longer cover the story. */
