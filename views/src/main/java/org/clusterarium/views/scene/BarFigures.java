@@ -77,7 +77,7 @@ final class BarFigures {
         refusing.put(disputed, words.phrase(Token.TEXT, "bar.split"));
         refusing.forEach((slots, reason) -> shown(slots).forEach(range -> refused(range, reason)));
         focus.heat().ifPresent(this::heat);
-        focus.planned().forEach(move -> shown(move.slots()).forEach(range -> outline(range, 4)));
+        focus.planned(moment).forEach(move -> shown(move.slots()).forEach(range -> outline(range, 4)));
         shown(focus.slots()).forEach(this::selection);
         if (focus.slot() >= 0 && focus.slots().isEmpty()) {
             shown(SlotSet.ofSlots(List.of(focus.slot()))).forEach(range -> outline(range, 0));

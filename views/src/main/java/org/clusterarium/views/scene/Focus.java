@@ -1,4 +1,6 @@
 package org.clusterarium.views.scene;
+import java.util.stream.Stream;
+import java.util.ArrayList;
 
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import org.clusterarium.model.watch.SlotReadings;
  * @param slot the single selected slot, or -1
  * @param zoomed the slots that fill the width of the bar
  * @param plan the previewed plan that waits for Apply
+ * @param waiting the moves of the operation under way that are paused or wait for their turn
  * @param byHost whether 13 to 60 nodes are grouped by host instead of by shard
  * @param heat the slot readings for the heat map, if the user has requested them
  * @param reducesMotion whether ribbons jump instead of swinging
@@ -31,7 +34,7 @@ public record Focus(
         SlotSet slots,
         int slot,
         SlotRange zoomed,
-        Optional<Plan> plan,
+        Optional<Plan> plan, List<SlotMove> waiting,
         boolean byHost,
         Optional<SlotReadings> heat,
         boolean reducesMotion) {
@@ -48,14 +51,19 @@ public record Focus(
             SlotSet.EMPTY,
             -1,
             ALL_SLOTS,
-            Optional.empty(),
+            Optional.empty(), List.of(),
             false,
             Optional.empty(),
             false);
 
-    List<SlotMove> planned() {
-        return plan.map(Plan::moves).orElse(List.of());
-    }
+    /** The moves to come: those that wait, then those of the plan. The plan cannot have the slots that the operation under way takes first. */
+List<SlotMove> planned(Moment moment) {
+SlotSet taken = SlotSet.union(Stream.concat(waiting.stream(), moment.moving().stream()).map(SlotMove::slots));
+List<SlotMove> moves = new ArrayList<>(waiting);
+for (SlotMove move : plan.map(Plan::moves).orElse(List.of())) {
+SlotSet rest = move.slots().minus(taken);
+if (!rest.isEmpty()) { moves.add(new SlotMove(move.source(), move.target(), rest)); } }
+return moves; }
 
     Optional<NodeId> hoveredOrSelected() {
         return hovered.or(() -> selected);

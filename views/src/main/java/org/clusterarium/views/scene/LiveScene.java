@@ -134,7 +134,7 @@ public final class LiveScene {
             ribbons.add(swinging.orElse(ribbon));
         }
         ribbons.forEach(ribbon -> figures.add(ribbon.band()));
-        Stream.of(focus.planned(), moment.flowing(), moment.manualMigrations())
+        Stream.of(focus.planned(moment), moment.flowing(), moment.manualMigrations())
                 .flatMap(List::stream)
                 .forEach(move -> band(move.slots(), move.target()).ifPresent(figures::add));
     }

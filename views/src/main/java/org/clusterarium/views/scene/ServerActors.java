@@ -54,7 +54,7 @@ final class ServerActors {
         rivals = RivalOwners.of(snapshot);
         refusals = Refusal.at(moment);
         moment.findings().forEach(this::noteFinding);
-        focus.planned().forEach(move -> addSlotGain(move, plannedSlotGain));
+        focus.planned(moment).forEach(move -> addSlotGain(move, plannedSlotGain));
         moment.moving().forEach(move -> addSlotGain(move, movingSlotGain));
     }
 

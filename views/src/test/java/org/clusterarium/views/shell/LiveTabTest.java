@@ -1,4 +1,7 @@
 package org.clusterarium.views.shell;
+import org.clusterarium.views.scene.Figure;
+import org.clusterarium.views.scene.Scenes;
+import org.clusterarium.views.scene.LiveScene;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -102,12 +105,9 @@ class LiveTabTest {
         return FxStage.onFx(() -> place(view.lookup(selector)));
     }
 
-    private Bounds picture() {
-        return FxStage.onFx(() -> place(view.lookupAll("*").stream()
-                .filter(TopologyView.class::isInstance)
-                .findFirst()
-                .orElseThrow()));
-    }
+    private TopologyView topology() { return FxStage.onFx(() -> (TopologyView) view.lookupAll("*").stream().filter(TopologyView.class::isInstance).findFirst().orElseThrow()); }
+
+private Bounds picture() { TopologyView topology = topology(); return FxStage.onFx(() -> place(topology)); }
 
     private boolean isShown(String selector) {
         return FxStage.onFx(() -> view.lookupAll(selector).stream()
@@ -434,4 +434,28 @@ class LiveTabTest {
         assertThat(place(".drawer").contains(place("#console-line"))).isTrue();
         assertThat(place(".drawer").contains(place(".drawer #page-answer"))).isTrue();
     }
+
+@Test void aMoveUnderWayStaysInThePictureBesideTheNextPlan() {
+open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
+act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(4_461, 5_460)), SampleDeployment.HOST02_6381));
+act(() -> window.operations().apply());
+act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(10_923, 12_222)), SampleDeployment.HOST01_6381));
+assertTwoMoves("sends 1,000", "gets 1,000", "5,461 → 4,161");
+
+act(() -> port.happens(new OperationEvent.Pause()));
+act(() -> window.operations().running().pulse(1_000_000));
+FxStage.picture(stage, "live-next-plan");
+assertTwoMoves("5,461 → 5,761", "5,462 → 6,462", "5,461 → 4,161");
+
+act(() -> window.staged().clear());
+act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(4_361, 4_560)), SampleDeployment.HOST03_6381));
+// a slot that is in both plans leaves only once
+assertTwoMoves("5,461 → 4,361");
+}
+
+private void assertTwoMoves(String... notes) {
+LiveScene scene = FxStage.onFx(topology()::scene);
+assertThat(String.join("; ", Scenes.texts(scene))).contains(notes);
+assertThat(scene.figures()).filteredOn(figure -> figure instanceof Figure.Band band && band.style().dash() > 0).hasSize(2);
+}
 }
