@@ -1,4 +1,5 @@
 package org.clusterarium.views.topology;
+import java.util.Optional;
 
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -56,8 +57,8 @@ final class FigurePainter {
     }
 
     /** Paints a text around the origin, with a rim that keeps lines away from its letters. */
-    void paintLabel(GraphicsContext graphics, Figure.Text label) {
-        graphics.scale(palette.zoom(), palette.zoom());
+    void paintLabel(GraphicsContext graphics, Figure.Text label, Optional<Rect> backing) { graphics.scale(palette.zoom(), palette.zoom());
+backing.ifPresent(it -> paint(graphics, new Rect(Box.around(it.box().middleX() - label.box().middleX(), 0, it.box().width(), it.box().height()), it.corner(), it.style())));
         graphics.setTextAlign(TextAlignment.CENTER);
         graphics.setTextBaseline(VPos.CENTER);
         graphics.setFont(font(label.face()));

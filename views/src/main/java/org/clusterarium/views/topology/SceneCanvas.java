@@ -1,4 +1,5 @@
 package org.clusterarium.views.topology;
+import java.util.Optional;
 
 import java.util.List;
 import java.util.function.Consumer;
@@ -48,7 +49,7 @@ final class SceneCanvas {
             }
             figures = scene.figures();
             shown = scene;
-            showLabels(scene.labels());
+            showLabels(scene);
         }
         if (hasNewPalette || !overlay.equals(motion.overlay())) {
             overlay = motion.overlay();
@@ -71,12 +72,13 @@ final class SceneCanvas {
         textSprites.end();
     }
 
-    private void showLabels(List<Figure.Text> texts) {
+    private void showLabels(LiveScene scene) {
         labels.begin();
-        for (Figure.Text text : texts) {
+        for (Figure.Text text : scene.labels()) {
             Box box = text.box();
             Box rimmed = Box.around(box.middleX(), box.middleY(), box.width() + 2 * RIM, box.height() + 2 * RIM);
-            show(labels, box, rimmed, text, graphics -> painter.paintLabel(graphics, text));
+            Optional<Figure.Rect> backing = scene.backing(text);
+show(labels, box, rimmed, List.of(text, backing), graphics -> painter.paintLabel(graphics, text, backing));
         }
         labels.end();
     }

@@ -1,4 +1,5 @@
 package org.clusterarium.views.scene;
+import org.clusterarium.views.SampleDeployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -167,4 +168,10 @@ class SceneLayoutTest {
                 .map(group -> group.host().orElseThrow().host().address())
                 .containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3");
     }
+
+@Test void noBackingHidesTheHeadOfAnArrow() {
+LiveScene scene = Scenes.at(new SampleDeployment(SampleDeployment.START), SampleDeployment.START).scene(Scenes.viewport(920, 235, Locale.ENGLISH));
+
+assertThat(scene.labels().stream().flatMap(label -> scene.backing(label).stream())).isNotEmpty().allSatisfy(backing -> assertThat(scene.figures()).noneMatch(figure -> figure instanceof Figure.Stroke line && line.hasHead() && backing.box().contains(line.endX(), line.endY())));
+}
 }

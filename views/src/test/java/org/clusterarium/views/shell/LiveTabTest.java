@@ -1,4 +1,6 @@
 package org.clusterarium.views.shell;
+import javafx.scene.image.PixelReader;
+import org.clusterarium.views.scene.SampleShapes;
 import org.clusterarium.views.scene.Figure;
 import org.clusterarium.views.scene.Scenes;
 import org.clusterarium.views.scene.LiveScene;
@@ -457,5 +459,22 @@ private void assertTwoMoves(String... notes) {
 LiveScene scene = FxStage.onFx(topology()::scene);
 assertThat(String.join("; ", Scenes.texts(scene))).contains(notes);
 assertThat(scene.figures()).filteredOn(figure -> figure instanceof Figure.Band band && band.style().dash() > 0).hasSize(2);
+}
+
+@ParameterizedTest @CsvSource({"10, 5, 5, false", "7, 3, 4, true", "6, 3, 1, true"})
+void noArrowShowsBetweenTheLettersOfALabel(int nodes, int masters, int hosts, boolean hasMap) {
+open(1280, 720, Locale.ENGLISH, new SampleShapes(nodes, masters, hosts, true));
+act(() -> { window.moment().seek(SampleShapes.START); window.navigation().slotMap().set(hasMap); });
+FxStage.picture(stage, "live-labels-" + nodes);
+Bounds canvas = place("#picture .canvas-view");
+PixelReader pixels = FxStage.onFx(() -> stage.getScene().snapshot(null).getPixelReader());
+
+for (Figure.Text label : FxStage.onFx(topology()::scene).labels()) {
+for (double x = label.box().left(); x < label.box().right(); x++) {
+for (double y = label.box().top(); y < label.box().bottom(); y++) {
+// letters are grey and ribbons are pale, so only an arrow has a strong colour
+var colour = pixels.getColor((int) (canvas.getMinX() + x), (int) (canvas.getMinY() + y));
+assertThat(colour.getSaturation() * colour.getBrightness()).as(label.text()).isLessThan(0.3);
+}}}
 }
 }
