@@ -1,4 +1,5 @@
 package org.clusterarium.views.scene;
+import java.util.Comparator;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,6 +40,8 @@ final class BarFigures {
     private final SlotBar bar;
     private final SceneWords words;
     private final List<Figure> figures = new ArrayList<>();
+/** The x of both sides of each frame, from left to right. */
+private final List<Double> frameSides = new ArrayList<>();
 
     BarFigures(SlotBar bar, SceneWords words) {
         this.bar = bar;
@@ -46,7 +49,10 @@ final class BarFigures {
     }
 
     List<Figure> draw(Collection<Actor> actors, Map<NodeId, Refusal> refusals, Moment moment, Focus focus) {
-        DeploymentSnapshot snapshot = moment.snapshot();
+        List<SlotRange> planned = focus.planned(moment).stream().flatMap(move -> shown(move.slots())).toList();
+Stream.concat(planned.stream(), shown(focus.slots())).map(range -> bar.part(range, 2)).forEach(part -> frameSides.addAll(List.of(part.left(), part.right())));
+frameSides.sort(Comparator.naturalOrder());
+DeploymentSnapshot snapshot = moment.snapshot();
         RivalOwners rivals = RivalOwners.of(snapshot);
         SlotSet disputed = rivals.writtenTwice(snapshot);
         SlotSet unowned = SlotSet.ALL;
@@ -77,7 +83,7 @@ final class BarFigures {
         refusing.put(disputed, words.phrase(Token.TEXT, "bar.split"));
         refusing.forEach((slots, reason) -> shown(slots).forEach(range -> refused(range, reason)));
         focus.heat().ifPresent(this::heat);
-        focus.planned(moment).forEach(move -> shown(move.slots()).forEach(range -> outline(range, 4)));
+        planned.forEach(range -> outline(range, 4));
         shown(focus.slots()).forEach(this::selection);
         if (focus.slot() >= 0 && focus.slots().isEmpty()) {
             shown(SlotSet.ofSlots(List.of(focus.slot()))).forEach(range -> outline(range, 0));
@@ -119,8 +125,16 @@ final class BarFigures {
         String text = range.size() == 1 ? Integer.toString(range.first()) : range.first() + "–" + range.last();
         return box.width() < MIN_LABELLED
                 ? Optional.empty()
-                : words.fit(Phrase.of(ink, text), Face.BOLD, inside(box), 0);
-    }
+                : fitBetweenFrames(Phrase.of(ink, text), box); }
+
+/** Puts a label into the first part of a box where no frame crosses it. */
+private Optional<Figure.Text> fitBetweenFrames(Phrase label, Box box) {
+double left = box.left();
+for (double side : frameSides) { if (side > left && side < box.right()) {
+Optional<Figure.Text> text = words.fit(label, Face.BOLD, inside(new Box(left, box.top(), side - left, box.height())), 0);
+if (text.isPresent()) { return text; }
+left = side; } }
+return words.fit(label, Face.BOLD, inside(new Box(left, box.top(), box.right() - left, box.height())), 0); }
 
     private static Box inside(Box box) {
         return Box.around(box.middleX(), box.middleY(), box.width() - 2 * PADDING, box.height());

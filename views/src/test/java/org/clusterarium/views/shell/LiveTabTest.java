@@ -477,4 +477,12 @@ var colour = pixels.getColor((int) (canvas.getMinX() + x), (int) (canvas.getMinY
 assertThat(colour.getSaturation() * colour.getBrightness()).as(label.text()).isLessThan(0.3);
 }}}
 }
+
+@Test void theFrameOfAPlanCrossesNoLabelOfTheBar() {
+open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
+act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(10_923, 12_222)), SampleDeployment.HOST01_6381));
+
+LiveScene scene = FxStage.onFx(topology()::scene);
+assertThat(Scenes.words(scene)).filteredOn(label -> label.text().equals("10923–16383")).singleElement().matches(label -> scene.slotAt(label.box().left(), label.box().middleY()) > 12_222);
+}
 }
