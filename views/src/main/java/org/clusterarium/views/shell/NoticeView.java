@@ -68,17 +68,18 @@ final class NoticeView extends HBox {
         updates = window.notice().subscribe(this::show);
     }
 
-    /** Moves the notice over a line of text, or without one to the bottom of the window. */
+    /** Moves the notice to the upper edge of a node, or without one to the bottom of the window. */
     void placeOver(Optional<Node> line) {
         pseudoClassStateChanged(SLIM, line.isPresent());
         Insets margin = line.map(text ->
                         getParent().sceneToLocal(text.localToScene(0, 0)).getY())
                 .map(top -> new Insets(Math.max(0, top), 0, 0, 0))
                 .orElse(Insets.EMPTY);
+Pos side = line.isPresent() ? Pos.TOP_CENTER : Pos.BOTTOM_CENTER;
         // each change asks for a layout of the whole window
-        if (!margin.equals(StackPane.getMargin(this))) {
+        if (!margin.equals(StackPane.getMargin(this)) || side != StackPane.getAlignment(this)) {
             StackPane.setMargin(this, margin);
-            StackPane.setAlignment(this, line.isPresent() ? Pos.TOP_CENTER : Pos.BOTTOM_CENTER);
+            StackPane.setAlignment(this, side);
         }
     }
 

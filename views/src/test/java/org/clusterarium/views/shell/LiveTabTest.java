@@ -485,4 +485,15 @@ act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(10_923, 12_222)), 
 LiveScene scene = FxStage.onFx(topology()::scene);
 assertThat(Scenes.words(scene)).filteredOn(label -> label.text().equals("10923–16383")).singleElement().matches(label -> scene.slotAt(label.box().left(), label.box().middleY()) > 12_222);
 }
+
+@Test void aNoticeCoversNoButtonOfAWizard() {
+open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
+act(() -> view.run("wizard.reshard"));
+act(() -> window.showNotice(new Notice(Notice.Severity.WARNING, "The desktop did not show a notification. ".repeat(3))));
+FxStage.picture(stage, "live-wizard-notice");
+
+assertThat(isShown("#notice")).isTrue();
+assertThat(place("#notice").getMinY()).isNotNegative();
+assertThat(place("#notice").intersects(place("#wizard-cancel"))).isFalse();
+}
 }
