@@ -1,5 +1,4 @@
 package org.clusterarium.views.operation;
-import org.clusterarium.model.operation.OperationState.OperationPhase;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,6 +10,7 @@ import java.util.function.UnaryOperator;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.OperationState.OperationPhase;
 import org.clusterarium.model.operation.OperationState.StepStatus;
 import org.clusterarium.model.operation.Successor;
 import org.clusterarium.model.plan.Plan.SlotMove;
@@ -45,24 +45,32 @@ public final class MovingSlots {
             addOpenSlots(now.topology(), earlier, moving);
         } else if (!active.isStopped() && !active.hasFailed()) {
             Set<Ends> begun = addPlannedSlots(now.topology(), active, moving);
-// between two steps, the next one counts as active, so that the ribbon does not flicker
-moving.keySet().retainAll(begun.isEmpty() ? moving.keySet().stream().limit(1).toList() : begun);
+            // between two steps, the next one counts as active, so that the ribbon does not flicker
+            moving.keySet()
+                    .retainAll(
+                            begun.isEmpty() ? moving.keySet().stream().limit(1).toList() : begun);
             if (active.progress().awaited().isPresent()) {
                 // one move waits, and the others may go on
                 moving.keySet().removeIf(ends -> !ends.hasMovedSlots(earlier, now.topology()));
             }
         }
-        return amongAnswering(now, moving); }
+        return amongAnswering(now, moving);
+    }
 
-/** The rest of a running or paused operation: the moves that it has yet to make, without those that are {@code moving}. */
-public static List<SlotMove> waiting(DeploymentSnapshot now, Optional<OperationSummary> operation, List<SlotMove> moving) {
-Map<Ends, SlotSet> rest = new LinkedHashMap<>();
-operation.filter(known -> known.phase() == OperationPhase.PAUSED || !(known.isOver() || known.isStopped() || known.hasFailed())).ifPresent(known -> addPlannedSlots(now.topology(), known, rest));
-moving.forEach(move -> rest.remove(new Ends(move.source(), move.target())));
-return amongAnswering(now, rest); }
+    /** The rest of a running or paused operation: the moves that it has yet to make, without those that are {@code moving}. */
+    public static List<SlotMove> waiting(
+            DeploymentSnapshot now, Optional<OperationSummary> operation, List<SlotMove> moving) {
+        Map<Ends, SlotSet> rest = new LinkedHashMap<>();
+        operation
+                .filter(known -> known.phase() == OperationPhase.PAUSED
+                        || !(known.isOver() || known.isStopped() || known.hasFailed()))
+                .ifPresent(known -> addPlannedSlots(now.topology(), known, rest));
+        moving.forEach(move -> rest.remove(new Ends(move.source(), move.target())));
+        return amongAnswering(now, rest);
+    }
 
-private static List<SlotMove> amongAnswering(DeploymentSnapshot now, Map<Ends, SlotSet> moving) {
-moving.keySet().removeIf(ends -> !now.answers(ends.source()) || !now.answers(ends.target()));
+    private static List<SlotMove> amongAnswering(DeploymentSnapshot now, Map<Ends, SlotSet> moving) {
+        moving.keySet().removeIf(ends -> !now.answers(ends.source()) || !now.answers(ends.target()));
         return moving.entrySet().stream()
                 .filter(entry -> !entry.getValue().isEmpty()
                         && !entry.getKey().source().equals(entry.getKey().target()))
@@ -84,7 +92,7 @@ moving.keySet().removeIf(ends -> !now.answers(ends.source()) || !now.answers(end
     }
 
     /** Adds the slots that have yet to move, and returns the pairs whose step has begun. */
-private static Set<Ends> addPlannedSlots(
+    private static Set<Ends> addPlannedSlots(
             ClusterTopology topology, OperationSummary operation, Map<Ends, SlotSet> moving) {
         ClusterTopology before = operation.progress().state().operation().before();
         // after a failover, the operation goes on with the new master
@@ -101,7 +109,8 @@ private static Set<Ends> addPlannedSlots(
                 if (status == StepStatus.BEGUN) {
                     active.add(ends);
                 }
-            }); }
-return active;
+            });
+        }
+        return active;
     }
 }

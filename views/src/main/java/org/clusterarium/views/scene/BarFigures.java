@@ -1,9 +1,9 @@
 package org.clusterarium.views.scene;
-import java.util.Comparator;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +40,8 @@ final class BarFigures {
     private final SlotBar bar;
     private final SceneWords words;
     private final List<Figure> figures = new ArrayList<>();
-/** The x of both sides of each frame, from left to right. */
-private final List<Double> frameSides = new ArrayList<>();
+    /** The x of both sides of each frame, from left to right. */
+    private final List<Double> frameSides = new ArrayList<>();
 
     BarFigures(SlotBar bar, SceneWords words) {
         this.bar = bar;
@@ -49,10 +49,14 @@ private final List<Double> frameSides = new ArrayList<>();
     }
 
     List<Figure> draw(Collection<Actor> actors, Map<NodeId, Refusal> refusals, Moment moment, Focus focus) {
-        List<SlotRange> planned = focus.planned(moment).stream().flatMap(move -> shown(move.slots())).toList();
-Stream.concat(planned.stream(), shown(focus.slots())).map(range -> bar.part(range, 2)).forEach(part -> frameSides.addAll(List.of(part.left(), part.right())));
-frameSides.sort(Comparator.naturalOrder());
-DeploymentSnapshot snapshot = moment.snapshot();
+        List<SlotRange> planned = focus.planned(moment).stream()
+                .flatMap(move -> shown(move.slots()))
+                .toList();
+        Stream.concat(planned.stream(), shown(focus.slots()))
+                .map(range -> bar.part(range, 2))
+                .forEach(part -> frameSides.addAll(List.of(part.left(), part.right())));
+        frameSides.sort(Comparator.naturalOrder());
+        DeploymentSnapshot snapshot = moment.snapshot();
         RivalOwners rivals = RivalOwners.of(snapshot);
         SlotSet disputed = rivals.writtenTwice(snapshot);
         SlotSet unowned = SlotSet.ALL;
@@ -123,18 +127,24 @@ DeploymentSnapshot snapshot = moment.snapshot();
 
     private Optional<Figure.Text> label(SlotRange range, Box box, Token ink) {
         String text = range.size() == 1 ? Integer.toString(range.first()) : range.first() + "–" + range.last();
-        return box.width() < MIN_LABELLED
-                ? Optional.empty()
-                : fitBetweenFrames(Phrase.of(ink, text), box); }
+        return box.width() < MIN_LABELLED ? Optional.empty() : fitBetweenFrames(Phrase.of(ink, text), box);
+    }
 
-/** Puts a label into the first part of a box where no frame crosses it. */
-private Optional<Figure.Text> fitBetweenFrames(Phrase label, Box box) {
-double left = box.left();
-for (double side : frameSides) { if (side > left && side < box.right()) {
-Optional<Figure.Text> text = words.fit(label, Face.BOLD, inside(new Box(left, box.top(), side - left, box.height())), 0);
-if (text.isPresent()) { return text; }
-left = side; } }
-return words.fit(label, Face.BOLD, inside(new Box(left, box.top(), box.right() - left, box.height())), 0); }
+    /** Puts a label into the first part of a box where no frame crosses it. */
+    private Optional<Figure.Text> fitBetweenFrames(Phrase label, Box box) {
+        double left = box.left();
+        for (double side : frameSides) {
+            if (side > left && side < box.right()) {
+                Optional<Figure.Text> text =
+                        words.fit(label, Face.BOLD, inside(new Box(left, box.top(), side - left, box.height())), 0);
+                if (text.isPresent()) {
+                    return text;
+                }
+                left = side;
+            }
+        }
+        return words.fit(label, Face.BOLD, inside(new Box(left, box.top(), box.right() - left, box.height())), 0);
+    }
 
     private static Box inside(Box box) {
         return Box.around(box.middleX(), box.middleY(), box.width() - 2 * PADDING, box.height());

@@ -1,7 +1,7 @@
 package org.clusterarium.views.scene;
-import org.clusterarium.views.control.LabelPlacer.Box;
 
 import java.util.stream.IntStream;
+import org.clusterarium.views.control.LabelPlacer.Box;
 
 /**
  * A quadratic curve between two points, in pixels.
@@ -37,15 +37,24 @@ public record Curve(double fromX, double fromY, double controlX, double controlY
     }
 
     /** Whether the curve runs through a box. */
-boolean crosses(Box box) {
-// most boxes are far away, and a curve stays between its three points
-if (box.right() < Math.min(controlX, Math.min(fromX, toX)) || box.left() > Math.max(controlX, Math.max(fromX, toX))
-|| box.bottom() < Math.min(controlY, Math.min(fromY, toY)) || box.top() > Math.max(controlY, Math.max(fromY, toY))) { return false; }
-double samples = Math.ceil(Math.hypot(toX - fromX, toY - fromY) / 3) + 1;
-for (int i = 0; i <= samples; i++) { if (box.contains(xAt(i / samples), yAt(i / samples))) { return true; } }
-return false; }
+    boolean crosses(Box box) {
+        // most boxes are far away, and a curve stays between its three points
+        if (box.right() < Math.min(controlX, Math.min(fromX, toX))
+                || box.left() > Math.max(controlX, Math.max(fromX, toX))
+                || box.bottom() < Math.min(controlY, Math.min(fromY, toY))
+                || box.top() > Math.max(controlY, Math.max(fromY, toY))) {
+            return false;
+        }
+        double samples = Math.ceil(Math.hypot(toX - fromX, toY - fromY) / 3) + 1;
+        for (int i = 0; i <= samples; i++) {
+            if (box.contains(xAt(i / samples), yAt(i / samples))) {
+                return true;
+            }
+        }
+        return false;
+    }
 
-/** The whole curve moved to its right, so that the two directions of a link have a lane each. */
+    /** The whole curve moved to its right, so that the two directions of a link have a lane each. */
     Curve lane(double distance) {
         double length = Math.max(1, Math.hypot(toX - fromX, toY - fromY));
         double dx = -(toY - fromY) / length * distance;

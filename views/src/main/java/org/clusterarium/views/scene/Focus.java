@@ -1,10 +1,10 @@
 package org.clusterarium.views.scene;
-import java.util.stream.Stream;
-import java.util.ArrayList;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.topology.HashSlot;
@@ -34,7 +34,8 @@ public record Focus(
         SlotSet slots,
         int slot,
         SlotRange zoomed,
-        Optional<Plan> plan, List<SlotMove> waiting,
+        Optional<Plan> plan,
+        List<SlotMove> waiting,
         boolean byHost,
         Optional<SlotReadings> heat,
         boolean reducesMotion) {
@@ -51,19 +52,25 @@ public record Focus(
             SlotSet.EMPTY,
             -1,
             ALL_SLOTS,
-            Optional.empty(), List.of(),
+            Optional.empty(),
+            List.of(),
             false,
             Optional.empty(),
             false);
 
     /** The moves to come: those that wait, then those of the plan. The plan cannot have the slots that the operation under way takes first. */
-List<SlotMove> planned(Moment moment) {
-SlotSet taken = SlotSet.union(Stream.concat(waiting.stream(), moment.moving().stream()).map(SlotMove::slots));
-List<SlotMove> moves = new ArrayList<>(waiting);
-for (SlotMove move : plan.map(Plan::moves).orElse(List.of())) {
-SlotSet rest = move.slots().minus(taken);
-if (!rest.isEmpty()) { moves.add(new SlotMove(move.source(), move.target(), rest)); } }
-return moves; }
+    List<SlotMove> planned(Moment moment) {
+        SlotSet taken = SlotSet.union(
+                Stream.concat(waiting.stream(), moment.moving().stream()).map(SlotMove::slots));
+        List<SlotMove> moves = new ArrayList<>(waiting);
+        for (SlotMove move : plan.map(Plan::moves).orElse(List.of())) {
+            SlotSet rest = move.slots().minus(taken);
+            if (!rest.isEmpty()) {
+                moves.add(new SlotMove(move.source(), move.target(), rest));
+            }
+        }
+        return moves;
+    }
 
     Optional<NodeId> hoveredOrSelected() {
         return hovered.or(() -> selected);

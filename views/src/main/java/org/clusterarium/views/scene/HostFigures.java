@@ -96,9 +96,12 @@ final class HostFigures {
         return showsStopwatch;
     }
 
-    static boolean isOff(Group group) { return group.host().filter(host -> host.state() == ProcessState.KILLED).isPresent(); }
+    static boolean isOff(Group group) {
+        return group.host().filter(host -> host.state() == ProcessState.KILLED).isPresent();
+    }
 
-private void draw(Group group, Focus focus) { boolean isOff = isOff(group);
+    private void draw(Group group, Focus focus) {
+        boolean isOff = isOff(group);
         boolean isSelected = focus.host().isPresent()
                 && group.host().map(host -> host.host().name()).equals(focus.host());
         boolean isWhatIf = group.host()

@@ -39,7 +39,7 @@ public final class LiveScene {
     private final Routes routes;
     private final PillTracks pillTracks;
     private final HostFigures hosts;
-private final List<Figure> lines;
+    private final List<Figure> lines;
     private final List<Ribbon> ribbons = new ArrayList<>();
     private final List<Figure> figures = new ArrayList<>();
     private final List<Figure.Text> labels = new ArrayList<>();
@@ -161,23 +161,39 @@ private final List<Figure> lines;
         return labels;
     }
 
-/** What to paint below a label that a line could not avoid. The line shows faintly through it, so that the eye can follow it. */
-public Optional<Figure.Rect> backing(Figure.Text label) {
-Box text = label.box();
-Box box = Box.around(text.middleX(), text.middleY(), text.width() + 6, text.height() + 2);
-// a thick line touches the label even if its middle does not
-Box near = Box.around(box.middleX(), box.middleY(), box.width() + 4, box.height() + 4);
-boolean isCrossed = false;
-double left = box.left();
-double right = box.right();
-for (Figure figure : lines) { if (figure instanceof Figure.Stroke line && line.curve().crosses(near)) {
-isCrossed = true;
-// the head of an arrow tells its direction, so the backing ends before it
-if (line.hasHead() && box.contains(line.endX(), line.endY())) {
-if (line.endX() < box.middleX()) { left = line.endX() + line.headLength(); } else { right = line.endX() - line.headLength(); } } } }
-if (!isCrossed) { return Optional.empty(); }
-boolean isOff = layout.groupAt(box.middleX(), box.middleY()).filter(HostFigures::isOff).isPresent();
-return Optional.of(new Figure.Rect(new Box(left, box.top(), right - left, box.height()), 3, Figure.Style.filled(new Figure.Ink(isOff ? Token.RACK_DANGER : Token.RACK, 0.88)))); }
+    /** What to paint below a label that a line could not avoid. The line shows faintly through it, so that the eye can follow it. */
+    public Optional<Figure.Rect> backing(Figure.Text label) {
+        Box text = label.box();
+        Box box = Box.around(text.middleX(), text.middleY(), text.width() + 6, text.height() + 2);
+        // a thick line touches the label even if its middle does not
+        Box near = Box.around(box.middleX(), box.middleY(), box.width() + 4, box.height() + 4);
+        boolean isCrossed = false;
+        double left = box.left();
+        double right = box.right();
+        for (Figure figure : lines) {
+            if (figure instanceof Figure.Stroke line && line.curve().crosses(near)) {
+                isCrossed = true;
+                // the head of an arrow tells its direction, so the backing ends before it
+                if (line.hasHead() && box.contains(line.endX(), line.endY())) {
+                    if (line.endX() < box.middleX()) {
+                        left = line.endX() + line.headLength();
+                    } else {
+                        right = line.endX() - line.headLength();
+                    }
+                }
+            }
+        }
+        if (!isCrossed) {
+            return Optional.empty();
+        }
+        boolean isOff = layout.groupAt(box.middleX(), box.middleY())
+                .filter(HostFigures::isOff)
+                .isPresent();
+        return Optional.of(new Figure.Rect(
+                new Box(left, box.top(), right - left, box.height()),
+                3,
+                Figure.Style.filled(new Figure.Ink(isOff ? Token.RACK_DANGER : Token.RACK, 0.88))));
+    }
 
     /** The buttons and their positions. */
     public List<Switch> switches() {

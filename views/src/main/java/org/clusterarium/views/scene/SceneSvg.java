@@ -23,7 +23,7 @@ public final class SceneSvg {
     public static String of(LiveScene scene) {
         SceneSvg painter = new SceneSvg();
         scene.figures().forEach(painter::paint);
-scene.labels().forEach(label -> scene.backing(label).ifPresent(painter::paint));
+        scene.labels().forEach(label -> scene.backing(label).ifPresent(painter::paint));
         painter.svg
                 .append("<g paint-order=\"stroke\" stroke-linejoin=\"round\" stroke-width=\"3\" stroke-opacity=\".75\"")
                 .append(" style=\"stroke:" + colour(Token.RACK) + "\">");

@@ -29,7 +29,7 @@ final class CanvasViews {
     private final OperationsViewModel operations;
     private final MomentViewModel moment;
     private List<SlotMove> moves = List.of();
-private List<SlotMove> waiting = List.of();
+    private List<SlotMove> waiting = List.of();
     private DeploymentSnapshot movesSnapshot = DeploymentSnapshot.EMPTY;
     private Optional<OperationSummary> movesOperation = Optional.empty();
     private SlotMarks marks = SlotMarks.NONE;
@@ -42,7 +42,7 @@ private List<SlotMove> waiting = List.of();
         TopologyViewModel model = new TopologyViewModel(window.moment(), window.selection());
         model.reduceMotion().bind(window.reduceMotion());
         model.setMoves(this::moves);
-model.setWaiting(this::waiting);
+        model.setWaiting(this::waiting);
         // a plan that is out of date would draw moves that cannot happen
         model.setPlanned(() -> window.staged()
                 .staged()
@@ -71,13 +71,15 @@ model.setWaiting(this::waiting);
                     .map(past -> past.snapshotAt(snapshot.timeMicros() - RECENT_MICROS))
                     .orElse(snapshot);
             moves = MovingSlots.of(snapshot, earlier.topology(), operation);
-        waiting = MovingSlots.waiting(snapshot, operation, moves);
-}
+            waiting = MovingSlots.waiting(snapshot, operation, moves);
+        }
         return moves;
     }
 
-/** The moves that wait. While others flow, they would only distract, unless the figures of the next plan depend on them. */
-private List<SlotMove> waiting() { return moves().isEmpty() || operations.staged().staged().get().isPresent() ? waiting : List.of(); }
+    /** The moves that wait. While others flow, they would only distract, unless the figures of the next plan depend on them. */
+    private List<SlotMove> waiting() {
+        return moves().isEmpty() || operations.staged().staged().get().isPresent() ? waiting : List.of();
+    }
 
     /** The staged and moving slots. Called every frame, so cached until the plan or operation changes. */
     private SlotMarks marks() {

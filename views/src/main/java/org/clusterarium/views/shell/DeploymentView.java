@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import javafx.beans.binding.Bindings;
+import javafx.beans.binding.BooleanBinding;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -35,6 +37,9 @@ final class DeploymentView extends StackPane {
 
     private static final double LAB_DRAWER_SHARE = 0.35;
 
+    /** A lower view has too little room for the picture, the slot map and the timeline. */
+    private static final double LOW_BELOW_EM = 60;
+
     private final WindowViewModel window;
     private final Navigation navigation;
     private final DeploymentPage.Context context;
@@ -44,6 +49,7 @@ final class DeploymentView extends StackPane {
     private final SideColumn column;
     private final HeadlineView headline;
     private final TimelineView timeline;
+    private final BooleanBinding mapReplacesTimeline;
     private final StackPane body = new StackPane();
     private final RoomyPane room;
     private final Map<Place, SectionsView> tabs = new EnumMap<>(Place.class);
@@ -83,6 +89,14 @@ final class DeploymentView extends StackPane {
         VBox.setVgrow(middle, Priority.ALWAYS);
         room = new RoomyPane(window, Parts.column("deployment", headline, middle, timeline));
         getChildren().setAll(room);
+        // the timeline is the way back from the past or a pause, and lessons refer to it
+        mapReplacesTimeline = picture.showsSlotMap()
+                .and(Bindings.createBooleanBinding(
+                        () -> getHeight() < LOW_BELOW_EM * window.em(), heightProperty(), window.zoomPercent()))
+                .and(window.moment().live())
+                .and(window.moment().playing())
+                .and(window.lesson().isBeside().not());
+        subscriptions.add(mapReplacesTimeline.subscribe((before, after) -> arrange()));
         subscriptions.add(navigation.follow(this::arrange));
         subscriptions.add(window.presenting().subscribe(this::arrange));
         subscriptions.add(window.health()
@@ -173,7 +187,7 @@ final class DeploymentView extends StackPane {
         boolean isAboveDrawer = hasDrawer
                 && isLive()
                 && window.moment().deployment().get().flatMap(Deployment::lab).isPresent();
-        Parts.show(timeline, hasHeadlineAndTimeline && !isAboveDrawer);
+        Parts.show(timeline, hasHeadlineAndTimeline && !isAboveDrawer && !mapReplacesTimeline.get());
         room.setMinSizeEnabled(hasHeadlineAndTimeline && !isAboveDrawer);
         drawer.maxHeightProperty().bind(heightProperty().multiply(isAboveDrawer ? LAB_DRAWER_SHARE : DRAWER_SHARE));
         room.paddingProperty()

@@ -75,7 +75,7 @@ final class NoticeView extends HBox {
                         getParent().sceneToLocal(text.localToScene(0, 0)).getY())
                 .map(top -> new Insets(Math.max(0, top), 0, 0, 0))
                 .orElse(Insets.EMPTY);
-Pos side = line.isPresent() ? Pos.TOP_CENTER : Pos.BOTTOM_CENTER;
+        Pos side = line.isPresent() ? Pos.TOP_CENTER : Pos.BOTTOM_CENTER;
         // each change asks for a layout of the whole window
         if (!margin.equals(StackPane.getMargin(this)) || side != StackPane.getAlignment(this)) {
             StackPane.setMargin(this, margin);

@@ -3,6 +3,7 @@ package org.clusterarium.views.shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.binding.BooleanBinding;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ContentDisplay;
@@ -37,8 +38,10 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The picture of a deployment. On request it has the slot map below it, another future beside it, or the tables in its place. */
 final class PictureView extends StackPane {
-    /** The slot map's share of the height. */
+    /** The slot map's least share of the height. It gets up to half, if that leaves the picture {@link #PICTURE_EM}. */
     private static final double SLOT_MAP_SHARE = 0.42;
+
+    private static final double PICTURE_EM = 23.3;
 
     private static final double TERSE_BELOW_EM = 72;
 
@@ -79,7 +82,10 @@ final class PictureView extends StackPane {
         slotMap = views.slotMap();
         slotMap.setOnRebalance(wizards::rebalance, () -> wizards.gate().obstacle(WizardKind.REBALANCE));
         slotMap.setOnLargest(this::showKeys);
-        slotMap.prefHeightProperty().bind(heightProperty().multiply(SLOT_MAP_SHARE));
+        slotMap.prefHeightProperty()
+                .bind(heightProperty()
+                        .map(Number::doubleValue)
+                        .map(all -> Math.max(all * SLOT_MAP_SHARE, Math.min(all / 2, all - PICTURE_EM * window.em()))));
         unfold = Parts.toggle("slot-map-toggle", texts.get("page.slotmap"));
         unfold.selectedProperty().bindBidirectional(navigation.slotMap());
         Button toTables = viewSwitchButton("tables", "mdi2t-table", texts);
@@ -174,6 +180,10 @@ final class PictureView extends StackPane {
                 pair.getChildren().add(view);
             });
         });
+    }
+
+    BooleanBinding showsSlotMap() {
+        return slotMap.visibleProperty().and(pictures.visibleProperty());
     }
 
     boolean hasMovingMessages() {

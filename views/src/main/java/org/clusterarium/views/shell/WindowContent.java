@@ -250,8 +250,8 @@ final class WindowContent extends StackPane {
         // on the Live tab, the bottom of the window has the timeline and the buttons of the hosts
         boolean showsDeployment = window.page().get() instanceof Page.Watching && !isCovered();
         Optional<Node> line = showsDeployment ? deployment().lineBelowHeadline() : Optional.empty();
-// a dialog has its buttons at the bottom, so the notice goes over the top bar
-notice.placeOver(hasDialog() ? Optional.of(page) : line);
+        // a dialog has its buttons at the bottom, so the notice goes over the top bar
+        notice.placeOver(hasDialog() ? Optional.of(page) : line);
     }
 
     void pulse(long elapsedWallMicros) {

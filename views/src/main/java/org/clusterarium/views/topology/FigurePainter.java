@@ -1,10 +1,10 @@
 package org.clusterarium.views.topology;
-import java.util.Optional;
 
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javafx.geometry.VPos;
 import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.paint.Color;
@@ -57,8 +57,18 @@ final class FigurePainter {
     }
 
     /** Paints a text around the origin, with a rim that keeps lines away from its letters. */
-    void paintLabel(GraphicsContext graphics, Figure.Text label, Optional<Rect> backing) { graphics.scale(palette.zoom(), palette.zoom());
-backing.ifPresent(it -> paint(graphics, new Rect(Box.around(it.box().middleX() - label.box().middleX(), 0, it.box().width(), it.box().height()), it.corner(), it.style())));
+    void paintLabel(GraphicsContext graphics, Figure.Text label, Optional<Rect> backing) {
+        graphics.scale(palette.zoom(), palette.zoom());
+        backing.ifPresent(it -> paint(
+                graphics,
+                new Rect(
+                        Box.around(
+                                it.box().middleX() - label.box().middleX(),
+                                0,
+                                it.box().width(),
+                                it.box().height()),
+                        it.corner(),
+                        it.style())));
         graphics.setTextAlign(TextAlignment.CENTER);
         graphics.setTextBaseline(VPos.CENTER);
         graphics.setFont(font(label.face()));

@@ -1,7 +1,7 @@
 package org.clusterarium.views.topology;
-import java.util.Optional;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.scene.canvas.GraphicsContext;
 import org.clusterarium.views.control.CanvasStack;
@@ -78,7 +78,7 @@ final class SceneCanvas {
             Box box = text.box();
             Box rimmed = Box.around(box.middleX(), box.middleY(), box.width() + 2 * RIM, box.height() + 2 * RIM);
             Optional<Figure.Rect> backing = scene.backing(text);
-show(labels, box, rimmed, List.of(text, backing), graphics -> painter.paintLabel(graphics, text, backing));
+            show(labels, box, rimmed, List.of(text, backing), graphics -> painter.paintLabel(graphics, text, backing));
         }
         labels.end();
     }

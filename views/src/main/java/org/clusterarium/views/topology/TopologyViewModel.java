@@ -57,7 +57,7 @@ public final class TopologyViewModel {
     private final ObjectProperty<Optional<NodeId>> hovered = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<SlotRange> zoomed = new SimpleObjectProperty<>(Focus.ALL_SLOTS);
     private Supplier<List<SlotMove>> moves = List::of;
-private Supplier<List<SlotMove>> waiting = List::of;
+    private Supplier<List<SlotMove>> waiting = List::of;
     private Supplier<Optional<Plan>> planned = Optional::empty;
     private Supplier<List<Finding>> findings = List::of;
     private Supplier<OptionalLong> nodeTimeout = OptionalLong::empty;
@@ -126,8 +126,10 @@ private Supplier<List<SlotMove>> waiting = List::of;
         moves = source;
     }
 
-/** Sets the source of the moves of an operation that are paused or wait for their turn. */
-public void setWaiting(Supplier<List<SlotMove>> source) { waiting = source; }
+    /** Sets the source of the moves of an operation that are paused or wait for their turn. */
+    public void setWaiting(Supplier<List<SlotMove>> source) {
+        waiting = source;
+    }
 
     /** Sets the source of the plan that waits for Apply. */
     public void setPlanned(Supplier<Optional<Plan>> source) {
@@ -161,7 +163,8 @@ public void setWaiting(Supplier<List<SlotMove>> source) { waiting = source; }
                 selection.slots().get(),
                 selection.slot().get(),
                 zoomed.get(),
-                moment.live().get() ? planned.get() : Optional.empty(), waiting.get(),
+                moment.live().get() ? planned.get() : Optional.empty(),
+                waiting.get(),
                 byHost.get(),
                 heat.get(),
                 // these modes stop at a promotion, which would freeze the ribbon at the dead master

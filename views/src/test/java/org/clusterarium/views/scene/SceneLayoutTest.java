@@ -1,5 +1,4 @@
 package org.clusterarium.views.scene;
-import org.clusterarium.views.SampleDeployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,7 @@ import java.util.Locale;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.trace.RecordedTimeline;
+import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.control.LabelPlacer.Box;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,9 +169,16 @@ class SceneLayoutTest {
                 .containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3");
     }
 
-@Test void noBackingHidesTheHeadOfAnArrow() {
-LiveScene scene = Scenes.at(new SampleDeployment(SampleDeployment.START), SampleDeployment.START).scene(Scenes.viewport(920, 235, Locale.ENGLISH));
+    @Test
+    void noBackingHidesTheHeadOfAnArrow() {
+        LiveScene scene = Scenes.at(new SampleDeployment(SampleDeployment.START), SampleDeployment.START)
+                .scene(Scenes.viewport(920, 235, Locale.ENGLISH));
 
-assertThat(scene.labels().stream().flatMap(label -> scene.backing(label).stream())).isNotEmpty().allSatisfy(backing -> assertThat(scene.figures()).noneMatch(figure -> figure instanceof Figure.Stroke line && line.hasHead() && backing.box().contains(line.endX(), line.endY())));
-}
+        assertThat(scene.labels().stream().flatMap(label -> scene.backing(label).stream()))
+                .isNotEmpty()
+                .allSatisfy(backing -> assertThat(scene.figures())
+                        .noneMatch(figure -> figure instanceof Figure.Stroke line
+                                && line.hasHead()
+                                && backing.box().contains(line.endX(), line.endY())));
+    }
 }

@@ -1,20 +1,12 @@
 package org.clusterarium.views.shell;
-import javafx.scene.image.PixelReader;
-import org.clusterarium.views.scene.SampleShapes;
-import org.clusterarium.views.scene.Figure;
-import org.clusterarium.views.scene.Scenes;
-import org.clusterarium.views.scene.LiveScene;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javafx.application.Platform;
 import javafx.geometry.Bounds;
-import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuItem;
@@ -24,7 +16,6 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
-import javafx.stage.Stage;
 import org.clusterarium.model.deployment.ConnectionSettings.ConnectionLabel;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.lesson.FaultLines;
@@ -46,77 +37,13 @@ import org.clusterarium.views.chaos.LabControl;
 import org.clusterarium.views.control.Parts;
 import org.clusterarium.views.lesson.LessonCatalog;
 import org.clusterarium.views.shell.DeploymentPage.Place;
-import org.clusterarium.views.theme.Theme;
-import org.clusterarium.views.topology.TopologyView;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The frame around the picture: how the room is shared, and that nothing moves. */
-class LiveTabTest {
-    private final SampleOperations port = new SampleOperations();
-    private WindowViewModel window;
-    private WindowView view;
-    private Stage stage;
-
-    @BeforeEach
-    void noServerAnswersQuestions() {
-        port.refuseInvestigations();
-    }
-
-    private void open(int width, int height, Locale language, Deployment shown) {
-        window = new WindowViewModel(
-                new WindowSettings(Theme.DARK, language, false, 100, width, height), Platform::runLater);
-        view = FxStage.onFx(() -> {
-            window.watch(shown);
-            return new WindowView(window);
-        });
-        stage = FxStage.show(view, Theme.DARK, width, height);
-        act(() -> {});
-    }
-
-    private void openLab(int width, int height) {
-        open(width, height, Locale.ENGLISH, new SampleDeployment(SampleDeployment.END).offering(port));
-    }
-
-    @AfterEach
-    void close() {
-        FxStage.onFx(() -> {
-            view.dispose();
-            stage.close();
-        });
-    }
-
-    private void act(Runnable action) {
-        FxStage.onFx(action);
-        FxStage.settle(stage, () -> view.renderFrame(0));
-    }
-
-    private void press(String selector) {
-        act(() -> ((ButtonBase) view.lookup(selector)).fire());
-    }
-
-    private static Bounds place(Node node) {
-        return node.localToScene(node.getLayoutBounds());
-    }
-
-    private Bounds place(String selector) {
-        return FxStage.onFx(() -> place(view.lookup(selector)));
-    }
-
-    private TopologyView topology() { return FxStage.onFx(() -> (TopologyView) view.lookupAll("*").stream().filter(TopologyView.class::isInstance).findFirst().orElseThrow()); }
-
-private Bounds picture() { TopologyView topology = topology(); return FxStage.onFx(() -> place(topology)); }
-
-    private boolean isShown(String selector) {
-        return FxStage.onFx(() -> view.lookupAll(selector).stream()
-                .anyMatch(node ->
-                        Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible)));
-    }
-
+class LiveTabTest extends LiveTabFixture {
     private void stageMaintenance() {
         ClusterSurvey now = SampleOperations.survey(window.moment().snapshot().get());
         port.showing(now);
@@ -436,64 +363,4 @@ private Bounds picture() { TopologyView topology = topology(); return FxStage.on
         assertThat(place(".drawer").contains(place("#console-line"))).isTrue();
         assertThat(place(".drawer").contains(place(".drawer #page-answer"))).isTrue();
     }
-
-@Test void aMoveUnderWayStaysInThePictureBesideTheNextPlan() {
-open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
-act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(4_461, 5_460)), SampleDeployment.HOST02_6381));
-act(() -> window.operations().apply());
-act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(10_923, 12_222)), SampleDeployment.HOST01_6381));
-assertTwoMoves("sends 1,000", "gets 1,000", "5,461 → 4,161");
-
-act(() -> port.happens(new OperationEvent.Pause()));
-act(() -> window.operations().running().pulse(1_000_000));
-FxStage.picture(stage, "live-next-plan");
-assertTwoMoves("5,461 → 5,761", "5,462 → 6,462", "5,461 → 4,161");
-
-act(() -> window.staged().clear());
-act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(4_361, 4_560)), SampleDeployment.HOST03_6381));
-// a slot that is in both plans leaves only once
-assertTwoMoves("5,461 → 4,361");
-}
-
-private void assertTwoMoves(String... notes) {
-LiveScene scene = FxStage.onFx(topology()::scene);
-assertThat(String.join("; ", Scenes.texts(scene))).contains(notes);
-assertThat(scene.figures()).filteredOn(figure -> figure instanceof Figure.Band band && band.style().dash() > 0).hasSize(2);
-}
-
-@ParameterizedTest @CsvSource({"10, 5, 5, false", "7, 3, 4, true", "6, 3, 1, true"})
-void noArrowShowsBetweenTheLettersOfALabel(int nodes, int masters, int hosts, boolean hasMap) {
-open(1280, 720, Locale.ENGLISH, new SampleShapes(nodes, masters, hosts, true));
-act(() -> { window.moment().seek(SampleShapes.START); window.navigation().slotMap().set(hasMap); });
-FxStage.picture(stage, "live-labels-" + nodes);
-Bounds canvas = place("#picture .canvas-view");
-PixelReader pixels = FxStage.onFx(() -> stage.getScene().snapshot(null).getPixelReader());
-
-for (Figure.Text label : FxStage.onFx(topology()::scene).labels()) {
-for (double x = label.box().left(); x < label.box().right(); x++) {
-for (double y = label.box().top(); y < label.box().bottom(); y++) {
-// letters are grey and ribbons are pale, so only an arrow has a strong colour
-var colour = pixels.getColor((int) (canvas.getMinX() + x), (int) (canvas.getMinY() + y));
-assertThat(colour.getSaturation() * colour.getBrightness()).as(label.text()).isLessThan(0.3);
-}}}
-}
-
-@Test void theFrameOfAPlanCrossesNoLabelOfTheBar() {
-open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
-act(() -> window.staged().stageSlots(SlotSet.of(new SlotRange(10_923, 12_222)), SampleDeployment.HOST01_6381));
-
-LiveScene scene = FxStage.onFx(topology()::scene);
-assertThat(Scenes.words(scene)).filteredOn(label -> label.text().equals("10923–16383")).singleElement().matches(label -> scene.slotAt(label.box().left(), label.box().middleY()) > 12_222);
-}
-
-@Test void aNoticeCoversNoButtonOfAWizard() {
-open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
-act(() -> view.run("wizard.reshard"));
-act(() -> window.showNotice(new Notice(Notice.Severity.WARNING, "The desktop did not show a notification. ".repeat(3))));
-FxStage.picture(stage, "live-wizard-notice");
-
-assertThat(isShown("#notice")).isTrue();
-assertThat(place("#notice").getMinY()).isNotNegative();
-assertThat(place("#notice").intersects(place("#wizard-cancel"))).isFalse();
-}
 }
