@@ -359,7 +359,7 @@ public final class RecoveryAdvisor {
         if (wasBegun
                 && (step.step() instanceof PlanStep.AddSlots
                         || step.step() instanceof PlanStep.Meet
-                        || step.step() instanceof PlanStep.Configure)) {
+                        || step.step() instanceof PlanStep.Configure) || state.unrestoredPriorities().contains(step)) {
             // a part of it may be done, which is taken back with the whole
             done.add(step.step());
         }

@@ -1,4 +1,6 @@
 package org.clusterarium.views.operation;
+import org.clusterarium.model.operation.Operation.OperationStep;
+import org.clusterarium.model.plan.SentinelStep;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -258,7 +260,8 @@ final class RunningView extends VBox {
                 .awaited()
                 .filter(why -> why.what() == PlanObstacle.HEIR_MISSING || why.what() == PlanObstacle.HEIR_NOT_READY)
                 .isPresent();
-        String contentKey = host + "" + model.isHandOverUnsafe().getValue() + awaitsReplica + sentinel + reason
+        List<OperationStep> unrestored = hasEnded ? state.unrestoredPriorities() : List.of();
+String contentKey = host + "" + unrestored + model.isHandOverUnsafe().getValue() + awaitsReplica + sentinel + reason
                 + interrupted + awaited + problem + keysLeft + isDone
                 + (isDone ? state.operation().id() : "");
         if (contentKey.equals(notes.getUserData())) {
@@ -276,14 +279,11 @@ final class RunningView extends VBox {
         if (isDone) {
             shown.addAll(verification(words, state));
         }
-        if (!problem.isEmpty()) {
+        unrestored.forEach(step -> shown.add(priorityLeft(words, (SentinelStep.Prefer) step.step())));
+if (!problem.isEmpty()) {
             shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", "", words.get("running.problem", problem)));
         }
-        if (!keysLeft.isEmpty()) {
-            FindingWords findings = new FindingWords(context.messages().locale(), words::name, MAX_SLOTS);
-            String left = String.join("\n", findings.describeGrouped(keysLeft).values());
-            shown.add(note(Tone.WARN, "mdi2a-alert", left, words.get("running.keysLeft.help")));
-        }
+        if (!keysLeft.isEmpty()) { shown.add(keysLeftNote(words, keysLeft)); }
         if (!awaited.isEmpty()) {
             shown.add(waitingNote(words, awaited, operation.progress().waitsForPerson()));
         }
@@ -310,7 +310,17 @@ final class RunningView extends VBox {
         return all;
     }
 
-    private static HBox warning(String text) {
+    private static HBox priorityLeft(OperationWords words, SentinelStep.Prefer step) {
+return warning(words.get("running.priorityLeft", words.name(step.replica()), step.priority(), Integer.toString(step.before())));
+}
+
+private HBox keysLeftNote(OperationWords words, List<Finding> keysLeft) {
+FindingWords findings = new FindingWords(context.messages().locale(), words::name, MAX_SLOTS);
+String left = String.join("\n", findings.describeGrouped(keysLeft).values());
+return note(Tone.WARN, "mdi2a-alert", left, words.get("running.keysLeft.help"));
+}
+
+private static HBox warning(String text) {
         return note(Tone.WARN, "mdi2a-alert", "", text);
     }
 

@@ -1,4 +1,6 @@
 package org.clusterarium.views.operation;
+import org.clusterarium.model.plan.DeploymentIdentity;
+import org.clusterarium.model.plan.SentinelStep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.SampleDeployment.HOST01_6381;
@@ -342,4 +344,17 @@ class OperationPicturesTest {
             stage.close();
         });
     }
+
+@Test void aCancelledFailoverNamesThePriorityThatItLeaves() {
+picture("operation-priority-left-light", Theme.LIGHT, Locale.ENGLISH, 100, window -> {
+window.staged().stage(new Plan(Plan.PlanKind.FAILOVER, DeploymentIdentity.of(window.moment().snapshot().get().topology()),
+window.moment().snapshot().get().topology().nodes().stream().map(node -> new Plan.PlannedNode(node.id(), node.address(), node.address().host())).toList(),
+List.of(new SentinelStep.Prefer("shop", HOST01_6382, 1, 100, false, List.of()))));
+window.operations().apply();
+port.happens(new OperationEvent.Begun(0), new OperationEvent.Cancel(), new OperationEvent.Stopped(0));
+window.operations().running().pulse(1_000_000);
+strip().applyCss();
+assertThat(strip().lookupAll(".operation-note-text")).anyMatch(label -> ((Labeled) label).getText().contains("is still 1"));
+});
+}
 }
