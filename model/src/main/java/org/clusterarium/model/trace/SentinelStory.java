@@ -14,7 +14,7 @@ import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.ReplicaFitness.ReplicaComparison;
 import org.clusterarium.model.topology.ReplicaReport;
-import org.clusterarium.model.topology.SentinelReports;
+
 import org.clusterarium.model.trace.TraceEvent.SentinelPublished;
 
 /** The steps of a {@link FailoverStory} that Sentinels take: their events, and the reasons that Sentinels do not publish. */
@@ -57,7 +57,7 @@ final class SentinelStory {
             switch (sentinelEvent.event()) {
                 case "+promoted-slave" -> promoters.add(sentinelEvent.sentinel());
                 case "+selected-slave", "-failover-abort-no-good-slave" ->
-                    mastersAtChoice(sentinelEvent, subject).stream()
+                    masters(sentinelEvent).stream()
                             .filter(master -> master.has(subject))
                             .forEach(master -> addPassedOver(sentinelEvent, master, master.replica(subject), steps));
                 case "-sdown" -> down.remove(List.of(sentinelEvent.sentinel(), subject.hostAndPort()));
@@ -74,35 +74,28 @@ final class SentinelStory {
 
     /** What the Sentinel knew at the moment of its event. */
     private List<MasterReport> masters(SentinelPublished sentinelEvent) {
-        return masters(
-                sentinelEvent, timeline.snapshotAt(sentinelEvent.timeMicros()).sentinels());
+        return timeline.snapshotAt(sentinelEvent.timeMicros()).sentinels().after(address -> isDown(sentinelEvent, address)).all().stream().filter(one -> one.key().equals(sentinelEvent.sentinel())).flatMap(one -> one.masters().stream()).toList();
     }
 
-    /** What the Sentinel knew when it chose a replica. A planned failover lowers the priority just before, which only the next report shows. */
-    private List<MasterReport> mastersAtChoice(SentinelPublished sentinelEvent, NodeAddress chosen) {
-        List<MasterReport> before = masters(sentinelEvent);
-        long micros = sentinelEvent.timeMicros();
-        return timeline.snapshots(micros, micros + ShownMoments.NEXT_POLL_MICROS).stream()
-                .map(poll -> masters(sentinelEvent, poll.sentinels()))
-                .filter(later -> priority(later, chosen) < priority(before, chosen))
-                .findFirst()
-                .orElse(before);
-    }
+    /** The Sentinel's first report after its choice. A planned failover changes priorities just before, which earlier reports do not show. */
+private Optional<MasterReport> reportAfter(SentinelPublished choice, NodeAddress chosen) {
+long micros = choice.timeMicros();
+return timeline.snapshots(micros, micros + ShownMoments.NEXT_POLL_MICROS).stream()
+.flatMap(poll -> poll.sentinels().byKey(choice.sentinel()).stream())
+.filter(report -> report.asOfMicros() >= micros)
+.flatMap(report -> report.masters().stream())
+.filter(master -> master.replica(chosen).isPresent()).findFirst();
+}
 
-    private static int priority(List<MasterReport> masters, NodeAddress replica) {
-        return masters.stream()
-                .flatMap(master -> master.replica(replica).stream())
-                .mapToInt(ReplicaReport::priority)
-                .findFirst()
-                .orElse(Integer.MAX_VALUE);
-    }
+/** Why one replica was preferred; unknown until a report has confirmed the priorities of both. */
+private ReplicaComparison compare(SentinelPublished choice, ReplicaReport chosen, ReplicaReport other) {
+NodeAddress address = chosen.instance().address();
+return reportAfter(choice, address).flatMap(report -> report.replica(other.instance().address())
+.map(loser -> ReplicaComparison.of(report.replica(address).orElseThrow(), loser, replica -> offset(replica.equals(loser) ? other : chosen, choice))))
+.orElse(ReplicaComparison.UNKNOWN);
+}
 
-    private List<MasterReport> masters(SentinelPublished sentinelEvent, SentinelReports reports) {
-        return reports.after(address -> isDown(sentinelEvent, address)).all().stream()
-                .filter(one -> one.key().equals(sentinelEvent.sentinel()))
-                .flatMap(one -> one.masters().stream())
-                .toList();
-    }
+    
 
     private boolean isDown(SentinelPublished sentinelEvent, NodeAddress address) {
         return down.contains(List.of(sentinelEvent.sentinel(), address.hostAndPort()));
@@ -148,8 +141,7 @@ final class SentinelStory {
                         .subject(AddressId.of(other.instance().address()))
                         .handicap(new StoryStep.RejectionReason(
                                 fitness,
-                                ReplicaComparison.of(
-                                        chosen.orElse(other), other, replica -> offset(replica, sentinelEvent)))));
+                                compare(sentinelEvent, chosen.orElse(other), other))));
             }
         }
     }

@@ -1,4 +1,5 @@
 package org.clusterarium.views.sentinel;
+import org.clusterarium.model.topology.ReplicaFitness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -253,4 +254,16 @@ class RealSentinelsTest {
             return new SampleRemote(ConnectionLabel.PROD).remote();
         }
     }
+
+@Test void theReasonForAChoiceWaitsForAReportFromAfterIt() {
+publish(AT + 1, 2, "+selected-slave", "slave 10.0.0.3:6379 10.0.0.3 6379 @ shop 10.0.0.1 6379");
+Supplier<Stream<ReplicaFitness.ReplicaComparison>> reasons = () -> FailoverStory.since(timeline, AT + 1, AT + 10).steps().stream()
+.flatMap(step -> step.handicap().stream()).map(StoryStep.RejectionReason::comparison);
+// a new poll can still hold the old report
+poll(AT + 2, master("10.0.0.1"));
+assertThat(reasons.get()).containsExactly(ReplicaFitness.ReplicaComparison.UNKNOWN);
+
+timeline.append(SampleSentinels.snapshot(AT + 3));
+assertThat(reasons.get()).containsExactly(ReplicaFitness.ReplicaComparison.PRIORITY);
+}
 }

@@ -43,12 +43,13 @@ public final class SampleSentinels {
         return new RecordedDeployment(Recording.of("shop", timeline, AT - 5_000_000, AT));
     }
 
-    static DeploymentSnapshot snapshot() {
+    static DeploymentSnapshot snapshot() { return snapshot(AT); }
+
+static DeploymentSnapshot snapshot(long micros) {
         SentinelReports reports = new SentinelReports(
-                IntStream.rangeClosed(1, 3).mapToObj(SampleSentinels::report).toList());
+                IntStream.rangeClosed(1, 3).mapToObj(number -> report(number, micros)).toList());
         return new DeploymentSnapshot(
-                        AT,
-                        MergedView.of(SentinelViews.of(reports)),
+                        micros, MergedView.of(SentinelViews.of(reports)),
                         List.of(),
                         Map.of(),
                         ClusterHealth.UNKNOWN,
@@ -56,7 +57,7 @@ public final class SampleSentinels {
                 .with(reports);
     }
 
-    private static SentinelReport report(int number) {
+    private static SentinelReport report(int number, long micros) {
         List<InstanceReport> others = new ArrayList<>();
         for (int i = 1; i <= 3; i++) {
             if (i != number) {
@@ -74,7 +75,7 @@ public final class SampleSentinels {
                 List.of(replica(2, 100), replica(3, 0)),
                 others);
         return new SentinelReport(
-                sentinel(number), Optional.of(id(number)), "run", true, AT, false, "redis 8.0.2", List.of(master));
+                sentinel(number), Optional.of(id(number)), "run", true, micros, false, "redis 8.0.2", List.of(master));
     }
 
     private static ReplicaReport replica(int host, int priority) {
