@@ -1,0 +1,44 @@
+package org.clusterarium.app.engine.monitor.lab;
+import java.util.Locale;
+import org.clusterarium.views.scene.Viewport;
+import org.clusterarium.views.scene.Focus;
+import org.clusterarium.views.scene.LiveScene;
+import org.clusterarium.model.trace.ShardHistory;
+import org.clusterarium.views.scene.Moment;
+import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.topology.NodeId;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.clusterarium.views.timeline.Phase;
+import java.util.List;
+import org.clusterarium.simulator.virtual.VirtualLab;
+import org.clusterarium.simulator.lab.LabOptions;
+import org.clusterarium.simulator.twin.Scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Picture, timeline and story of a simulated lab tell the same, and all of it. */
+class OneStoryTest {
+private static final long SECOND = 1_000_000;
+private static final LabOptions CLUSTER = new LabOptions(3, 3, 1, 7000, 2_000);
+
+private VirtualLab lab;
+
+private void start(LabOptions options, long seed) { lab = VirtualLab.form(new VirtualLab.Options("test", Scenario.of(options, seed).withWrites(50))); lab.runFor(5 * SECOND); }
+
+private List<Phase.Kind> phases() { return Phase.of(lab.timeline(), lab.nowMicros()).stream().map(Phase::kind).toList(); }
+
+@ParameterizedTest @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+void aMasterIsDrawnAsSuspectedWhenTheTimelineSaysSo(long seed) {
+start(CLUSTER, seed);
+NodeId master = lab.nodes().getFirst().id();
+lab.inject(new Fault.KillHost("host01"));
+for (int i = 0; i < 80; i++) {
+lab.runFor(SECOND / 20);
+Phase.Kind phase = phases().getLast();
+if (phase == Phase.Kind.OFF || phase == Phase.Kind.SUSPECTED) {
+Moment moment = Moment.of(lab, lab.nowMicros(), new ShardHistory(lab.timeline()).at(lab.nowMicros()));
+String note = new LiveScene(moment, Focus.NONE, new Viewport(900, 450, Locale.ENGLISH, true, false)).actor(master).orElseThrow().note().toString();
+assertThat(note.contains("suspected")).as("%s in %s", note, phase).isEqualTo(phase == Phase.Kind.SUSPECTED);
+} } }
+}
