@@ -142,10 +142,10 @@ final class JudgedOutage {
         return isFalse ? new Phase(Phase.Kind.BEFORE, phase.fromMicros(), phase.toMicros()) : phase;
     }
 
-    /** Whether a phase shows a failure that lasts. A restart and a loss of keys name only how a phase began. */
+    /** Whether a phase shows a failure that lasts. A restart and a loss of keys name only how a phase began. A lost replica explains no outage. */
     private static boolean isTrouble(Phase phase) {
         return !phase.kind().looksWell()
-                && !Set.of(Phase.Kind.BEFORE, Phase.Kind.RESTARTED, Phase.Kind.EMPTIED)
+                && !Set.of(Phase.Kind.BEFORE, Phase.Kind.RESTARTED, Phase.Kind.EMPTIED, Phase.Kind.REPLICA_DOWN)
                         .contains(phase.kind());
     }
 }

@@ -1,4 +1,8 @@
 package org.clusterarium.app.engine.monitor.lab;
+import org.clusterarium.views.theme.Token;
+import org.junit.jupiter.api.Test;
+import org.clusterarium.model.watch.NewLab;
+import org.clusterarium.model.topology.ClusterNode;
 import java.util.Locale;
 import org.clusterarium.views.scene.Viewport;
 import org.clusterarium.views.scene.Focus;
@@ -41,4 +45,20 @@ Moment moment = Moment.of(lab, lab.nowMicros(), new ShardHistory(lab.timeline())
 String note = new LiveScene(moment, Focus.NONE, new Viewport(900, 450, Locale.ENGLISH, true, false)).actor(master).orElseThrow().note().toString();
 assertThat(note.contains("suspected")).as("%s in %s", note, phase).isEqualTo(phase == Phase.Kind.SUSPECTED);
 } } }
+
+private void play(Fault fault, int seconds) { lab.inject(fault); lab.runFor(seconds * SECOND); }
+
+private ClusterNode replica() { return lab.latest().topology().nodes().stream().filter(ClusterNode::isReplica).findFirst().orElseThrow(); }
+
+@Test void theTimelineTurnsRedForAMasterButNotForAReplica() {
+LabOptions plain = LabOptions.of(new NewLab(NewLab.Kind.REPLICATION, true, 3, 1, 2, 0, 2_000, 5));
+for (LabOptions options : List.of(CLUSTER, LabOptions.SENTINELS, plain)) {
+start(options, 1);
+ClusterNode replica = replica();
+play(options == CLUSTER ? new Fault.KillNode(replica.id()) : new Fault.KillHost("host03"), 8);
+assertThat(phases()).hasSizeGreaterThan(1).noneMatch(kind -> kind.colour == Token.DANGER);
+
+play(new Fault.KillNode(replica.masterId().orElseThrow()), 1);
+assertThat(phases().getLast().colour).isEqualTo(Token.DANGER);
+} }
 }

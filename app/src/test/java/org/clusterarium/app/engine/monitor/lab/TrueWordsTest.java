@@ -306,7 +306,7 @@ class TrueWordsTest {
         play(lab, new Fault.KillHost(replicasHost), 10);
 
         assertThat(Phase.of(lab.timeline(), lab.nowMicros()))
-                .filteredOn(phase -> phase.kind() == Phase.Kind.OFF)
+                .filteredOn(phase -> phase.kind() == Phase.Kind.REPLICA_DOWN)
                 .singleElement()
                 .satisfies(phase ->
                         assertThat(phase.toMicros() - phase.fromMicros()).isGreaterThan(4 * SECOND));
