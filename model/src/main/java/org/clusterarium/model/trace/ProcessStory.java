@@ -1,4 +1,7 @@
 package org.clusterarium.model.trace;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 
 import java.util.Optional;
 import java.util.function.LongPredicate;
@@ -105,4 +108,13 @@ final class ProcessStory {
                 micros -> timeline.snapshotAt(micros).topology().node(node).isPresent();
         return isMember.test(timeMicros - NEAR_MICROS) && !isMember.test(timeMicros + withinMicros);
     }
+
+/** Whether a replica leaves a master with slots for another one, and stays a member. After a failover, only one of the two has slots. */
+static boolean isMigration(TraceEvent event, Timeline timeline) {
+if (!(event instanceof TraceEvent.BecameReplica change)) { return false; }
+ClusterTopology before = timeline.snapshotAt(change.timeMicros() - 1).topology();
+return before.has(Capability.SLOTS) && !before.slotsOf(change.master()).isEmpty()
+&& before.node(change.node()).flatMap(ClusterNode::masterId).filter(former -> !former.equals(change.master()) && !before.slotsOf(former).isEmpty()).isPresent()
+&& !isRemoved(change.node(), change.timeMicros(), StoryBuilder.MAX_PAUSE_MICROS, timeline);
+}
 }

@@ -38,7 +38,7 @@ final class StoryBuilder {
     private static final long NEXT_POLL_MICROS = 3_000_000;
 
     /** After all nodes are back, a new replica this long after the last step is no part of the story. */
-    private static final long MAX_PAUSE_MICROS = 30_000_000;
+    static final long MAX_PAUSE_MICROS = 30_000_000;
 
     private final Timeline timeline;
     private final long start;
@@ -98,8 +98,7 @@ final class StoryBuilder {
     }
 
     void accept(TraceEvent event) {
-        if (event instanceof BecameReplica change && isEpilogue(change.node(), event.timeMicros())
-                || event instanceof Synchronised sync && isEpilogue(sync.replica(), event.timeMicros())) {
+        if ( event instanceof Synchronised sync && isEpilogue(sync.replica(), event.timeMicros())) {
             return;
         }
         switch (event) {
@@ -440,7 +439,8 @@ final class StoryBuilder {
                 .flatMap(ClusterNode::masterId)
                 .equals(Optional.of(event.master()));
         boolean endsSplit = splitBrainMasters.contains(event.node());
-        if (isKnown && absent.knows(event.node()) && !endsSplit) {
+        boolean isNews = endsSplit || ProcessStory.isMigration(event, timeline);
+if (!isNews && (isKnown && absent.knows(event.node()) || isEpilogue(event.node(), event.timeMicros()))) {
             return;
         }
         StoryKind kind = absent.isAwaited(event.node()) ? StoryKind.RETURNED_AS_REPLICA : StoryKind.REPLICA_FOLLOWS;
@@ -451,7 +451,7 @@ final class StoryBuilder {
             absent.synchronised(event.node());
         }
         shardOf.put(event.node(), shardOf.getOrDefault(event.master(), event.master()));
-        if (addedKeys.add(List.of(event.node(), event.master())) || endsSplit) {
+        if (addedKeys.add(List.of(event.node(), event.master())) || isNews) {
             add(new StoryStepBuilder(kind, event).subject(event.master()).actor(event.node()));
         }
         splitBrainMasters = endsSplit ? List.of() : splitBrainMasters;

@@ -247,7 +247,7 @@ class FailoverStoryTest {
         timeline.append(new TraceEvent.FaultInjected(pause, new Fault.PauseNode(R3)));
         timeline.append(new TraceEvent.FaultInjected(pause + 5_500_000, new Fault.HealAll()));
         timeline.append(new TraceEvent.ProcessChanged(pause + 5_501_000, R3, ProcessState.RUNNING));
-        timeline.append(new TraceEvent.BecameReplica(pause + 600_000_000, R3, M1));
+        timeline.append(new TraceEvent.BecameReplica(pause + 600_000_000, new NodeId("9".repeat(NodeId.LENGTH)), M1));
         assertThat(story(Long.MAX_VALUE).steps()).extracting(StoryStep::kind).endsWith(ALL_RETURNED);
     }
 

@@ -169,7 +169,7 @@ public final class ChaosViewModel {
     private ChaosReport currentReport() {
         DeploymentSnapshot snapshot = moment.snapshot().get();
         long now = moment.timeMicros().get();
-        Optional<FailoverStory> story = moment.timeline().flatMap(timeline -> FailoverStory.whole(timeline, now));
+        Optional<FailoverStory> story = moment.timeline().flatMap(timeline -> FailoverStory.wholeOrMigrations(timeline, now));
         ProbeReport probe = snapshot.probe();
         boolean hasSlots = snapshot.topology().has(Capability.SLOTS);
         Optional<ProbeReport.Interruption> total = probe.combinedOutage().filter(any -> hasSlots);
@@ -222,7 +222,7 @@ public final class ChaosViewModel {
     private List<StorySentence> later(FailoverStory story, long now) {
         Optional<FailoverStory> whole = moment.timeline()
                 .filter(any -> !moment.live().get())
-                .flatMap(timeline -> FailoverStory.whole(timeline, timeline.endMicros()))
+                .flatMap(timeline -> FailoverStory.wholeOrMigrations(timeline, timeline.endMicros()))
                 .filter(latest -> latest.startMicros() == story.startMicros());
         return sentences(whole).stream()
                 .filter(sentence -> story.startMicros() + sentence.sinceFaultMicros() > now)

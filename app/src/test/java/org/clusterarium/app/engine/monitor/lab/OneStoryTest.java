@@ -1,4 +1,11 @@
 package org.clusterarium.app.engine.monitor.lab;
+import org.clusterarium.views.words.NodeNames;
+import java.util.Optional;
+import org.clusterarium.model.deployment.NodeCommand;
+import org.clusterarium.views.chaos.StorySentence;
+import org.clusterarium.views.chaos.ChaosViewModel;
+import org.clusterarium.views.chaos.LabControl;
+import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.theme.Token;
 import org.junit.jupiter.api.Test;
 import org.clusterarium.model.watch.NewLab;
@@ -61,4 +68,28 @@ assertThat(phases()).hasSizeGreaterThan(1).noneMatch(kind -> kind.colour == Toke
 play(new Fault.KillNode(replica.masterId().orElseThrow()), 1);
 assertThat(phases().getLast().colour).isEqualTo(Token.DANGER);
 } }
+
+private List<String> story() {
+MomentViewModel moment = new MomentViewModel();
+moment.deployment().set(Optional.of(lab));
+LabControl control = new LabControl(moment, Runnable::run, (fault, reason) -> {});
+return new ChaosViewModel(moment, control, Locale.ENGLISH).report().get().story().stream().map(StorySentence::text).toList();
+}
+
+@ParameterizedTest @ValueSource(booleans = {false, true})
+void aReplicaThatMovesToAnotherMasterIsInTheStory(boolean hadIncident) {
+start(CLUSTER, 1);
+assertThat(story()).isEmpty();
+ClusterNode replica = replica();
+if (hadIncident) { play(new Fault.KillNode(replica.id()), 5); play(new Fault.HealAll(), 50); }
+NodeId home = replica.masterId().orElseThrow();
+NodeId other = lab.latest().topology().masters().stream().map(ClusterNode::id).filter(master -> !master.equals(home)).findFirst().orElseThrow();
+for (NodeId master : List.of(other, home)) { lab.gateway().send(replica.address(), NodeCommand.of("CLUSTER", "REPLICATE", master.value())); lab.runFor(5 * SECOND); }
+
+NodeNames names = NodeNames.of(lab.latest());
+
+assertThat(story()).filteredOn(line -> line.contains("is now a replica")).containsExactly(
+names.of(replica.id()) + " is now a replica of " + names.of(other), names.of(replica.id()) + " is now a replica of " + names.of(home));
+assertThat(phases().getLast().looksWell()).isTrue();
+}
 }
