@@ -1,4 +1,5 @@
 package org.clusterarium.model.trace;
+import java.util.Optional;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,6 +26,7 @@ final class PolledSteps {
             return steps;
         }
         List<StoryStep> all = new ArrayList<>(forgotten(steps, timeline, startMicros, nowMicros));
+all.addAll(unsavedWrites(steps, timeline, startMicros, nowMicros));
         for (int i = 0; i < steps.size(); i++) {
             StoryStep step = steps.get(i);
             if (step.kind() == StoryKind.ALL_RETURNED) {
@@ -131,7 +133,20 @@ final class PolledSteps {
         return all;
     }
 
-    private static Map<NodeId, Long> silentSince(List<StoryStep> steps) {
+    /** A {@link StoryKind#UNSAVED_WRITES} for each master that restarted without being replaced, at the moment when lost writes were counted. */
+private static List<StoryStep> unsavedWrites(List<StoryStep> steps, Timeline timeline, long startMicros, long nowMicros) {
+long lostBefore = timeline.snapshotAt(startMicros - 1).probe().lost().orElse(0);
+Predicate<DeploymentSnapshot> hasLost = poll -> poll.probe().lost().orElse(0) > lostBefore;
+DeploymentSnapshot now = timeline.snapshotAt(nowMicros);
+if (!hasLost.test(now)) { return List.of(); }
+long counted = firstMicros(timeline, startMicros, now.timeMicros(), hasLost);
+return timeline.events(startMicros, counted).stream()
+.flatMap(event -> ProcessStory.restartedMaster(event, timeline).stream()).distinct()
+.filter(master -> steps.stream().noneMatch(step -> step.kind() == StoryKind.PROMOTED && step.timeMicros() <= counted && step.subject().equals(Optional.of(master))))
+.map(master -> new StoryStepBuilder(StoryKind.UNSAVED_WRITES, counted).subject(master).since(startMicros)).toList();
+}
+
+private static Map<NodeId, Long> silentSince(List<StoryStep> steps) {
         Map<NodeId, Long> since = new HashMap<>();
         for (StoryStep step : steps) {
             if (step.kind() == StoryKind.SILENT) {

@@ -117,4 +117,13 @@ return before.has(Capability.SLOTS) && !before.slotsOf(change.master()).isEmpty(
 && before.node(change.node()).flatMap(ClusterNode::masterId).filter(former -> !former.equals(change.master()) && !before.slotsOf(former).isEmpty()).isPresent()
 && !isRemoved(change.node(), change.timeMicros(), StoryBuilder.MAX_PAUSE_MICROS, timeline);
 }
+
+/** The killed master whose process starts with this event; empty for other events. */
+static Optional<NodeId> restartedMaster(TraceEvent event, Timeline timeline) {
+if (event instanceof TraceEvent.ProcessChanged change && change.state() == ProcessState.RUNNING && isStart(change, timeline)) {
+ClusterTopology before = timeline.snapshotAt(change.timeMicros() - 1).topology();
+return before.node(change.node()).filter(before::isServing).map(ClusterNode::id);
+}
+return Optional.empty();
+}
 }

@@ -232,7 +232,7 @@ public final class StoryFormatter {
             return one.news().equals(other.news()) && other.timeMicros() - one.timeMicros() < ONE_EVENT_MICROS;
         }
         boolean listsSubjects = switch (one.kind()) {
-            case SILENT, ANSWERS, RESTARTED, FORGOTTEN, NO_REPLICA, PFAIL, PFAIL_CLEARED, FAIL_AGREED, FAIL_CLEARED ->
+            case SILENT, ANSWERS, RESTARTED, FORGOTTEN, NO_REPLICA, UNSAVED_WRITES, PFAIL, PFAIL_CLEARED, FAIL_AGREED, FAIL_CLEARED ->
                 true;
             case REFUSES -> one.obstacle().equals(other.obstacle());
             default -> false;
@@ -281,7 +281,7 @@ public final class StoryFormatter {
         return switch (step.kind()) {
             case FAULT, REPAIR ->
                 step.fault().map(fault -> faults.done(fault, names::of)).orElse("");
-            case SILENT, ANSWERS, RESTARTED, FORGOTTEN, STOPPED, NO_REPLICA, ACCEPTS -> messages.get(key, subjects);
+            case SILENT, ANSWERS, RESTARTED, FORGOTTEN, STOPPED, NO_REPLICA, UNSAVED_WRITES, ACCEPTS -> messages.get(key, subjects);
             case REFUSES -> messages.get(key + "." + step.obstacle().orElseThrow(), subjects);
             case NO_MAJORITY -> messages.get(key, step.count(), needed);
             case PFAIL, PFAIL_CLEARED, FAIL_CLEARED, REPLICA_FOLLOWS, RETURNED_AS_REPLICA ->
@@ -325,7 +325,7 @@ public final class StoryFormatter {
             case SENTINEL_EVENT -> mood(step.news().orElseThrow().event());
             case FAULT, SILENT, NO_REPLICA, NO_MAJORITY, TOO_FEW_SENTINELS, FAIL_AGREED, CLUSTER_DOWN, SLOTS_LOST ->
                 Mood.BAD;
-            case REFUSES, SPLIT_BRAIN, STOPPED, RETURNED_EMPTY, PROMOTED_EMPTY -> Mood.BAD;
+            case REFUSES, SPLIT_BRAIN, STOPPED, UNSAVED_WRITES, RETURNED_EMPTY, PROMOTED_EMPTY -> Mood.BAD;
             case PFAIL, RESTARTED, SENTINEL_CUT_OFF, ELECTION_SCHEDULED, ELECTION_STARTED, SLOTS_PARTLY_COVERED ->
                 Mood.WORRYING;
             case ANSWERS, ACCEPTS, PROMOTED, SLOTS_COVERED, CLUSTER_UP, ALL_RETURNED, FAIL_CLEARED, PFAIL_CLEARED ->

@@ -92,4 +92,26 @@ assertThat(story()).filteredOn(line -> line.contains("is now a replica")).contai
 names.of(replica.id()) + " is now a replica of " + names.of(other), names.of(replica.id()) + " is now a replica of " + names.of(home));
 assertThat(phases().getLast().looksWell()).isTrue();
 }
+
+@Test void writesThatRestartedMastersHaveLostAreExplained() {
+start(CLUSTER, 1);
+lab.runFor(30 * SECOND + SECOND / 2);
+List.of("host01", "host02", "host03").forEach(host -> play(new Fault.KillHost(host), 0));
+lab.runFor(3 * SECOND);
+play(new Fault.BootHost("host02"), 4);
+play(new Fault.HealAll(), 15); lab.verifyWrites(); lab.runFor(3 * SECOND);
+
+assertThat(lab.latest().probe().lost().orElseThrow()).isPositive();
+assertThat(story()).filteredOn(line -> line.contains("not on disk yet")).singleElement().asString().contains("A", "B", "C");
+}
+
+@Test void theDiskIsNotBlamedForWritesThatAReplacedMasterHasLost() {
+start(CLUSTER, 1);
+play(new Fault.Partition(List.of("host01")), 8);
+play(new Fault.KillHost("host01"), 2);
+play(new Fault.HealAll(), 15); lab.verifyWrites(); lab.runFor(3 * SECOND);
+
+assertThat(lab.latest().probe().lost().orElseThrow()).isPositive();
+assertThat(story()).isNotEmpty().noneMatch(line -> line.contains("disk"));
+}
 }
