@@ -1,5 +1,4 @@
 package org.clusterarium.model.operation;
-import org.clusterarium.model.plan.SentinelStep;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,6 +14,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
@@ -103,27 +103,34 @@ public final class OperationState {
     }
 
     /** Whether a server has explicitly refused a setting. A server that did not reply may have applied it. */
-    private static boolean isRefusedSetting(Reason reason) { return  reason.what() == PlanObstacle.TAKES_IT_NOT
+    private static boolean isRefusedSetting(Reason reason) {
+        return reason.what() == PlanObstacle.TAKES_IT_NOT
                 && reason.all().noneMatch(cause -> cause.what() == PlanObstacle.NO_REPLY);
     }
 
     /** The steps that have changed a {@code replica-priority} for a failover, if no later step has restored it. */
-public List<OperationStep> unrestoredPriorities() {
-Map<NodeId, OperationStep> changed = new TreeMap<>();
-for (OperationStep step : operation.steps()) {
-if (step.step() instanceof SentinelStep.Prefer prefer) {
-if (!prefer.isBack() && hasSetPriority(step.number())) { changed.put(prefer.replica(), step); }
-else if (status(step.number()) == StepStatus.DONE) { changed.remove(prefer.replica()); }
-} }
-return List.copyOf(changed.values());
-}
+    public List<OperationStep> unrestoredPriorities() {
+        Map<NodeId, OperationStep> changed = new TreeMap<>();
+        for (OperationStep step : operation.steps()) {
+            if (step.step() instanceof SentinelStep.Prefer prefer) {
+                if (!prefer.isBack() && hasSetPriority(step.number())) {
+                    changed.put(prefer.replica(), step);
+                } else if (status(step.number()) == StepStatus.DONE) {
+                    changed.remove(prefer.replica());
+                }
+            }
+        }
+        return List.copyOf(changed.values());
+    }
 
-/** The step sets the priority before it waits for the Sentinels, so one that was stopped has set it too. */
-private boolean hasSetPriority(int step) {
-return retainedEvents.contains(new OperationEvent.Stopped(step)) || status(step) != StepStatus.PENDING && reason(step).filter(OperationState::isRefusedSetting).isEmpty();
-}
+    /** The step sets the priority before it waits for the Sentinels, so one that was stopped has set it too. */
+    private boolean hasSetPriority(int step) {
+        return retainedEvents.contains(new OperationEvent.Stopped(step))
+                || status(step) != StepStatus.PENDING
+                        && reason(step).filter(OperationState::isRefusedSetting).isEmpty();
+    }
 
-/** The recorded states of servers that were handed over for a restart, in order. */
+    /** The recorded states of servers that were handed over for a restart, in order. */
     public List<OperationEvent.Noted> notes() {
         return eventsOf(OperationEvent.Noted.class).toList();
     }

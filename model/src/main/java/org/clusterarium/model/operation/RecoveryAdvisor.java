@@ -357,9 +357,10 @@ public final class RecoveryAdvisor {
         }
         boolean wasBegun = state.status(step.number()) != StepStatus.PENDING;
         if (wasBegun
-                && (step.step() instanceof PlanStep.AddSlots
-                        || step.step() instanceof PlanStep.Meet
-                        || step.step() instanceof PlanStep.Configure) || state.unrestoredPriorities().contains(step)) {
+                        && (step.step() instanceof PlanStep.AddSlots
+                                || step.step() instanceof PlanStep.Meet
+                                || step.step() instanceof PlanStep.Configure)
+                || state.unrestoredPriorities().contains(step)) {
             // a part of it may be done, which is taken back with the whole
             done.add(step.step());
         }

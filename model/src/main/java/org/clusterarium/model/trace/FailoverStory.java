@@ -67,12 +67,15 @@ public record FailoverStory(long startMicros, List<StoryStep> steps) {
     }
 
     /** Returns the {@linkplain #whole whole story}, or else that of replicas which have moved to other masters. Such a move is no incident. */
-public static Optional<FailoverStory> wholeOrMigrations(Timeline timeline, long nowMicros) {
-return whole(timeline, nowMicros).or(() -> timeline.events(timeline.startMicros(), after(nowMicros)).stream()
-.filter(event -> ProcessStory.isMigration(event, timeline)).findFirst().map(first -> since(timeline, first.timeMicros(), nowMicros)));
-}
+    public static Optional<FailoverStory> wholeOrMigrations(Timeline timeline, long nowMicros) {
+        return whole(timeline, nowMicros)
+                .or(() -> timeline.events(timeline.startMicros(), after(nowMicros)).stream()
+                        .filter(event -> ProcessStory.isMigration(event, timeline))
+                        .findFirst()
+                        .map(first -> since(timeline, first.timeMicros(), nowMicros)));
+    }
 
-/** When the {@linkplain #whole whole story} began to which a fault at this moment belongs. */
+    /** When the {@linkplain #whole whole story} began to which a fault at this moment belongs. */
     public static long wholeStartMicros(Timeline timeline, long faultMicros) {
         return firstFaultMicros(timeline, faultMicros, micros -> isBroken(timeline, micros));
     }

@@ -1,11 +1,11 @@
 package org.clusterarium.model.trace;
-import java.util.Optional;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -26,7 +26,7 @@ final class PolledSteps {
             return steps;
         }
         List<StoryStep> all = new ArrayList<>(forgotten(steps, timeline, startMicros, nowMicros));
-all.addAll(unsavedWrites(steps, timeline, startMicros, nowMicros));
+        all.addAll(unsavedWrites(steps, timeline, startMicros, nowMicros));
         for (int i = 0; i < steps.size(); i++) {
             StoryStep step = steps.get(i);
             if (step.kind() == StoryKind.ALL_RETURNED) {
@@ -134,19 +134,29 @@ all.addAll(unsavedWrites(steps, timeline, startMicros, nowMicros));
     }
 
     /** A {@link StoryKind#UNSAVED_WRITES} for each master that restarted without being replaced, at the moment when lost writes were counted. */
-private static List<StoryStep> unsavedWrites(List<StoryStep> steps, Timeline timeline, long startMicros, long nowMicros) {
-long lostBefore = timeline.snapshotAt(startMicros - 1).probe().lost().orElse(0);
-Predicate<DeploymentSnapshot> hasLost = poll -> poll.probe().lost().orElse(0) > lostBefore;
-DeploymentSnapshot now = timeline.snapshotAt(nowMicros);
-if (!hasLost.test(now)) { return List.of(); }
-long counted = firstMicros(timeline, startMicros, now.timeMicros(), hasLost);
-return timeline.events(startMicros, counted).stream()
-.flatMap(event -> ProcessStory.restartedMaster(event, timeline).stream()).distinct()
-.filter(master -> steps.stream().noneMatch(step -> step.kind() == StoryKind.PROMOTED && step.timeMicros() <= counted && step.subject().equals(Optional.of(master))))
-.map(master -> new StoryStepBuilder(StoryKind.UNSAVED_WRITES, counted).subject(master).since(startMicros)).toList();
-}
+    private static List<StoryStep> unsavedWrites(
+            List<StoryStep> steps, Timeline timeline, long startMicros, long nowMicros) {
+        long lostBefore = timeline.snapshotAt(startMicros - 1).probe().lost().orElse(0);
+        Predicate<DeploymentSnapshot> hasLost = poll -> poll.probe().lost().orElse(0) > lostBefore;
+        DeploymentSnapshot now = timeline.snapshotAt(nowMicros);
+        if (!hasLost.test(now)) {
+            return List.of();
+        }
+        long counted = firstMicros(timeline, startMicros, now.timeMicros(), hasLost);
+        return timeline.events(startMicros, counted).stream()
+                .flatMap(event -> ProcessStory.restartedMaster(event, timeline).stream())
+                .distinct()
+                .filter(master -> steps.stream()
+                        .noneMatch(step -> step.kind() == StoryKind.PROMOTED
+                                && step.timeMicros() <= counted
+                                && step.subject().equals(Optional.of(master))))
+                .map(master -> new StoryStepBuilder(StoryKind.UNSAVED_WRITES, counted)
+                        .subject(master)
+                        .since(startMicros))
+                .toList();
+    }
 
-private static Map<NodeId, Long> silentSince(List<StoryStep> steps) {
+    private static Map<NodeId, Long> silentSince(List<StoryStep> steps) {
         Map<NodeId, Long> since = new HashMap<>();
         for (StoryStep step : steps) {
             if (step.kind() == StoryKind.SILENT) {

@@ -1,13 +1,13 @@
 package org.clusterarium.model.trace;
-import org.clusterarium.model.topology.Capability;
-import org.clusterarium.model.topology.ClusterNode;
-import org.clusterarium.model.topology.ClusterTopology;
 
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
 import org.clusterarium.model.deployment.ProcessState;
+import org.clusterarium.model.topology.Capability;
+import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.ClusterTopology;
 import org.clusterarium.model.topology.NodeId;
 
 /** Derives the story steps that no event reports: why a process ended, and how much data it came back with. */
@@ -109,21 +109,31 @@ final class ProcessStory {
         return isMember.test(timeMicros - NEAR_MICROS) && !isMember.test(timeMicros + withinMicros);
     }
 
-/** Whether a replica leaves a master with slots for another one, and stays a member. After a failover, only one of the two has slots. */
-static boolean isMigration(TraceEvent event, Timeline timeline) {
-if (!(event instanceof TraceEvent.BecameReplica change)) { return false; }
-ClusterTopology before = timeline.snapshotAt(change.timeMicros() - 1).topology();
-return before.has(Capability.SLOTS) && !before.slotsOf(change.master()).isEmpty()
-&& before.node(change.node()).flatMap(ClusterNode::masterId).filter(former -> !former.equals(change.master()) && !before.slotsOf(former).isEmpty()).isPresent()
-&& !isRemoved(change.node(), change.timeMicros(), StoryBuilder.MAX_PAUSE_MICROS, timeline);
-}
+    /** Whether a replica leaves a master with slots for another one, and stays a member. After a failover, only one of the two has slots. */
+    static boolean isMigration(TraceEvent event, Timeline timeline) {
+        if (!(event instanceof TraceEvent.BecameReplica change)) {
+            return false;
+        }
+        ClusterTopology before = timeline.snapshotAt(change.timeMicros() - 1).topology();
+        return before.has(Capability.SLOTS)
+                && !before.slotsOf(change.master()).isEmpty()
+                && before.node(change.node())
+                        .flatMap(ClusterNode::masterId)
+                        .filter(former -> !former.equals(change.master())
+                                && !before.slotsOf(former).isEmpty())
+                        .isPresent()
+                && !isRemoved(change.node(), change.timeMicros(), StoryBuilder.MAX_PAUSE_MICROS, timeline);
+    }
 
-/** The killed master whose process starts with this event; empty for other events. */
-static Optional<NodeId> restartedMaster(TraceEvent event, Timeline timeline) {
-if (event instanceof TraceEvent.ProcessChanged change && change.state() == ProcessState.RUNNING && isStart(change, timeline)) {
-ClusterTopology before = timeline.snapshotAt(change.timeMicros() - 1).topology();
-return before.node(change.node()).filter(before::isServing).map(ClusterNode::id);
-}
-return Optional.empty();
-}
+    /** The killed master whose process starts with this event; empty for other events. */
+    static Optional<NodeId> restartedMaster(TraceEvent event, Timeline timeline) {
+        if (event instanceof TraceEvent.ProcessChanged change
+                && change.state() == ProcessState.RUNNING
+                && isStart(change, timeline)) {
+            ClusterTopology before =
+                    timeline.snapshotAt(change.timeMicros() - 1).topology();
+            return before.node(change.node()).filter(before::isServing).map(ClusterNode::id);
+        }
+        return Optional.empty();
+    }
 }

@@ -14,7 +14,6 @@ import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.ReplicaFitness.ReplicaComparison;
 import org.clusterarium.model.topology.ReplicaReport;
-
 import org.clusterarium.model.trace.TraceEvent.SentinelPublished;
 
 /** The steps of a {@link FailoverStory} that Sentinels take: their events, and the reasons that Sentinels do not publish. */
@@ -74,28 +73,39 @@ final class SentinelStory {
 
     /** What the Sentinel knew at the moment of its event. */
     private List<MasterReport> masters(SentinelPublished sentinelEvent) {
-        return timeline.snapshotAt(sentinelEvent.timeMicros()).sentinels().after(address -> isDown(sentinelEvent, address)).all().stream().filter(one -> one.key().equals(sentinelEvent.sentinel())).flatMap(one -> one.masters().stream()).toList();
+        return timeline
+                .snapshotAt(sentinelEvent.timeMicros())
+                .sentinels()
+                .after(address -> isDown(sentinelEvent, address))
+                .all()
+                .stream()
+                .filter(one -> one.key().equals(sentinelEvent.sentinel()))
+                .flatMap(one -> one.masters().stream())
+                .toList();
     }
 
     /** The Sentinel's first report after its choice. A planned failover changes priorities just before, which earlier reports do not show. */
-private Optional<MasterReport> reportAfter(SentinelPublished choice, NodeAddress chosen) {
-long micros = choice.timeMicros();
-return timeline.snapshots(micros, micros + ShownMoments.NEXT_POLL_MICROS).stream()
-.flatMap(poll -> poll.sentinels().byKey(choice.sentinel()).stream())
-.filter(report -> report.asOfMicros() >= micros)
-.flatMap(report -> report.masters().stream())
-.filter(master -> master.replica(chosen).isPresent()).findFirst();
-}
+    private Optional<MasterReport> reportAfter(SentinelPublished choice, NodeAddress chosen) {
+        long micros = choice.timeMicros();
+        return timeline.snapshots(micros, micros + ShownMoments.NEXT_POLL_MICROS).stream()
+                .flatMap(poll -> poll.sentinels().byKey(choice.sentinel()).stream())
+                .filter(report -> report.asOfMicros() >= micros)
+                .flatMap(report -> report.masters().stream())
+                .filter(master -> master.replica(chosen).isPresent())
+                .findFirst();
+    }
 
-/** Why one replica was preferred; unknown until a report has confirmed the priorities of both. */
-private ReplicaComparison compare(SentinelPublished choice, ReplicaReport chosen, ReplicaReport other) {
-NodeAddress address = chosen.instance().address();
-return reportAfter(choice, address).flatMap(report -> report.replica(other.instance().address())
-.map(loser -> ReplicaComparison.of(report.replica(address).orElseThrow(), loser, replica -> offset(replica.equals(loser) ? other : chosen, choice))))
-.orElse(ReplicaComparison.UNKNOWN);
-}
-
-    
+    /** Why one replica was preferred; unknown until a report has confirmed the priorities of both. */
+    private ReplicaComparison compare(SentinelPublished choice, ReplicaReport chosen, ReplicaReport other) {
+        NodeAddress address = chosen.instance().address();
+        return reportAfter(choice, address)
+                .flatMap(report -> report.replica(other.instance().address())
+                        .map(loser -> ReplicaComparison.of(
+                                report.replica(address).orElseThrow(),
+                                loser,
+                                replica -> offset(replica.equals(loser) ? other : chosen, choice))))
+                .orElse(ReplicaComparison.UNKNOWN);
+    }
 
     private boolean isDown(SentinelPublished sentinelEvent, NodeAddress address) {
         return down.contains(List.of(sentinelEvent.sentinel(), address.hostAndPort()));
@@ -140,8 +150,7 @@ return reportAfter(choice, address).flatMap(report -> report.replica(other.insta
                 steps.add(new StoryStepBuilder(StoryKind.NOT_CHOSEN, sentinelEvent)
                         .subject(AddressId.of(other.instance().address()))
                         .handicap(new StoryStep.RejectionReason(
-                                fitness,
-                                compare(sentinelEvent, chosen.orElse(other), other))));
+                                fitness, compare(sentinelEvent, chosen.orElse(other), other))));
             }
         }
     }

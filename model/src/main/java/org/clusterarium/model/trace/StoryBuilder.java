@@ -98,7 +98,7 @@ final class StoryBuilder {
     }
 
     void accept(TraceEvent event) {
-        if ( event instanceof Synchronised sync && isEpilogue(sync.replica(), event.timeMicros())) {
+        if (event instanceof Synchronised sync && isEpilogue(sync.replica(), event.timeMicros())) {
             return;
         }
         switch (event) {
@@ -440,7 +440,7 @@ final class StoryBuilder {
                 .equals(Optional.of(event.master()));
         boolean endsSplit = splitBrainMasters.contains(event.node());
         boolean isNews = endsSplit || ProcessStory.isMigration(event, timeline);
-if (!isNews && (isKnown && absent.knows(event.node()) || isEpilogue(event.node(), event.timeMicros()))) {
+        if (!isNews && (isKnown && absent.knows(event.node()) || isEpilogue(event.node(), event.timeMicros()))) {
             return;
         }
         StoryKind kind = absent.isAwaited(event.node()) ? StoryKind.RETURNED_AS_REPLICA : StoryKind.REPLICA_FOLLOWS;

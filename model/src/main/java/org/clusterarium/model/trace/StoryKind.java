@@ -20,8 +20,8 @@ public enum StoryKind {
     RETURNED_EMPTY,
     /** {@code subject} has taken over with {@code count} keys. The master before it had {@code needed}. */
     PROMOTED_EMPTY,
-/** The client of a lab misses writes, and the master {@code subject} had restarted with only what was on its disk. */
-UNSAVED_WRITES,
+    /** The client of a lab misses writes, and the master {@code subject} had restarted with only what was on its disk. */
+    UNSAVED_WRITES,
     /** No replica of {@code subject} is alive, so that none can take over. */
     NO_REPLICA,
     /** Only {@code count} masters are alive, but {@code needed} must agree: no node is declared failed or promoted. */

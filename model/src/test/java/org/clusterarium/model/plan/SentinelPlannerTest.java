@@ -1,8 +1,4 @@
 package org.clusterarium.model.plan;
-import org.clusterarium.model.operation.RecoveryAdvisor;
-import org.clusterarium.model.operation.OperationEvent;
-import org.clusterarium.model.operation.Operation;
-import org.clusterarium.model.operation.OperationState;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -17,6 +13,10 @@ import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.MergedView;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.observe.SentinelViews;
+import org.clusterarium.model.operation.Operation;
+import org.clusterarium.model.operation.OperationEvent;
+import org.clusterarium.model.operation.OperationState;
+import org.clusterarium.model.operation.RecoveryAdvisor;
 import org.clusterarium.model.plan.ClusterPicture.Watching;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
@@ -335,20 +335,27 @@ class SentinelPlannerTest {
         return PlanPreview.of(plan, picture, MoveRates.DEFAULT).risks();
     }
 
-@Test void aFailoverThatStopsHalfwayKnowsThePriorityThatItLeavesAndItsUndoRestoresIt() {
-Sentinels sentinels = new Sentinels(3);
-ClusterPicture picture = picture(sentinels);
-Plan plan = SentinelPlanner.failOver(picture, NAME, Optional.of(server(2)));
-OperationState ready = OperationState.of(Operation.prepare("id", plan, picture.topology(), 1));
-OperationState begun = ready.after(new OperationEvent.Begun(0));
-OperationState preferred = begun.after(new OperationEvent.Done(0));
-OperationState promoted = preferred.after(new OperationEvent.Begun(1)).after(new OperationEvent.Done(1));
-OperationState failed = begun.after(new OperationEvent.Failed(0, Reason.of(PlanObstacle.PRIORITY_UNREAD, server(2))));
-for (OperationState halfway : List.of(begun.after(new OperationEvent.Stopped(0)), failed, preferred, promoted)) {
-assertThat(halfway.unrestoredPriorities()).hasSize(1);
-assertThat(RecoveryAdvisor.advise(halfway, SentinelViews.of(sentinels.reports())).rollBack().steps()).endsWith(plan.steps().getLast());
-}
-OperationState done = promoted.after(new OperationEvent.Begun(2)).after(new OperationEvent.Done(2));
-assertThat(List.of(ready, done)).allMatch(state -> state.unrestoredPriorities().isEmpty());
-}
+    @Test
+    void aFailoverThatStopsHalfwayKnowsThePriorityThatItLeavesAndItsUndoRestoresIt() {
+        Sentinels sentinels = new Sentinels(3);
+        ClusterPicture picture = picture(sentinels);
+        Plan plan = SentinelPlanner.failOver(picture, NAME, Optional.of(server(2)));
+        OperationState ready = OperationState.of(Operation.prepare("id", plan, picture.topology(), 1));
+        OperationState begun = ready.after(new OperationEvent.Begun(0));
+        OperationState preferred = begun.after(new OperationEvent.Done(0));
+        OperationState promoted = preferred.after(new OperationEvent.Begun(1)).after(new OperationEvent.Done(1));
+        OperationState failed =
+                begun.after(new OperationEvent.Failed(0, Reason.of(PlanObstacle.PRIORITY_UNREAD, server(2))));
+        for (OperationState halfway :
+                List.of(begun.after(new OperationEvent.Stopped(0)), failed, preferred, promoted)) {
+            assertThat(halfway.unrestoredPriorities()).hasSize(1);
+            assertThat(RecoveryAdvisor.advise(halfway, SentinelViews.of(sentinels.reports()))
+                            .rollBack()
+                            .steps())
+                    .endsWith(plan.steps().getLast());
+        }
+        OperationState done = promoted.after(new OperationEvent.Begun(2)).after(new OperationEvent.Done(2));
+        assertThat(List.of(ready, done))
+                .allMatch(state -> state.unrestoredPriorities().isEmpty());
+    }
 }

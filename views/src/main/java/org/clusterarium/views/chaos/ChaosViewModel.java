@@ -169,7 +169,8 @@ public final class ChaosViewModel {
     private ChaosReport currentReport() {
         DeploymentSnapshot snapshot = moment.snapshot().get();
         long now = moment.timeMicros().get();
-        Optional<FailoverStory> story = moment.timeline().flatMap(timeline -> FailoverStory.wholeOrMigrations(timeline, now));
+        Optional<FailoverStory> story =
+                moment.timeline().flatMap(timeline -> FailoverStory.wholeOrMigrations(timeline, now));
         ProbeReport probe = snapshot.probe();
         boolean hasSlots = snapshot.topology().has(Capability.SLOTS);
         Optional<ProbeReport.Interruption> total = probe.combinedOutage().filter(any -> hasSlots);

@@ -232,8 +232,16 @@ public final class StoryFormatter {
             return one.news().equals(other.news()) && other.timeMicros() - one.timeMicros() < ONE_EVENT_MICROS;
         }
         boolean listsSubjects = switch (one.kind()) {
-            case SILENT, ANSWERS, RESTARTED, FORGOTTEN, NO_REPLICA, UNSAVED_WRITES, PFAIL, PFAIL_CLEARED, FAIL_AGREED, FAIL_CLEARED ->
-                true;
+            case SILENT,
+                    ANSWERS,
+                    RESTARTED,
+                    FORGOTTEN,
+                    NO_REPLICA,
+                    UNSAVED_WRITES,
+                    PFAIL,
+                    PFAIL_CLEARED,
+                    FAIL_AGREED,
+                    FAIL_CLEARED -> true;
             case REFUSES -> one.obstacle().equals(other.obstacle());
             default -> false;
         };
@@ -281,7 +289,8 @@ public final class StoryFormatter {
         return switch (step.kind()) {
             case FAULT, REPAIR ->
                 step.fault().map(fault -> faults.done(fault, names::of)).orElse("");
-            case SILENT, ANSWERS, RESTARTED, FORGOTTEN, STOPPED, NO_REPLICA, UNSAVED_WRITES, ACCEPTS -> messages.get(key, subjects);
+            case SILENT, ANSWERS, RESTARTED, FORGOTTEN, STOPPED, NO_REPLICA, UNSAVED_WRITES, ACCEPTS ->
+                messages.get(key, subjects);
             case REFUSES -> messages.get(key + "." + step.obstacle().orElseThrow(), subjects);
             case NO_MAJORITY -> messages.get(key, step.count(), needed);
             case PFAIL, PFAIL_CLEARED, FAIL_CLEARED, REPLICA_FOLLOWS, RETURNED_AS_REPLICA ->

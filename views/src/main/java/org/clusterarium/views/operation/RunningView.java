@@ -1,6 +1,4 @@
 package org.clusterarium.views.operation;
-import org.clusterarium.model.operation.Operation.OperationStep;
-import org.clusterarium.model.plan.SentinelStep;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,6 +16,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.operation.Operation.OperationStep;
 import org.clusterarium.model.operation.OperationProgress;
 import org.clusterarium.model.operation.OperationState;
 import org.clusterarium.model.operation.OperationState.OperationPhase;
@@ -26,6 +25,7 @@ import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
+import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.views.control.Changes;
 import org.clusterarium.views.control.DetailsScroll;
@@ -261,9 +261,10 @@ final class RunningView extends VBox {
                 .filter(why -> why.what() == PlanObstacle.HEIR_MISSING || why.what() == PlanObstacle.HEIR_NOT_READY)
                 .isPresent();
         List<OperationStep> unrestored = hasEnded ? state.unrestoredPriorities() : List.of();
-String contentKey = host + "" + unrestored + model.isHandOverUnsafe().getValue() + awaitsReplica + sentinel + reason
-                + interrupted + awaited + problem + keysLeft + isDone
-                + (isDone ? state.operation().id() : "");
+        String contentKey =
+                host + "" + unrestored + model.isHandOverUnsafe().getValue() + awaitsReplica + sentinel + reason
+                        + interrupted + awaited + problem + keysLeft + isDone
+                        + (isDone ? state.operation().id() : "");
         if (contentKey.equals(notes.getUserData())) {
             return;
         }
@@ -280,10 +281,12 @@ String contentKey = host + "" + unrestored + model.isHandOverUnsafe().getValue()
             shown.addAll(verification(words, state));
         }
         unrestored.forEach(step -> shown.add(priorityLeft(words, (SentinelStep.Prefer) step.step())));
-if (!problem.isEmpty()) {
+        if (!problem.isEmpty()) {
             shown.add(note(Tone.DANGER, "mdi2a-alert-octagon", "", words.get("running.problem", problem)));
         }
-        if (!keysLeft.isEmpty()) { shown.add(keysLeftNote(words, keysLeft)); }
+        if (!keysLeft.isEmpty()) {
+            shown.add(keysLeftNote(words, keysLeft));
+        }
         if (!awaited.isEmpty()) {
             shown.add(waitingNote(words, awaited, operation.progress().waitsForPerson()));
         }
@@ -311,16 +314,17 @@ if (!problem.isEmpty()) {
     }
 
     private static HBox priorityLeft(OperationWords words, SentinelStep.Prefer step) {
-return warning(words.get("running.priorityLeft", words.name(step.replica()), step.priority(), Integer.toString(step.before())));
-}
+        return warning(words.get(
+                "running.priorityLeft", words.name(step.replica()), step.priority(), Integer.toString(step.before())));
+    }
 
-private HBox keysLeftNote(OperationWords words, List<Finding> keysLeft) {
-FindingWords findings = new FindingWords(context.messages().locale(), words::name, MAX_SLOTS);
-String left = String.join("\n", findings.describeGrouped(keysLeft).values());
-return note(Tone.WARN, "mdi2a-alert", left, words.get("running.keysLeft.help"));
-}
+    private HBox keysLeftNote(OperationWords words, List<Finding> keysLeft) {
+        FindingWords findings = new FindingWords(context.messages().locale(), words::name, MAX_SLOTS);
+        String left = String.join("\n", findings.describeGrouped(keysLeft).values());
+        return note(Tone.WARN, "mdi2a-alert", left, words.get("running.keysLeft.help"));
+    }
 
-private static HBox warning(String text) {
+    private static HBox warning(String text) {
         return note(Tone.WARN, "mdi2a-alert", "", text);
     }
 

@@ -196,11 +196,17 @@ final class ServerActors {
             return Optional.empty();
         }
         // name the first voting master that suspects the node, because only their reports count towards FAIL
-        List<NodeId> voters = snapshot.topology().nodes().stream().filter(other -> snapshot.topology().isVoting(other) && !isDown(other)).map(ClusterNode::id).toList();
-// story and timeline wait for a master too, if one is left
-boolean awaitsMaster = isDown(node) && !suspecters.isEmpty() && !voters.isEmpty();
-return suspecters.stream().filter(voters::contains).findFirst().map(master -> words.phrase(Token.WARN, "note.suspectedBy", words.name(master)))
-.or(() -> awaitsMaster ? Optional.empty() : Optional.of(words.phrase(Token.WARN, "note.suspected")));
+        List<NodeId> voters = snapshot.topology().nodes().stream()
+                .filter(other -> snapshot.topology().isVoting(other) && !isDown(other))
+                .map(ClusterNode::id)
+                .toList();
+        // story and timeline wait for a master too, if one is left
+        boolean awaitsMaster = isDown(node) && !suspecters.isEmpty() && !voters.isEmpty();
+        return suspecters.stream()
+                .filter(voters::contains)
+                .findFirst()
+                .map(master -> words.phrase(Token.WARN, "note.suspectedBy", words.name(master)))
+                .or(() -> awaitsMaster ? Optional.empty() : Optional.of(words.phrase(Token.WARN, "note.suspected")));
     }
 
     private Optional<Phrase> sentinelFailureNote(ClusterNode node) {

@@ -44,7 +44,8 @@ final class ClientOutages {
     /** Whether the outage replaces the phase where they overlap. A short overlap is usually only the lag of the client. */
     private static boolean hides(Phase outage, Phase phase, long overlapMicros) {
         boolean outlastsIt = outage.toMicros() >= phase.toMicros() && phase.kind() != Kind.PROMOTED;
-        return (phase.kind().looksWell() || phase.kind() == Kind.REPLICA_DOWN) && (overlapMicros >= CLIENT_LAG_MICROS || outlastsIt);
+        return (phase.kind().looksWell() || phase.kind() == Kind.REPLICA_DOWN)
+                && (overlapMicros >= CLIENT_LAG_MICROS || outlastsIt);
     }
 
     /** The periods between two moments in which some slots took no write, in order and without overlaps. */

@@ -58,8 +58,8 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         FORGOTTEN(Token.LINE_STRONG),
         /** Nodes are switched off that the others had given up already. */
         OFF_NOTICED(Token.WARN),
-/** Replicas are down, perhaps with Sentinels, while all masters serve. */
-REPLICA_DOWN(Token.WARN),
+        /** Replicas are down, perhaps with Sentinels, while all masters serve. */
+        REPLICA_DOWN(Token.WARN),
         /** A fault that stops no node and cuts no link, so that the nodes may never notice it. */
         IMPAIRED(Token.WARN),
         RESTARTED(Token.WARN),
@@ -128,7 +128,11 @@ REPLICA_DOWN(Token.WARN),
                         ? new Phase(Kind.IMPAIRED, phase.fromMicros, phase.toMicros)
                         : phase.unlessNoticed(timeline, last))
                 .toList();
-        return ClientOutages.overlay(withUntoldRecovery(withoutCutWaits(phases), timeline).stream().map(phase -> phase.unlessOnlyReplicas(steps, timeline)).toList(), interruptions);
+        return ClientOutages.overlay(
+                withUntoldRecovery(withoutCutWaits(phases), timeline).stream()
+                        .map(phase -> phase.unlessOnlyReplicas(steps, timeline))
+                        .toList(),
+                interruptions);
     }
 
     /**
@@ -202,14 +206,19 @@ REPLICA_DOWN(Token.WARN),
     }
 
     /** Renames a failure that has hit no master, because red means that clients are not served. */
-private Phase unlessOnlyReplicas(List<StoryStep> steps, Timeline timeline) {
-if (kind != Kind.OFF && kind != Kind.FAULT && kind != Kind.SILENT && kind != Kind.EARLIER) { return this; }
-DeploymentSnapshot end = timeline.snapshotAt(toMicros);
-boolean isServed = !lacksSlots(end) && end.topology().masters().stream().noneMatch(master -> end.isLostMaster(master.id()));
-return isServed && PhaseSteps.hitOnlyReplicas(steps, this, timeline) ? new Phase(Kind.REPLICA_DOWN, fromMicros, toMicros) : this;
-}
+    private Phase unlessOnlyReplicas(List<StoryStep> steps, Timeline timeline) {
+        if (kind != Kind.OFF && kind != Kind.FAULT && kind != Kind.SILENT && kind != Kind.EARLIER) {
+            return this;
+        }
+        DeploymentSnapshot end = timeline.snapshotAt(toMicros);
+        boolean isServed = !lacksSlots(end)
+                && end.topology().masters().stream().noneMatch(master -> end.isLostMaster(master.id()));
+        return isServed && PhaseSteps.hitOnlyReplicas(steps, this, timeline)
+                ? new Phase(Kind.REPLICA_DOWN, fromMicros, toMicros)
+                : this;
+    }
 
-private static boolean isSuspected(ClusterNode node, DeploymentSnapshot then) {
+    private static boolean isSuspected(ClusterNode node, DeploymentSnapshot then) {
         return !then.sentinels().reportingDown(node.address()).isEmpty()
                 || then.views().values().stream()
                         .flatMap(view -> view.node(node.id()).stream())
@@ -239,8 +248,9 @@ private static boolean isSuspected(ClusterNode node, DeploymentSnapshot then) {
         while (kept.size() > 2 && kept.stream().mapToDouble(labelWidth).sum() > width) {
             // the time before the incident goes last, so that a failure never turns grey while there is room for it
             int oldest = kept.size() > 3 ? 1 : 0;
-boolean isOfReplicas = kept.get(oldest).kind == Kind.REPLICA_DOWN && kept.get(oldest + 1).kind.colour != Token.DANGER;
-Kind merged = isOfReplicas ? Kind.REPLICA_DOWN : Kind.EARLIER;
+            boolean isOfReplicas =
+                    kept.get(oldest).kind == Kind.REPLICA_DOWN && kept.get(oldest + 1).kind.colour != Token.DANGER;
+            Kind merged = isOfReplicas ? Kind.REPLICA_DOWN : Kind.EARLIER;
             kept.set(
                     oldest,
                     new Phase(

@@ -111,17 +111,26 @@ final class PhaseSteps {
                         .isPresent();
     }
 
-/** Whether the steps of a phase take replicas away, and no master. A cut does not count, because the nodes behind it are not down. */
-static boolean hitOnlyReplicas(List<StoryStep> steps, Phase phase, Timeline timeline) {
-DeploymentSnapshot before = timeline.snapshotAt(phase.fromMicros() - 1);
-List<ClusterNode> hit = steps.stream()
-.filter(step -> phase.fromMicros() <= step.timeMicros() && step.timeMicros() <= phase.toMicros())
-.flatMap(step -> hitBy(step, before)).flatMap(node -> before.topology().node(node).stream()).toList();
-return !hit.isEmpty() && hit.stream().allMatch(ClusterNode::isReplica) && steps.stream().flatMap(step -> step.fault().stream()).noneMatch(Fault.Cut.class::isInstance);
-}
+    /** Whether the steps of a phase take replicas away, and no master. A cut does not count, because the nodes behind it are not down. */
+    static boolean hitOnlyReplicas(List<StoryStep> steps, Phase phase, Timeline timeline) {
+        DeploymentSnapshot before = timeline.snapshotAt(phase.fromMicros() - 1);
+        List<ClusterNode> hit = steps.stream()
+                .filter(step -> phase.fromMicros() <= step.timeMicros() && step.timeMicros() <= phase.toMicros())
+                .flatMap(step -> hitBy(step, before))
+                .flatMap(node -> before.topology().node(node).stream())
+                .toList();
+        return !hit.isEmpty()
+                && hit.stream().allMatch(ClusterNode::isReplica)
+                && steps.stream().flatMap(step -> step.fault().stream()).noneMatch(Fault.Cut.class::isInstance);
+    }
 
-private static Stream<NodeId> hitBy(StoryStep step, DeploymentSnapshot before) {
-if (step.kind() != StoryKind.FAULT) { return step.subject().filter(any -> FAILURES.contains(step.kind())).stream(); }
-return before.hosts().stream().flatMap(host -> host.nodes().stream().filter(node -> step.fault().orElseThrow().isFor(host.host().name(), node)));
-}
+    private static Stream<NodeId> hitBy(StoryStep step, DeploymentSnapshot before) {
+        if (step.kind() != StoryKind.FAULT) {
+            return step.subject().filter(any -> FAILURES.contains(step.kind())).stream();
+        }
+        return before.hosts().stream()
+                .flatMap(host -> host.nodes().stream()
+                        .filter(node ->
+                                step.fault().orElseThrow().isFor(host.host().name(), node)));
+    }
 }

@@ -1,6 +1,4 @@
 package org.clusterarium.views.operation;
-import org.clusterarium.model.plan.DeploymentIdentity;
-import org.clusterarium.model.plan.SentinelStep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.clusterarium.views.SampleDeployment.HOST01_6381;
@@ -28,6 +26,7 @@ import org.clusterarium.model.operation.OperationPace;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.plan.ClusterPicture.Measure;
 import org.clusterarium.model.plan.ConfigurationPlanner;
+import org.clusterarium.model.plan.DeploymentIdentity;
 import org.clusterarium.model.plan.MaintenancePlanner;
 import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.PlanObstacle;
@@ -35,6 +34,7 @@ import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.plan.RemoveNodePlanner;
 import org.clusterarium.model.plan.RemoveNodePlanner.RemoveNodeRequest;
+import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.preview.Risk;
 import org.clusterarium.model.topology.SlotRange;
 import org.clusterarium.model.topology.SlotSet;
@@ -345,16 +345,27 @@ class OperationPicturesTest {
         });
     }
 
-@Test void aCancelledFailoverNamesThePriorityThatItLeaves() {
-picture("operation-priority-left-light", Theme.LIGHT, Locale.ENGLISH, 100, window -> {
-window.staged().stage(new Plan(Plan.PlanKind.FAILOVER, DeploymentIdentity.of(window.moment().snapshot().get().topology()),
-window.moment().snapshot().get().topology().nodes().stream().map(node -> new Plan.PlannedNode(node.id(), node.address(), node.address().host())).toList(),
-List.of(new SentinelStep.Prefer("shop", HOST01_6382, 1, 100, false, List.of()))));
-window.operations().apply();
-port.happens(new OperationEvent.Begun(0), new OperationEvent.Cancel(), new OperationEvent.Stopped(0));
-window.operations().running().pulse(1_000_000);
-strip().applyCss();
-assertThat(strip().lookupAll(".operation-note-text")).anyMatch(label -> ((Labeled) label).getText().contains("is still 1"));
-});
-}
+    @Test
+    void aCancelledFailoverNamesThePriorityThatItLeaves() {
+        picture("operation-priority-left-light", Theme.LIGHT, Locale.ENGLISH, 100, window -> {
+            window.staged()
+                    .stage(new Plan(
+                            Plan.PlanKind.FAILOVER,
+                            DeploymentIdentity.of(
+                                    window.moment().snapshot().get().topology()),
+                            window.moment().snapshot().get().topology().nodes().stream()
+                                    .map(node -> new Plan.PlannedNode(
+                                            node.id(),
+                                            node.address(),
+                                            node.address().host()))
+                                    .toList(),
+                            List.of(new SentinelStep.Prefer("shop", HOST01_6382, 1, 100, false, List.of()))));
+            window.operations().apply();
+            port.happens(new OperationEvent.Begun(0), new OperationEvent.Cancel(), new OperationEvent.Stopped(0));
+            window.operations().running().pulse(1_000_000);
+            strip().applyCss();
+            assertThat(strip().lookupAll(".operation-note-text"))
+                    .anyMatch(label -> ((Labeled) label).getText().contains("is still 1"));
+        });
+    }
 }

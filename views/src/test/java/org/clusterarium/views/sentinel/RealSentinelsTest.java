@@ -1,5 +1,4 @@
 package org.clusterarium.views.sentinel;
-import org.clusterarium.model.topology.ReplicaFitness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,6 +26,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ReplicaFitness;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.RecordedTimeline;
@@ -255,15 +255,18 @@ class RealSentinelsTest {
         }
     }
 
-@Test void theReasonForAChoiceWaitsForAReportFromAfterIt() {
-publish(AT + 1, 2, "+selected-slave", "slave 10.0.0.3:6379 10.0.0.3 6379 @ shop 10.0.0.1 6379");
-Supplier<Stream<ReplicaFitness.ReplicaComparison>> reasons = () -> FailoverStory.since(timeline, AT + 1, AT + 10).steps().stream()
-.flatMap(step -> step.handicap().stream()).map(StoryStep.RejectionReason::comparison);
-// a new poll can still hold the old report
-poll(AT + 2, master("10.0.0.1"));
-assertThat(reasons.get()).containsExactly(ReplicaFitness.ReplicaComparison.UNKNOWN);
+    @Test
+    void theReasonForAChoiceWaitsForAReportFromAfterIt() {
+        publish(AT + 1, 2, "+selected-slave", "slave 10.0.0.3:6379 10.0.0.3 6379 @ shop 10.0.0.1 6379");
+        Supplier<Stream<ReplicaFitness.ReplicaComparison>> reasons =
+                () -> FailoverStory.since(timeline, AT + 1, AT + 10).steps().stream()
+                        .flatMap(step -> step.handicap().stream())
+                        .map(StoryStep.RejectionReason::comparison);
+        // a new poll can still hold the old report
+        poll(AT + 2, master("10.0.0.1"));
+        assertThat(reasons.get()).containsExactly(ReplicaFitness.ReplicaComparison.UNKNOWN);
 
-timeline.append(SampleSentinels.snapshot(AT + 3));
-assertThat(reasons.get()).containsExactly(ReplicaFitness.ReplicaComparison.PRIORITY);
-}
+        timeline.append(SampleSentinels.snapshot(AT + 3));
+        assertThat(reasons.get()).containsExactly(ReplicaFitness.ReplicaComparison.PRIORITY);
+    }
 }

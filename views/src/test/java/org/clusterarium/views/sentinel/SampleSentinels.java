@@ -43,13 +43,17 @@ public final class SampleSentinels {
         return new RecordedDeployment(Recording.of("shop", timeline, AT - 5_000_000, AT));
     }
 
-    static DeploymentSnapshot snapshot() { return snapshot(AT); }
+    static DeploymentSnapshot snapshot() {
+        return snapshot(AT);
+    }
 
-static DeploymentSnapshot snapshot(long micros) {
-        SentinelReports reports = new SentinelReports(
-                IntStream.rangeClosed(1, 3).mapToObj(number -> report(number, micros)).toList());
+    static DeploymentSnapshot snapshot(long micros) {
+        SentinelReports reports = new SentinelReports(IntStream.rangeClosed(1, 3)
+                .mapToObj(number -> report(number, micros))
+                .toList());
         return new DeploymentSnapshot(
-                        micros, MergedView.of(SentinelViews.of(reports)),
+                        micros,
+                        MergedView.of(SentinelViews.of(reports)),
                         List.of(),
                         Map.of(),
                         ClusterHealth.UNKNOWN,
