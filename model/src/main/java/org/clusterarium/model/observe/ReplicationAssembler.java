@@ -6,8 +6,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.Capability;
@@ -24,6 +26,9 @@ import org.clusterarium.model.topology.Shape;
 public final class ReplicationAssembler {
     private static final int MAX_REMEMBERED = 1_000;
 
+    /** The polls of two addresses notice the start or the end of a server within this time of each other. */
+    private static final long RECONNECT_MICROS = 3_000_000;
+
     private final Map<NodeId, ClusterNode> remembered = new LinkedHashMap<>();
     /** Maps the id of each further address of a server to its canonical id. */
     private final Map<NodeId, NodeId> aliases = new LinkedHashMap<>();
@@ -31,12 +36,23 @@ public final class ReplicationAssembler {
     /** The servers that are known only as the master of a replica, and have never answered. */
     private final Set<NodeId> hearsay = new HashSet<>();
 
+    /** Since when each alias has answered while its canonical address has not. */
+    private final Map<NodeId, Long> aloneSinceMicros = new LinkedHashMap<>();
+
     private List<NodeAddress> hidden = List.of();
     private Set<NodeId> watched = Set.of();
     private boolean hasAssembled;
 
+    /** Gives the IP addresses of host names. */
+    private Function<Set<String>, Map<String, List<String>>> resolver = names -> Map.of();
+
     public ReplicationAssembler() {
         this(List.of());
+    }
+
+    /** @param resolver gives the IP addresses of each host name. A master that does not answer has no run id by which its names could be matched. */
+    public ReplicationAssembler(Function<Set<String>, Map<String, List<String>>> resolver) {
+        this.resolver = resolver;
     }
 
     /** @param known servers that existed before the first poll, such as dead ones */
@@ -97,25 +113,78 @@ public final class ReplicationAssembler {
         return seen;
     }
 
-    /** Detects addresses that lead to the same process. The canonical one is an address that Sentinels use, or else other servers. Among equals it stays the same, or is the one polled first. */
+    /**
+     * Detects addresses that lead to the same server. The canonical one is an address that Sentinels use, or else other servers. Among those it must not depend on the order of
+     * the answers, because a fresh survey has to choose as the polls do.
+     */
     private void learnAliases(List<NodeObservation> answers) {
-        Set<NodeId> named = new HashSet<>();
+        Map<NodeId, ClusterNode> named = new LinkedHashMap<>();
         answers.forEach(answer -> answer.view().nodes().stream()
                 .filter(node -> !node.has(NodeFlag.MYSELF))
-                .forEach(node -> named.add(node.id())));
-        // an alias is not polled. If the others now use only that, it must be polled again, as a fresh survey would do
-        answers.forEach(answer -> answer.id()
-                .filter(id -> !named.contains(id) && !watched.contains(id))
-                .ifPresent(id -> named.forEach(alias -> aliases.remove(alias, id))));
-        Map<String, NodeId> byProcess = new LinkedHashMap<>();
+                .forEach(node -> named.put(node.id(), node)));
         Comparator<NodeId> preferred = Comparator.comparing((NodeId id) -> !watched.contains(id))
-                .thenComparing(id -> !named.contains(id))
+                .thenComparing(id -> rank(Optional.ofNullable(named.get(id))))
                 .thenComparing(id -> !remembered.containsKey(id));
+        // an alias is not polled. If it has become the better address, it must be polled again, as a fresh survey would
+        // do
+        answers.forEach(answer -> answer.id()
+                .ifPresent(id -> named.keySet().stream()
+                        .filter(alias -> preferred.compare(alias, id) < 0)
+                        .forEach(alias -> aliases.remove(alias, id))));
+        matchByRunId(answers, preferred);
+        matchByIpAddress(silentMasters(answers, named).stream()
+                .sorted(Comparator.comparing(ClusterNode::id, preferred))
+                .toList());
+        aliases.replaceAll((alias, canonical) -> aliases.getOrDefault(canonical, canonical));
+    }
+
+    /** Sorts IP addresses before host names, and both before an address that no other server uses. */
+    private static String rank(Optional<ClusterNode> named) {
+        return named.map(ClusterNode::address)
+                .map(address -> (NodeAddress.IpText.isAddress(address.host()) ? "0" : "1") + address.hostAndPort())
+                .orElse("2");
+    }
+
+    private List<ClusterNode> silentMasters(List<NodeObservation> answers, Map<NodeId, ClusterNode> named) {
+        Set<NodeId> answering = ids(answers);
+        Map<NodeId, ClusterNode> known = new LinkedHashMap<>(remembered);
+        known.putAll(named);
+        return known.values().stream()
+                .filter(node -> node.isMaster() && !answering.contains(aliases.getOrDefault(node.id(), node.id())))
+                .toList();
+    }
+
+    /** @param servers those with the preferred addresses first */
+    private void matchByIpAddress(List<ClusterNode> servers) {
+        if (servers.size() < 2) {
+            return;
+        }
+        Map<String, List<String>> resolved = resolver.apply(servers.stream()
+                .map(node -> node.address().host())
+                .filter(host -> !NodeAddress.IpText.isAddress(host))
+                .collect(Collectors.toSet()));
+        Map<String, NodeId> byEndpoint = new LinkedHashMap<>();
+        for (ClusterNode server : servers) {
+            NodeAddress address = server.address();
+            for (String ip : resolved.getOrDefault(address.host(), List.of(address.host()))) {
+                NodeId first = byEndpoint.computeIfAbsent(ip + " " + address.port(), free -> server.id());
+                if (!first.equals(server.id()) && !watched.contains(server.id())) {
+                    aliases.remove(first);
+                    aliases.put(server.id(), first);
+                }
+            }
+        }
+    }
+
+    private void matchByRunId(List<NodeObservation> answers, Comparator<NodeId> preferred) {
+        Set<NodeId> answering = ids(answers);
+        aloneSinceMicros.keySet().retainAll(answering);
+        Map<String, NodeId> byProcess = new LinkedHashMap<>();
         for (NodeObservation answer : answers) {
             answer.id().ifPresent(id -> byProcess.merge(answer.runId(), id, BinaryOperator.minBy(preferred)));
         }
         for (NodeObservation answer : answers) {
-            if (answer.runId().isEmpty() || answer.id().isEmpty()) {
+            if (answer.runId().isEmpty() || answer.id().isEmpty() || awaitsCanonical(answer, answering)) {
                 continue;
             }
             NodeId id = answer.id().get();
@@ -125,6 +194,21 @@ public final class ReplicationAssembler {
                 aliases.put(id, first);
             }
         }
+    }
+
+    /** Whether an alias has only just answered alone. It would otherwise count as a new server for a moment after each restart. */
+    private boolean awaitsCanonical(NodeObservation answer, Set<NodeId> answering) {
+        NodeId id = answer.id().orElseThrow();
+        if (answering.contains(aliases.getOrDefault(id, id))) {
+            aloneSinceMicros.remove(id);
+            return false;
+        }
+        return answer.timeMicros() - aloneSinceMicros.computeIfAbsent(id, first -> answer.timeMicros())
+                < RECONNECT_MICROS;
+    }
+
+    private static Set<NodeId> ids(List<NodeObservation> answers) {
+        return answers.stream().flatMap(answer -> answer.id().stream()).collect(Collectors.toSet());
     }
 
     private void rememberPeer(ClusterNode node) {

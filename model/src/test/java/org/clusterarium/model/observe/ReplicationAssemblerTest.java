@@ -3,6 +3,7 @@ package org.clusterarium.model.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.clusterarium.model.parse.InfoReply;
 import org.clusterarium.model.parse.NodeInfo;
 import org.clusterarium.model.topology.ClusterNode;
@@ -18,7 +19,9 @@ class ReplicationAssemblerTest {
             ALONE + " connected_slaves:1 slave0:ip=10.0.0.2,port=6379,state=online,offset=1,lag=0";
     private static final String FOLLOWING = "run_id:b role:slave master_host:10.0.0.1 master_port:6379";
 
-    private final ReplicationAssembler assembler = new ReplicationAssembler();
+    private long nowMicros;
+    private final ReplicationAssembler assembler =
+            new ReplicationAssembler(names -> Map.of("db1", List.of("10.0.0.1"), "db9", List.of("10.0.0.9")));
 
     @Test
     void aReplicaKeepsItsAddressWhenItsMasterDies() {
@@ -49,15 +52,39 @@ class ReplicationAssemblerTest {
         assertThat(members(answer(MASTER, ALONE))).containsExactlyInAnyOrder(MASTER, REPLICA);
     }
 
+    @Test
+    void aDeadMasterThatIsFollowedByTwoNamesIsOneServer() {
+        NodeAddress second = new NodeAddress("10.0.0.3", 6379, 0);
+
+        assertThat(members(
+                        answer(second, "run_id:c role:slave master_host:db1 master_port:6379"),
+                        answer(REPLICA, FOLLOWING)))
+                .containsExactlyInAnyOrder(MASTER, REPLICA, second);
+        assertThat(members(
+                        answer(second, "run_id:c role:slave master_host:db9 master_port:6379"),
+                        answer(REPLICA, FOLLOWING)))
+                .contains(MASTER, new NodeAddress("db9", 6379, 0));
+    }
+
+    @Test
+    void aNameThatAnswersFirstAfterARestartIsNoNewServerUnlessItStaysAlone() {
+        NodeAddress name = new NodeAddress("db1", 6379, 0);
+        members(answer(name, FOLLOWED), answer(MASTER, FOLLOWED), answer(REPLICA, FOLLOWING));
+
+        assertThat(members(answer(name, ALONE), answer(REPLICA, FOLLOWING))).containsExactlyInAnyOrder(MASTER, REPLICA);
+        nowMicros += 5_000_000;
+        assertThat(members(answer(name, ALONE), answer(REPLICA, FOLLOWING))).contains(name);
+    }
+
     private List<NodeAddress> members(NodeObservation... answers) {
         return assembler.assembleWithout(List.of(answers), List.of()).getFirst().view().nodes().stream()
                 .map(ClusterNode::address)
                 .toList();
     }
 
-    private static NodeObservation answer(NodeAddress address, String fields) {
+    private NodeObservation answer(NodeAddress address, String fields) {
         InfoReply reply = InfoReply.parse(fields.replace(" ", "\r\n"));
         NodeInfo info = NodeInfo.of(reply);
-        return NodeObservation.ofServer(address, 0, new ReplicationView(address, info, reply), info, 0);
+        return NodeObservation.ofServer(address, nowMicros, new ReplicationView(address, info, reply), info, 0);
     }
 }

@@ -164,7 +164,23 @@ class ReplicationWindowTest {
     }
 
     @Test
+    void aDeadMasterWithTwoNamesIsReplacedForAllItsReplicas() {
+        server(1).cli("REPLICAOF", "localhost", Integer.toString(server(0).port()));
+        awaitFollowing(0, 1, 2);
+        window.operate("localhost:" + server(0).port(), 3);
+        Await.until(
+                "it is known by its IP address", () -> shown(0).address().host().equals("127.0.0.1"));
+
+        server(0).kill();
+        Await.until("the master is silent", 20, () -> window.answering() == 2);
+        failOverTo(2, true);
+
+        awaitFollowing(2, 1);
+    }
+
+    @Test
     void aFailoverAwayFromAHostNameCanBeUndone() {
+        server(2).cli("REPLICAOF", "localhost", Integer.toString(server(0).port()));
         server(1).cli("REPLICAOF", "localhost", Integer.toString(server(0).port()));
         awaitFollowing(0, 1, 2);
         window.operate("localhost:" + server(0).port(), 3);

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.clusterarium.app.engine.connect.ServerGateway;
+import org.clusterarium.app.engine.monitor.survey.HostResolver;
 import org.clusterarium.app.engine.monitor.survey.NodeTroubles;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.Trouble;
@@ -24,7 +25,7 @@ import org.clusterarium.model.topology.SentinelReports;
 
 /** Completes the answers of each poll: leaves out servers that are no members, and learns where nodes are reached that announce another address. */
 final class RemoteAssembler {
-    private final ReplicationAssembler replication = new ReplicationAssembler();
+    private final ReplicationAssembler replication = new ReplicationAssembler(new HostResolver()::resolve);
     private final ProviderReplicas providerReplicas;
     private final ForgottenMembers forgotten = new ForgottenMembers();
     private final RemovedServers removed = new RemovedServers();

@@ -66,7 +66,8 @@ public final class HostResolver {
         return HostAliases.of(members, this::resolve);
     }
 
-    private synchronized Map<String, List<String>> resolve(Set<String> names) {
+    /** Returns the IP addresses of these names, as far as they are known by now. Forgets all other names. */
+    public synchronized Map<String, List<String>> resolve(Set<String> names) {
         lookups.keySet().retainAll(names);
         boolean hasNewNames = lookups.size() < names.size();
         names.forEach(name -> lookups.compute(

@@ -137,7 +137,8 @@ public final class JoinCandidates {
             // its master will list it by another name than the one that the user has typed
             String host = configuredHost(address, "replica-announce-ip")
                     .or(() -> localAddress(address))
-                    .orElse(address.machine());
+                    .or(() -> loopbackIp(address))
+                    .orElse(address.host());
             known = new NodeAddress(host, address.port(), 0);
             if (!host.equals(address.host())) {
                 found.accept(new AddressMap.Entry(Optional.of(AddressId.of(known)), known, address.withoutBus()));
@@ -199,6 +200,12 @@ public final class JoinCandidates {
         return reply instanceof NodeReply.Array pair && pair.items().size() == 2
                 ? pair.items().get(1).text().filter(host -> !host.isEmpty())
                 : Optional.empty();
+    }
+
+    /** The IP address of a name of this computer, such as {@code localhost}; empty for other names. */
+    private static Optional<String> loopbackIp(NodeAddress address) {
+        return Optional.of(new Survey.ReaderContext(same -> same).ipText(address.machine()))
+                .filter(NodeAddress::isLoopback);
     }
 
     /** Returns the server's local address of our connection. A loopback address is ignored, unless the server is on this machine. */

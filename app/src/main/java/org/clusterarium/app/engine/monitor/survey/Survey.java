@@ -68,7 +68,7 @@ public final class Survey {
                         answers.values(),
                         replica -> isUnreached(routes.reachable(replica).withoutBus(), asked))
                 .join();
-        ReplicationAssembler replication = new ReplicationAssembler();
+        ReplicationAssembler replication = new ReplicationAssembler(new HostResolver()::resolve);
         replication.confirm(sentinels.servers());
         return NodeObservation.inGroups(
                 replication.assembleWithout(List.copyOf(answers.values()), hidden.all()), sentinels);
