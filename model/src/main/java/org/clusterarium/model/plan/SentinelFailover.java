@@ -99,8 +99,7 @@ final class SentinelFailover {
         List<PlanStep> steps = new ArrayList<>(preferences);
         steps.add(failOver(replica, mode, false));
         for (SentinelStep.Prefer preference : preferences) {
-            steps.add(new SentinelStep.Prefer(
-                    name, preference.replica(), preference.before(), preference.priority(), true, sentinels));
+            steps.add(preference.reversed());
         }
         return steps;
     }

@@ -54,9 +54,11 @@ public sealed interface SentinelStep extends PlanStep.OfSentinels {
 
         @Override
         public StepRule rule() {
-            return StepRule.reversible(
-                    Projection::noChange,
-                    undo -> undo.add(new Prefer(name, replica, before, priority, !isBack, sentinels)));
+            return StepRule.reversible(Projection::noChange, undo -> undo.add(reversed()));
+        }
+
+        Prefer reversed() {
+            return new Prefer(name, replica, before, priority, !isBack, sentinels);
         }
     }
 

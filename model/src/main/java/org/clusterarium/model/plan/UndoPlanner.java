@@ -1,6 +1,7 @@
 package org.clusterarium.model.plan;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.clusterarium.model.plan.Plan.PlanKind;
@@ -51,11 +52,20 @@ public final class UndoPlanner {
     public static Undo undo(Plan plan, ClusterTopology before, List<PlanStep> done) {
         UndoPlanner undo = new UndoPlanner(before);
         for (int i = done.size() - 1; i >= 0; i--) {
-            undo.reverse(done.get(i), Projection.after(before, plan, done.subList(0, i)));
+            if (!isEndedPreference(done.get(i), done)) {
+                undo.reverse(done.get(i), Projection.after(before, plan, done.subList(0, i)));
+            }
         }
         ClusterTopology after = Projection.after(before, plan, done);
         Plan back = new Plan(PlanKind.UNDO, DeploymentIdentity.of(after), plan.nodes(), undo.steps);
         return new Undo(back, undo.irreversible);
+    }
+
+    /** Whether a step gave a replica the best priority or took it back, and both were done. The way back prefers another replica. */
+    private static boolean isEndedPreference(PlanStep step, List<PlanStep> done) {
+        return step instanceof SentinelStep.Prefer prefer
+                && (prefer.isBack() ? prefer.before() : prefer.priority()) == SentinelStep.FIRST_CHOICE
+                && Collections.frequency(done, prefer) == Collections.frequency(done, prefer.reversed());
     }
 
     private void reverse(PlanStep step, ClusterTopology earlier) {

@@ -358,4 +358,15 @@ class SentinelPlannerTest {
         assertThat(List.of(ready, done))
                 .allMatch(state -> state.unrestoredPriorities().isEmpty());
     }
+
+    @Test
+    void theUndoOfAFailoverPrefersOnlyTheFormerMaster() {
+        ClusterPicture picture = picture(new Sentinels(3));
+        Plan plan = SentinelPlanner.failOver(picture, NAME, Optional.of(server(2)));
+
+        assertThat(UndoPlanner.undo(plan, picture.topology()).plan().steps())
+                .filteredOn(SentinelStep.Prefer.class::isInstance)
+                .extracting(step -> ((SentinelStep.Prefer) step).replica())
+                .containsExactly(server(1), server(1));
+    }
 }
