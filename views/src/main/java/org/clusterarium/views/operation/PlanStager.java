@@ -4,7 +4,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.clusterarium.model.operation.Inspection;
@@ -25,7 +24,7 @@ public final class PlanStager {
     private final Messages texts;
     private final Executor windowThread;
     private final Consumer<Optional<String>> onProblem;
-    private BiConsumer<Plan, ClusterSurvey> stage = (plan, survey) -> {};
+    private Optional<StagedPlanViewModel> target = Optional.empty();
 
     /**
      * @param windowThread runs a task later on the window's thread
@@ -39,9 +38,9 @@ public final class PlanStager {
         this.onProblem = onProblem;
     }
 
-    /** Sets the callback that receives each new plan, with the survey that it was made from. */
-    public void setOnPlan(BiConsumer<Plan, ClusterSurvey> action) {
-        stage = action;
+    /** Sets where each new plan is staged. */
+    public void stageIn(StagedPlanViewModel staged) {
+        target = Optional.of(staged);
     }
 
     /** Returns at once. The planner may refuse with a {@link RefusedException}. */
@@ -63,14 +62,16 @@ public final class PlanStager {
                 .whenComplete((survey, failure) -> windowThread.execute(() -> {
                     onProblem.accept(Optional.ofNullable(failure).map(Failures::message));
                     if (failure == null) {
-                        stage(planner, survey);
+                        stage(planner, survey, measures);
                     }
                 }));
     }
 
-    private void stage(Function<ClusterSurvey, Plan> planner, ClusterSurvey survey) {
+    private void stage(Function<ClusterSurvey, Plan> planner, ClusterSurvey survey, Set<Measure> measures) {
         try {
-            stage.accept(planner.apply(survey), survey);
+            Plan plan = planner.apply(survey);
+            // the survey of Plan again measures no slots
+            target.ifPresent(staged -> staged.stage(plan, survey, measures.isEmpty() ? planner : any -> plan));
         } catch (RefusedException impossible) {
             NodeNames names = NodeNames.of(moment.snapshot().get());
             onProblem.accept(Optional.of(new PlanWords(texts.locale(), names::of).reason(impossible.reason())));

@@ -4,10 +4,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -75,6 +77,9 @@ public final class StagedPlanViewModel {
     private final SurveyTracker surveyTracker;
     private Supplier<List<Finding>> findings = List::of;
     private BiFunction<Plan, ClusterSurvey, Plan> replanner = (plan, seen) -> plan;
+
+    /** The latest plan that no wizard has made, with its planner. */
+    private Map<Plan, Function<ClusterSurvey, Plan>> lastPlanner = Map.of();
 
     /** A change to the plan, applied once a fresh survey is available. */
     private interface PlanEdit {
@@ -150,6 +155,12 @@ public final class StagedPlanViewModel {
         survey = Optional.of(plannedFrom);
         isSurveyOutdated = false;
         stage(plan);
+    }
+
+    /** Stages a plan that {@link #resurvey} makes again with this planner. */
+    void stage(Plan plan, ClusterSurvey plannedFrom, Function<ClusterSurvey, Plan> planner) {
+        lastPlanner = Map.of(plan, planner);
+        stage(plan, plannedFrom);
     }
 
     /** Stages moving slots from their owners to a master. */
@@ -262,15 +273,25 @@ public final class StagedPlanViewModel {
         show(before.flatMap(plan -> survey.map(seen -> StagedPlan.of(plan, seen.picture(), moment.moveRates()))));
     }
 
-    /** Surveys the cluster again. A staged plan from a drag or a wizard is replanned for the current state. */
+    /** Surveys the cluster again. A staged plan from a drag, a wizard or a finding is replanned for the current state. */
     public void resurvey() {
         isSurveyOutdated = true;
         edit((now, seen) -> {
             Optional<PlanDraft> draft = now.flatMap(PlanDraft::of);
             return draft.isPresent()
                     ? draft.map(wished -> wished.plan(seen.picture()))
-                    : now.map(plan -> replanner.apply(plan, seen));
+                    : now.map(plan -> replan(plan, seen));
         });
+    }
+
+    private Plan replan(Plan plan, ClusterSurvey seen) {
+        Function<ClusterSurvey, Plan> planner = lastPlanner.get(plan);
+        if (planner == null) {
+            return replanner.apply(plan, seen);
+        }
+        Plan fresh = planner.apply(seen);
+        lastPlanner = Map.of(fresh, planner);
+        return fresh;
     }
 
     /** Sets the function that makes a wizard's plan again from a new survey. It returns other plans as they are. */

@@ -3,18 +3,16 @@ package org.clusterarium.views.sentinel;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.util.Subscription;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
-import org.clusterarium.model.plan.ClusterSurvey;
-import org.clusterarium.model.plan.Plan;
 import org.clusterarium.model.plan.SentinelPlanner;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.watch.Deployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.operation.PlanStager;
+import org.clusterarium.views.operation.StagedPlanViewModel;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 
@@ -50,9 +48,9 @@ public final class SentinelViewModel {
         return problem.getReadOnlyProperty();
     }
 
-    /** Sets the callback that receives each new plan, with the survey that it was made from. */
-    public void setOnPlan(BiConsumer<Plan, ClusterSurvey> action) {
-        plans.setOnPlan(action);
+    /** Sets where each new plan is staged. */
+    public void stageIn(StagedPlanViewModel staged) {
+        plans.stageIn(staged);
     }
 
     /** Stages a plan that fails over the named master to a replica. */

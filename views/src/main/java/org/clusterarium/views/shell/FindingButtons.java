@@ -48,7 +48,7 @@ final class FindingButtons {
                 language,
                 window.windowThread(),
                 problem -> problem.ifPresent(reason -> window.showNotice(new Notice(Notice.Severity.INFO, reason))));
-        plans.setOnPlan(window.staged()::stage);
+        plans.stageIn(window.staged());
     }
 
     /** Gives the findings their buttons, except those of wizards that these servers do not offer. */

@@ -124,7 +124,7 @@ final class LivePages {
         Messages texts = context.texts(SentinelView.class, "Sentinel");
         SentinelViewModel model =
                 new SentinelViewModel(window.moment(), texts, ZoneId.systemDefault(), window.windowThread());
-        model.setOnPlan(window.staged()::stage);
+        model.stageIn(window.staged());
         SentinelView view = new SentinelView(model, texts);
         return new Content(view, elapsed -> {}, view::dispose);
     }

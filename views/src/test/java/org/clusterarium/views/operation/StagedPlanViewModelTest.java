@@ -7,6 +7,7 @@ import static org.clusterarium.views.SampleDeployment.HOST03_6381;
 import static org.clusterarium.views.SampleDeployment.HOST03_6382;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,6 +25,7 @@ import org.clusterarium.model.plan.Plan.PlanKind;
 import org.clusterarium.model.plan.Plan.SlotMove;
 import org.clusterarium.model.plan.PlanObstacle;
 import org.clusterarium.model.plan.PlanStaleness;
+import org.clusterarium.model.plan.PlanStep;
 import org.clusterarium.model.plan.Reason;
 import org.clusterarium.model.preview.MoveRates;
 import org.clusterarium.model.preview.PlanPreview;
@@ -261,5 +263,29 @@ class StagedPlanViewModelTest {
         assertThat(fresh.withPolls(plan, then, past.snapshotAt(SampleDeployment.FAIL))
                         .isBlocking())
                 .isTrue();
+    }
+
+    @Test
+    void thePlanOfAFindingIsMadeAgainFromANewSurvey() {
+        PlanStager stager = new PlanStager(moment, Locale.ENGLISH, Runnable::run, problem -> {});
+        stager.stageIn(staged);
+        stager.plan(picture -> FailoverPlanner.plan(
+                picture,
+                new FailoverPlanner.FailoverRequest(
+                        picture.topology().masters().stream()
+                                .filter(master -> master.slots().contains(6_000))
+                                .findFirst()
+                                .orElseThrow()
+                                .id(),
+                        Optional.empty(),
+                        false)));
+        sample.setNow(SampleDeployment.END);
+        moment.pulse(0);
+        port.showing(SampleOperations.survey(moment.snapshot().get()));
+
+        staged.resurvey();
+
+        assertThat(((PlanStep.Failover) plan().plan().steps().getFirst()).master())
+                .isEqualTo(SampleDeployment.HOST01_6382);
     }
 }
