@@ -12,7 +12,9 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import org.clusterarium.model.deployment.HostStatus;
 import org.clusterarium.model.plan.MaintenancePlanner;
+import org.clusterarium.model.topology.Host;
 import org.clusterarium.views.wizard.MultiChoice;
 import org.clusterarium.views.wizard.NodeOption;
 import org.clusterarium.views.wizard.WizardDraft;
@@ -70,7 +72,10 @@ public final class MaintenanceViewModel extends WizardRequest {
             purpose.set(Purpose.SETTINGS);
         }
         isFilled = true;
-        wanted.map(known::get).ifPresent(host -> hosts.ticked(host).set(true));
+        // the picture calls a host by the name that its nodes announce, and a survey by its address
+        wanted.map(name -> known.containsKey(name) ? name : addressOf(name, surveyed))
+                .map(known::get)
+                .ifPresent(host -> hosts.ticked(host).set(true));
         wanted = Optional.empty();
     }
 
@@ -109,5 +114,14 @@ public final class MaintenanceViewModel extends WizardRequest {
     /** Whether to fail back, so that the current masters are masters again at the end. */
     public BooleanProperty failBack() {
         return failBack;
+    }
+
+    private static String addressOf(String name, WizardSubject surveyed) {
+        return surveyed.hosts().stream()
+                .map(HostStatus::host)
+                .filter(host -> host.name().equals(name))
+                .map(Host::address)
+                .findFirst()
+                .orElse(name);
     }
 }

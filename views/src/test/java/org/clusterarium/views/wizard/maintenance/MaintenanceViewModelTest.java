@@ -75,4 +75,20 @@ class MaintenanceViewModelTest {
                 .allMatch(step ->
                         step instanceof PlanStep.HandOver free && free.nodes().size() == 1);
     }
+
+    @Test
+    void aHostThatAnnouncesANameIsFoundByItsAddress() {
+        ClusterSurvey seen = SampleOperations.survey(bench.moment().snapshot().get());
+        bench.operations()
+                .showing(new ClusterSurvey(
+                        seen.timeMicros(),
+                        seen.observation(),
+                        ClusterPicture.of(seen.picture().topology()),
+                        seen.holdings(),
+                        seen.troubles()));
+
+        MaintenanceViewModel request = bench.open(new MaintenanceViewModel(Optional.of("host02"), Locale.ENGLISH));
+
+        assertThat(request.hosts().chosen()).extracting(host -> host.name()).containsExactly("127.0.0.12");
+    }
 }
