@@ -40,7 +40,7 @@ public final class ReplicationAssembler {
     private final Map<NodeId, Long> aloneSinceMicros = new LinkedHashMap<>();
 
     private List<NodeAddress> hidden = List.of();
-    private Set<NodeId> watched = Set.of();
+    private Map<NodeId, NodeAddress> watched = Map.of();
     private boolean hasAssembled;
 
     /** Gives the IP addresses of host names. */
@@ -74,8 +74,8 @@ public final class ReplicationAssembler {
 
     /** Notes the servers that Sentinels watch. They stay although they have never answered, and are known by these addresses. */
     public void confirm(List<NodeAddress> servers) {
-        watched = servers.stream().map(AddressId::of).collect(Collectors.toSet());
-        hearsay.removeAll(watched);
+        watched = servers.stream().collect(Collectors.toMap(AddressId::of, address -> address, (first, same) -> first));
+        hearsay.removeAll(watched.keySet());
     }
 
     /** Leaves these servers out of the views until the next call. They are remembered, because their removal may fail. */
@@ -122,7 +122,7 @@ public final class ReplicationAssembler {
         answers.forEach(answer -> answer.view().nodes().stream()
                 .filter(node -> !node.has(NodeFlag.MYSELF))
                 .forEach(node -> named.put(node.id(), node)));
-        Comparator<NodeId> preferred = Comparator.comparing((NodeId id) -> !watched.contains(id))
+        Comparator<NodeId> preferred = Comparator.comparing((NodeId id) -> !watched.containsKey(id))
                 .thenComparing(id -> rank(Optional.ofNullable(named.get(id))))
                 .thenComparing(id -> !remembered.containsKey(id));
         // an alias is not polled. If it has become the better address, it must be polled again, as a fresh survey would
@@ -149,6 +149,8 @@ public final class ReplicationAssembler {
         Set<NodeId> answering = ids(answers);
         Map<NodeId, ClusterNode> known = new LinkedHashMap<>(remembered);
         known.putAll(named);
+        // Sentinels may watch a master by an address that none of its replicas uses
+        watched.forEach((id, address) -> known.putIfAbsent(id, ReplicationView.node(address, Optional.empty())));
         return known.values().stream()
                 .filter(node -> node.isMaster() && !answering.contains(aliases.getOrDefault(node.id(), node.id())))
                 .toList();
@@ -163,14 +165,15 @@ public final class ReplicationAssembler {
                 .map(node -> node.address().host())
                 .filter(host -> !NodeAddress.IpText.isAddress(host))
                 .collect(Collectors.toSet()));
-        Map<String, NodeId> byEndpoint = new LinkedHashMap<>();
+        Map<String, ClusterNode> byEndpoint = new LinkedHashMap<>();
         for (ClusterNode server : servers) {
             NodeAddress address = server.address();
             for (String ip : resolved.getOrDefault(address.host(), List.of(address.host()))) {
-                NodeId first = byEndpoint.computeIfAbsent(ip + " " + address.port(), free -> server.id());
-                if (!first.equals(server.id()) && !watched.contains(server.id())) {
-                    aliases.remove(first);
-                    aliases.put(server.id(), first);
+                ClusterNode first = byEndpoint.computeIfAbsent(ip + " " + address.port(), free -> server);
+                if (!first.equals(server) && !watched.containsKey(server.id())) {
+                    aliases.remove(first.id());
+                    aliases.put(server.id(), first.id());
+                    remembered.putIfAbsent(first.id(), first);
                 }
             }
         }

@@ -76,6 +76,14 @@ class ReplicationAssemblerTest {
         assertThat(members(answer(name, ALONE), answer(REPLICA, FOLLOWING))).contains(name);
     }
 
+    @Test
+    void aDeadMasterKeepsTheAddressOfItsSentinelsAlthoughItsReplicasUseAName() {
+        assembler.confirm(List.of(MASTER, REPLICA));
+
+        assertThat(members(answer(REPLICA, "run_id:b role:slave master_host:db1 master_port:6379")))
+                .containsExactlyInAnyOrder(MASTER, REPLICA);
+    }
+
     private List<NodeAddress> members(NodeObservation... answers) {
         return assembler.assembleWithout(List.of(answers), List.of()).getFirst().view().nodes().stream()
                 .map(ClusterNode::address)
