@@ -281,6 +281,9 @@ public enum PlanObstacle {
     NOTHING_MOVES("no key has moved for several seconds"),
     OTHER_PROMOTED("the Sentinels promoted {0} instead"),
     PRIORITY_UNREAD("the Sentinels have not read the new replica-priority of {0} yet"),
+    FAILOVER_GIVEN_UP("Sentinel {0} gave up the failover, and no replica was promoted. Its log tells why"),
+    LINK_TOO_OLD(
+            "Sentinel {0} refuses the replica, because it lost its master {1} s ago. To accept its data, send {2} to this Sentinel and try again. Then set it back to {3}"),
     FAILOVER_CALLED_OFF(
             "no replica took over within {1} s, and clients had to wait. The failover is cancelled, and {0} takes writes again"),
     SENTINEL_PASSWORD_UNQUOTED(

@@ -27,7 +27,9 @@ public enum ReplicaFitness {
     private static final long INFO_MILLIS = 10_000;
     private static final int VALID_PINGS = 5;
     private static final int VALID_INFOS = 3;
-    private static final int LINK_DOWN_FACTOR = 10;
+
+    /** A replica is too old if it lost its link this many times {@code down-after-milliseconds} before its master was down. */
+    public static final int LINK_DOWN_FACTOR = 10;
 
     private static final Comparator<ReplicaReport> ORDER = Comparator.comparingInt(ReplicaReport::priority)
             .thenComparing(Comparator.comparingLong(ReplicaReport::offset).reversed())

@@ -21,6 +21,7 @@ import org.clusterarium.model.plan.SentinelStep;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.model.topology.ReplicaFitness;
 
 /**
  * {@link SentinelStep.FailOver}. SENTINEL FAILOVER of a live master loses writes, because it accepts them until it learns of the new master. So this step first
@@ -52,6 +53,11 @@ final class SentinelFailoverStep implements Step {
 
     /** Sentinels find a replica that has just restarted with their next INFO, which they send every ten seconds. */
     private static final long REPLICA_DISCOVERY_SECONDS = 12;
+
+    /** A proposed {@code down-after-milliseconds} leaves the user this long to try again. */
+    private static final long SECONDS_TO_ACT = 600;
+
+    private static final NodeCommand MASTERS = NodeCommand.of("SENTINEL", "MASTERS");
 
     private final StepContext context;
     private final SentinelStep.FailOver step;
@@ -129,7 +135,11 @@ final class SentinelFailoverStep implements Step {
      */
     private boolean startFailover(StepIo io, WritePause pause, FailoverPoll poll) {
         if (step.mode() != FailoverMode.ORDERLY || poll.masterInfo().isEmpty()) {
-            requireAccepted(sendFailover(io));
+            NodeReply reply = sendFailover(io);
+            if (hasNoGoodReplica(reply)) {
+                requireRecentLink(io, poll);
+            }
+            requireAccepted(reply);
             return true;
         }
         InfoReply ofMaster = InfoReply.of(poll.replies().get(1));
@@ -168,13 +178,56 @@ final class SentinelFailoverStep implements Step {
 
     /** Returns true if the Sentinel accepted the failover, and false if it may not have discovered the replica yet. Throws on any other refusal. */
     private boolean hasBegun(StepIo io, NodeReply reply) {
-        if (reply instanceof NodeReply.Error refused
-                && refused.code().equals("NOGOODSLAVE")
-                && io.elapsed().toSeconds() < REPLICA_DISCOVERY_SECONDS) {
+        if (hasNoGoodReplica(reply) && io.elapsed().toSeconds() < REPLICA_DISCOVERY_SECONDS) {
             return false;
         }
         requireAccepted(reply);
         return true;
+    }
+
+    private static boolean hasNoGoodReplica(NodeReply reply) {
+        return reply instanceof NodeReply.Error refused && refused.code().equals("NOGOODSLAVE");
+    }
+
+    /** Throws if the Sentinels have accepted the failover of a dead master, and have then given it up. */
+    private void requireUnderWay(StepIo io, FailoverPoll poll) {
+        // poll again, because the failover may have ended well since
+        if (!poll.isPromoted()
+                && poll.masterInfo().isEmpty()
+                && isIdle(masterFields(io.ask(leader, MASTERS)))
+                && !isAnySentinelBusy(io)
+                && !poll(io, true).isPromoted()) {
+            requireRecentLink(io, poll);
+            throw new RefusedException(PlanObstacle.FAILOVER_GIVEN_UP, leader.hostAndPort());
+        }
+    }
+
+    /**
+     * Throws with the way out if the leader holds the replica's data to be too old. Valkey 9 does so after any late SENTINEL FAILOVER
+     * (findings/late-sentinel-failover-disqualifies-all-replicas.sh). The user decides, because the data may really be old.
+     */
+    private void requireRecentLink(StepIo io, FailoverPoll poll) {
+        Map<String, String> fields = masterFields(io.ask(leader, MASTERS));
+        long downAfterMillis = millis(fields, "down-after-milliseconds");
+        long linkDownSeconds = InfoReply.of(poll.replies().getFirst())
+                .number("master_link_down_since_seconds")
+                .orElse(0);
+        if (downAfterMillis > 0
+                && linkDownSeconds * 1_000
+                        > millis(fields, "s-down-time") + ReplicaFitness.LINK_DOWN_FACTOR * downAfterMillis) {
+            long neededMillis = (linkDownSeconds + SECONDS_TO_ACT) * 1_000 / ReplicaFitness.LINK_DOWN_FACTOR;
+            throw new RefusedException(
+                    PlanObstacle.LINK_TOO_OLD,
+                    leader.hostAndPort(),
+                    linkDownSeconds,
+                    "SENTINEL SET " + step.name() + " down-after-milliseconds " + neededMillis,
+                    Long.toString(downAfterMillis));
+        }
+    }
+
+    private static long millis(Map<String, String> fields, String name) {
+        String text = fields.getOrDefault(name, "");
+        return text.matches("[0-9]{1,15}") ? Long.parseLong(text) : 0;
     }
 
     private void requireAccepted(NodeReply reply) {
@@ -245,6 +298,7 @@ final class SentinelFailoverStep implements Step {
         while (true) {
             io.sleepThroughStop(io.shortPause());
             FailoverPoll poll = poll(io, true);
+            requireUnderWay(io, poll);
             boolean areWritesWaiting = !poll.isPromoted()
                     && poll.masterInfo().isPresent()
                     && (pause.isOpen() || poll.isMasterFailingOver());
@@ -348,9 +402,20 @@ final class SentinelFailoverStep implements Step {
     }
 
     private boolean isAnySentinelBusy(StepIo io) {
-        return io.askEach(step.sentinels(), NodeCommand.of("SENTINEL", "MASTERS")).stream()
-                .filter(NodeReply.Array.class::isInstance)
-                .map(masters -> SentinelReplyParser.masters(masters).getOrDefault(step.name(), Map.of()))
-                .anyMatch(fields -> fields.getOrDefault("flags", "").contains("failover_in_progress"));
+        return io.askEach(step.sentinels(), MASTERS).stream()
+                .map(this::masterFields)
+                .anyMatch(fields -> !fields.isEmpty() && !isIdle(fields));
+    }
+
+    /** Whether a Sentinel has answered, and leads no failover. */
+    private static boolean isIdle(Map<String, String> fields) {
+        return !fields.isEmpty() && !fields.getOrDefault("flags", "").contains("failover_in_progress");
+    }
+
+    /** What a reply to SENTINEL MASTERS says of this master; empty if there is none. */
+    private Map<String, String> masterFields(NodeReply masters) {
+        return masters instanceof NodeReply.Array
+                ? SentinelReplyParser.masters(masters).getOrDefault(step.name(), Map.of())
+                : Map.of();
     }
 }
