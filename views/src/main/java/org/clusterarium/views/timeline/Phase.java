@@ -129,7 +129,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                         : phase.unlessNoticed(timeline, last))
                 .toList();
         return ClientOutages.overlay(
-                withUntoldRecovery(withoutCutWaits(phases), timeline).stream()
+                withUntoldRecovery(withForgottenSuspects(withoutCutWaits(phases), steps, last), timeline).stream()
                         .map(phase -> phase.unlessOnlyReplicas(steps, timeline))
                         .toList(),
                 interruptions);
@@ -176,6 +176,22 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                                         new Phase(Kind.BACK, back, stuck.toMicros)))
                         .toList())
                 .orElse(phases);
+    }
+
+    /** Ends a suspicion of nodes that were removed. A Sentinel sends no -sdown for a node that it forgets. */
+    private static List<Phase> withForgottenSuspects(
+            List<Phase> phases, List<StoryStep> steps, DeploymentSnapshot now) {
+        Phase last = phases.getLast();
+        if (last.kind != Kind.SUSPECTED || !isWell(now)) {
+            return phases;
+        }
+        List<Phase> all = new ArrayList<>(phases);
+        PhaseSteps.lastSuspectForgotten(steps, now).ifPresent(reset -> {
+            long micros = Math.clamp(reset.timeMicros(), last.fromMicros, last.toMicros);
+            all.set(all.size() - 1, new Phase(last.kind, last.fromMicros, micros));
+            all.add(new Phase(Kind.FORGOTTEN, micros, last.toMicros));
+        });
+        return all;
     }
 
     private static boolean isWell(DeploymentSnapshot poll) {

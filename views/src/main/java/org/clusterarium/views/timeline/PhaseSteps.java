@@ -1,6 +1,7 @@
 package org.clusterarium.views.timeline;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -132,5 +133,20 @@ final class PhaseSteps {
                 .flatMap(host -> host.nodes().stream()
                         .filter(node ->
                                 step.fault().orElseThrow().isFor(host.host().name(), node)));
+    }
+
+    /** The first SENTINEL RESET after the latest SDOWN, if the node of that SDOWN is no longer listed. */
+    static Optional<StoryStep> lastSuspectForgotten(List<StoryStep> steps, DeploymentSnapshot now) {
+        Optional<StoryStep> reset = Optional.empty();
+        for (StoryStep step : steps.reversed()) {
+            String event = step.news().map(ParsedSentinelEvent::event).orElse("");
+            if (event.equals("+reset-master")) {
+                reset = Optional.of(step);
+            } else if (event.equals("+sdown")) {
+                return reset.filter(any ->
+                        Phase.lostNode(step).flatMap(now.topology()::node).isEmpty());
+            }
+        }
+        return Optional.empty();
     }
 }

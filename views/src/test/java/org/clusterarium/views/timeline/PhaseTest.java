@@ -7,14 +7,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.topology.SlotRange;
+import org.clusterarium.model.trace.RecordedTimeline;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.Timeline;
+import org.clusterarium.model.trace.TraceEvent;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.timeline.Phase.Kind;
 import org.junit.jupiter.api.Test;
@@ -452,5 +455,27 @@ class PhaseTest {
         assertThat(judged.overlay(List.of(
                         new Phase(Kind.BEFORE, 0, 10_000_000), new Phase(Kind.PROMOTED, 10_000_000, 60_000_000))))
                 .contains(new Phase(Kind.OUTAGE, 10_000_000, 40_000_000));
+    }
+
+    @Test
+    void aSuspicionEndsWhenTheSentinelForgetsTheRemovedReplica() {
+        long second = 1_000_000;
+        DeploymentSnapshot well = failover.snapshotAt(SampleDeployment.KILL - 1);
+        RecordedTimeline timeline = new RecordedTimeline();
+        for (int i = 0; i <= 30; i++) {
+            timeline.append(new DeploymentSnapshot(
+                    i * second, well.topology(), well.hosts(), well.nodes(), well.health(), ProbeReport.NONE));
+        }
+        NodeId sentinel = new NodeId("5".repeat(NodeId.LENGTH));
+        timeline.append(new TraceEvent.SentinelPublished(
+                10 * second, sentinel, "+sdown", "slave gone:6379 gone 6379 @ shop 10.0.0.2 6379"));
+        timeline.append(
+                new TraceEvent.SentinelPublished(15 * second, sentinel, "+reset-master", "master shop 10.0.0.2 6379"));
+
+        assertThat(Phase.of(timeline, 14 * second).getLast().kind()).isEqualTo(Kind.SUSPECTED);
+        assertThat(Phase.of(timeline, 30 * second))
+                .endsWith(
+                        new Phase(Kind.SUSPECTED, 10 * second, 15 * second),
+                        new Phase(Kind.FORGOTTEN, 15 * second, 30 * second));
     }
 }
