@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -56,6 +57,9 @@ public final class TopologyPoller implements AutoCloseable {
 
     /** If a round ends this much later than it should, this program was stalled, and replies may be waiting to be read. */
     private static final long HELD_UP_MICROS = 200_000;
+
+    /** A little longer than the pause that a gateway makes after its first failure to connect. */
+    private static final long RECONNECT_MILLIS = 120;
 
     private static final int LARGEST_CLUSTER = 1000;
     /** One round follows this many replication links from the nodes that it knows. */
@@ -275,13 +279,13 @@ public final class TopologyPoller implements AutoCloseable {
         return (question == PollTurns.Question.SIGN && before != null
                         ? reader.readFigures(address, before)
                         : reader.read(address, Optional.ofNullable(before)))
-                // retry once after a closed connection: a Sentinel closes all connections of a server whose role it
+                // retry after a closed connection: a Sentinel closes all connections of a server whose role it
                 // changes
                 .thenCompose(answer -> answer.isEmpty()
                                 && before != null
                                 && (reader.wasDisconnected(address)
                                         || nowMicros.getAsLong() - askedMicros < HELD_UP_MICROS)
-                        ? reader.read(address, Optional.of(before))
+                        ? readAgain(address, before)
                         : CompletableFuture.completedStage(answer))
                 .thenAccept(answer -> {
                     deadlines.ended(address, answer.isPresent(), nowMicros.getAsLong());
@@ -289,6 +293,17 @@ public final class TopologyPoller implements AutoCloseable {
                             observation -> recordReply(address, observation), () -> markSilent(address, askedMicros));
                 })
                 .toCompletableFuture();
+    }
+
+    /** A planned failover closes the connections of the old master twice, so a retry can be cut off too. A dead server refuses it, which is reported at once. */
+    private CompletionStage<Optional<NodeObservation>> readAgain(NodeAddress address, NodeObservation before) {
+        return reader.read(address, Optional.of(before))
+                .thenCompose(answer -> answer.isEmpty() && reader.wasDisconnected(address)
+                        ? CompletableFuture.completedStage(Optional.of(before))
+                                .thenComposeAsync(
+                                        known -> reader.read(address, known),
+                                        CompletableFuture.delayedExecutor(RECONNECT_MILLIS, TimeUnit.MILLISECONDS))
+                        : CompletableFuture.completedStage(answer));
     }
 
     private void recordReply(NodeAddress address, NodeObservation answer) {
