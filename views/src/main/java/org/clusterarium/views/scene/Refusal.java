@@ -1,6 +1,7 @@
 package org.clusterarium.views.scene;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.ServiceFinding;
@@ -13,7 +14,7 @@ import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 
 /** Why a master that runs refuses writes, reads, or all commands. The text of each is {@code refusal.<name>}. */
-enum Refusal {
+public enum Refusal {
     CLUSTER_DOWN,
     MEMORY,
     REPLICAS,
@@ -32,9 +33,8 @@ enum Refusal {
     UNEXPLAINED;
 
     /** The masters that refuse writes, each with one reason. The reasons that polls prove come first; findings add further masters. */
-    static Map<NodeId, Refusal> at(Moment moment) {
+    public static Map<NodeId, Refusal> at(DeploymentSnapshot snapshot, List<Finding> findings) {
         Map<NodeId, Refusal> all = new HashMap<>();
-        DeploymentSnapshot snapshot = moment.snapshot();
         snapshot.refusals().forEach((master, obstacle) -> all.put(master, of(obstacle)));
         for (ClusterNode master : snapshot.topology().masters()) {
             if (snapshot.answers(master.id()) && (isUncovered(master, snapshot) || snapshot.isCutOff(master))) {
@@ -44,8 +44,8 @@ enum Refusal {
                 all.putIfAbsent(master.id(), DISK);
             }
         }
-        moment.findings().forEach(finding -> add(finding, all));
-        if (moment.findings().stream().anyMatch(ServiceFinding.LabClientRefused.class::isInstance)) {
+        findings.forEach(finding -> add(finding, all));
+        if (findings.stream().anyMatch(ServiceFinding.LabClientRefused.class::isInstance)) {
             snapshot.topology().masters().stream()
                     .filter(master -> refusesClient(master, snapshot))
                     .forEach(master -> all.putIfAbsent(master.id(), UNEXPLAINED));
@@ -105,7 +105,7 @@ enum Refusal {
     }
 
     /** Whether it concerns all slots of the master. */
-    boolean hitsAllSlots() {
+    public boolean hitsAllSlots() {
         return this != MISDIRECTS && this != HIDES;
     }
 

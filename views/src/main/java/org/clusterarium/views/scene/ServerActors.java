@@ -52,7 +52,7 @@ final class ServerActors {
         this.words = words;
         snapshot = moment.snapshot();
         rivals = RivalOwners.of(snapshot);
-        refusals = Refusal.at(moment);
+        refusals = Refusal.at(moment.snapshot(), moment.findings());
         moment.findings().forEach(this::noteFinding);
         focus.planned(moment).forEach(move -> addSlotGain(move, plannedSlotGain));
         moment.moving().forEach(move -> addSlotGain(move, movingSlotGain));

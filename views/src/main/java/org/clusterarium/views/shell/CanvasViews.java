@@ -54,6 +54,7 @@ final class CanvasViews {
 
         SlotMapViewModel slots = new SlotMapViewModel(window.moment(), window.selection());
         slots.heat().measure().bindBidirectional(window.navigation().slotColour());
+        slots.setFindings(window.health()::findings);
         model.setHeat(slots.heat()::poll);
         slotMap = new SlotMapView(slots, language);
         slotMap.setMoves(this::moves);

@@ -76,7 +76,7 @@ final class OwnerLabels {
     }
 
     private void draw(GraphicsContext graphics, Box box, String text, SlotState state) {
-        boolean bad = state == SlotState.DOWN || state == SlotState.HOLE;
+        boolean bad = state == SlotState.DOWN || state == SlotState.REFUSING || state == SlotState.HOLE;
         brush.tag(
                 graphics,
                 text,

@@ -3,8 +3,10 @@ package org.clusterarium.views.slotmap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.ClusterHealth;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
@@ -15,6 +17,7 @@ import org.clusterarium.model.topology.ClusterNode.OpenSlot;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
+import org.clusterarium.views.scene.Refusal;
 
 /** The owner and the state of each of the 16384 slots. Immutable; two are equal when they give the same map. */
 public final class OwnershipMap {
@@ -45,7 +48,8 @@ public final class OwnershipMap {
     }
 
     /** @param shards shard number of a node, -1 for none */
-    public static OwnershipMap of(DeploymentSnapshot snapshot, ToIntFunction<NodeId> shards) {
+    public static OwnershipMap of(DeploymentSnapshot snapshot, List<Finding> findings, ToIntFunction<NodeId> shards) {
+        Map<NodeId, Refusal> refusals = Refusal.at(snapshot, findings);
         List<ClusterNode> nodes =
                 RivalOwners.of(snapshot).shown(snapshot.topology()).nodes();
         List<Owner> owners = new ArrayList<>();
@@ -60,7 +64,9 @@ public final class OwnershipMap {
         }
         for (int i = 0; i < nodes.size(); i++) {
             short index = (short) i;
-            SlotState state = owners.get(i).down() ? SlotState.DOWN : SlotState.SERVED;
+            Refusal refusal = refusals.get(owners.get(i).id());
+            SlotState ifUp = refusal != null && refusal.hitsAllSlots() ? SlotState.REFUSING : SlotState.SERVED;
+            SlotState state = owners.get(i).down() ? SlotState.DOWN : ifUp;
             nodes.get(i).slots().stream().forEach(slot -> {
                 boolean taken = ownerOf[slot] != NO_NODE;
                 stateOf[slot] = (byte) (taken ? SlotState.CONFLICT : state).ordinal();

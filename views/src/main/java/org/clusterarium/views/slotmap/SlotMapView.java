@@ -312,6 +312,7 @@ public final class SlotMapView extends StackPane implements FrameView {
             case HOLE -> messages.get("slot.hole", text(slot));
             case OPEN -> messages.get("slot.open", text(slot), owner, peer);
             case CONFLICT -> messages.get("slot.conflict", text(slot), owner, peer);
+            case REFUSING -> messages.get("slot.refusing", text(slot), owner);
             case DOWN -> messages.get("slot.down", text(slot), owner);
         };
     }

@@ -1,11 +1,14 @@
 package org.clusterarium.views.slotmap;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import org.clusterarium.model.check.Finding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.topology.HashSlot;
 import org.clusterarium.model.topology.NodeId;
@@ -24,13 +27,20 @@ public final class SlotMapViewModel {
     private int anchor = SelectionViewModel.NO_SLOT;
     private SlotSet previousSelection = SlotSet.EMPTY;
     private DeploymentSnapshot ownershipSnapshot = DeploymentSnapshot.EMPTY;
-    private OwnershipMap ownership = OwnershipMap.of(DeploymentSnapshot.EMPTY, id -> -1);
+    private OwnershipMap ownership = OwnershipMap.of(DeploymentSnapshot.EMPTY, List.of(), id -> -1);
+    private List<Finding> ownershipFindings = List.of();
+    private Supplier<List<Finding>> findings = List::of;
 
     public SlotMapViewModel(MomentViewModel moment, SelectionViewModel selection) {
         this.moment = moment;
         this.selection = selection;
         heat = new HeatViewModel(moment);
         key.addListener((observable, before, text) -> selection.slot().set(slotOfKey()));
+    }
+
+    /** Sets the source of the current findings, which know of refusals that polls do not show. */
+    public void setFindings(Supplier<List<Finding>> found) {
+        findings = found;
     }
 
     public MomentViewModel moment() {
@@ -66,9 +76,11 @@ public final class SlotMapViewModel {
     /** The map at the window's moment; the same object as long as it stays the same. */
     public OwnershipMap ownership() {
         DeploymentSnapshot snapshot = moment.snapshot().get();
-        if (snapshot != ownershipSnapshot) {
+        List<Finding> found = findings.get();
+        if (snapshot != ownershipSnapshot || !found.equals(ownershipFindings)) {
+            ownershipFindings = found;
             ownershipSnapshot = snapshot;
-            OwnershipMap next = OwnershipMap.of(snapshot, moment.shards()::of);
+            OwnershipMap next = OwnershipMap.of(snapshot, found, moment.shards()::of);
             if (!next.equals(ownership)) {
                 ownership = next;
             }

@@ -117,7 +117,10 @@ final class SlotPixels {
                 int[] shades = isDimmed[slot] ? heatDimmed : heat;
                 colours[slot] = amount == SlotReadings.UNKNOWN ? unknown : shades[level];
             } else {
-                int[] shades = ownership.state(slot) == SlotState.DOWN ? down : isDimmed[slot] ? dimmed : served;
+                SlotState state = ownership.state(slot);
+                int[] shades = state == SlotState.DOWN || state == SlotState.REFUSING
+                        ? down
+                        : isDimmed[slot] ? dimmed : served;
                 colours[slot] = shades[index(ownership.shard(slot))];
             }
         }
@@ -128,7 +131,7 @@ final class SlotPixels {
         return switch (ownership.state(slot)) {
             case SERVED -> colour;
             case HOLE -> (x + y) % HATCH < 2 ? hatch : hole;
-            case DOWN -> Math.floorMod(x - y, HATCH) < 2 ? hole : colour;
+            case DOWN, REFUSING -> Math.floorMod(x - y, HATCH) < 2 ? hole : colour;
             case OPEN -> (x / 2 + y / 2) % 2 == 0 ? colour : served[index(ownership.peerShard(slot))];
             case CONFLICT -> (x / 3 + y / 3) % 2 == 0 ? conflict : colour;
         };

@@ -10,6 +10,8 @@ public enum SlotState {
     OPEN,
     /** Claimed by two nodes. */
     CONFLICT,
+    /** The slot's owner answers, but refuses writes, reads or new clients. */
+    REFUSING,
     /** The slot's owner is killed, unreachable, flagged FAIL or PFAIL, or refuses commands because the cluster is down. */
     DOWN
 }

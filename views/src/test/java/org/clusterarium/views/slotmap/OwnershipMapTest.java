@@ -33,6 +33,7 @@ class OwnershipMapTest {
                 snapshot(
                         node(A, 7_000, new SlotRange(0, 99), new OpenSlot(50, OpenSlot.Direction.MIGRATING, B)),
                         node(B, 7_001, new SlotRange(90, 199), new OpenSlot(50, OpenSlot.Direction.IMPORTING, A))),
+                List.of(),
                 id -> id.equals(A) ? 0 : 1);
 
         assertThat(map.state(0)).isEqualTo(SlotState.SERVED);
@@ -51,7 +52,7 @@ class OwnershipMapTest {
         ClusterNode silent = node(A, 7_000, new SlotRange(0, 99), new OpenSlot(50, OpenSlot.Direction.MIGRATING, B));
         NodeStatus status =
                 new NodeStatus(A, ProcessState.UNKNOWN, false, 0, 0, 0, 0, 0, OptionalLong.empty(), false, "", false);
-        OwnershipMap map = OwnershipMap.of(snapshot(Map.of(A, status), silent), id -> 0);
+        OwnershipMap map = OwnershipMap.of(snapshot(Map.of(A, status), silent), List.of(), id -> 0);
 
         assertThat(map.state(0)).isEqualTo(SlotState.DOWN);
     }
@@ -62,7 +63,7 @@ class OwnershipMapTest {
                 snapshot(node(A, 7_000, new SlotRange(0, 99), new OpenSlot(50, OpenSlot.Direction.MIGRATING, B)));
         DeploymentSnapshot refusing = new DeploymentSnapshot(
                 0, well.topology(), List.of(), Map.of(), new ClusterHealth(false, SlotSet.EMPTY, 3), ProbeReport.NONE);
-        assertThat(OwnershipMap.of(refusing, id -> 0).state(0)).isEqualTo(SlotState.DOWN);
+        assertThat(OwnershipMap.of(refusing, List.of(), id -> 0).state(0)).isEqualTo(SlotState.DOWN);
     }
 
     @Test

@@ -2,7 +2,11 @@ package org.clusterarium.views.slotmap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
+import org.clusterarium.model.check.ServiceFinding;
+import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.WriteObstacle;
 import org.clusterarium.views.SampleDeployment;
 import org.clusterarium.views.moment.MomentViewModel;
 import org.clusterarium.views.moment.SelectionViewModel;
@@ -71,5 +75,17 @@ class SlotMapViewModelTest {
         assertThat(selection.slot().get()).isZero();
         map.moveSelection(99_999);
         assertThat(selection.slot().get()).isEqualTo(16_383);
+    }
+
+    @Test
+    void theSlotsOfAMasterThatRefusesWritesDoNotLookHealthy() {
+        assertThat(map.ownership().state(0)).isEqualTo(SlotState.SERVED);
+
+        map.setFindings(() -> List.of(new ServiceFinding.MemoryFull(SampleDeployment.HOST01_6381, 1_000)));
+        assertThat(map.ownership().state(0)).isEqualTo(SlotState.REFUSING);
+        assertThat(map.ownership().state(6_000)).isEqualTo(SlotState.SERVED);
+
+        DeploymentSnapshot polled = moment.snapshot().get().withObstacle(WriteObstacle.REPLICAS, node -> true);
+        assertThat(OwnershipMap.of(polled, List.of(), id -> 0).state(6_000)).isEqualTo(SlotState.REFUSING);
     }
 }
