@@ -31,6 +31,8 @@ final class RunProgress implements OperationListener {
     private static final long NEW_PACE_NANOS = 1_000_000_000L;
     /** At first, many slots are open and few have arrived. An early estimate needs this share of the rest. */
     private static final double MIN_SAMPLE_SHARE = 0.1;
+    /** A smaller share is enough after this time, when a slow start no longer dominates. */
+    private static final long MIN_SAMPLE_NANOS = 30_000_000_000L;
 
     private final Supplier<OperationState> state;
     private final OperationListener listener;
@@ -208,7 +210,7 @@ final class RunProgress implements OperationListener {
         long runsForNanos = clock.getAsLong() - since.nanos();
         double moved = last.slots() + last.travelling() - since.slots();
         boolean isPaceNew = since.slots() > 0 && runsForNanos < NEW_PACE_NANOS;
-        boolean isStarting = moved < left * MIN_SAMPLE_SHARE && runsForNanos < STALL_NANOS;
+        boolean isStarting = moved < left * MIN_SAMPLE_SHARE && runsForNanos < MIN_SAMPLE_NANOS;
         if (moved <= 0 || isPaceNew || isStarting || last.waitsForPerson()) {
             return OptionalLong.empty();
         }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class RunProgressTest {
     private static final int ALL = 10;
 
-    private OperationState state = state();
+    private OperationState state = state(ALL);
     private final List<OperationListener.Progress> told = new ArrayList<>();
     private long nanos;
     private final RunProgress progress = new RunProgress(() -> state, told::add, () -> nanos);
@@ -151,11 +151,11 @@ class RunProgressTest {
         return progress.at(OperationPace.FULL, Optional.empty());
     }
 
-    private static OperationState state() {
+    private static OperationState state(int slots) {
         ClusterTopology now =
                 ClusterNodesParser.parse(line(1, "myself,master", "0-16383") + "\n" + line(2, "master", ""));
         return OperationState.of(OperationJournals.prepare(
-                ReshardPlanner.plan(ClusterPicture.of(now), new ReshardRequest.Number(id(2), ALL, List.of())),
+                ReshardPlanner.plan(ClusterPicture.of(now), new ReshardRequest.Number(id(2), slots, List.of())),
                 now,
                 ALL));
     }
@@ -167,5 +167,18 @@ class RunProgressTest {
     private static String line(int node, String flags, String slots) {
         return id(node) + " 127.0.0.1:700" + node + "@1700" + node + " " + flags + " - 0 0 " + node + " connected "
                 + slots;
+    }
+
+    @Test
+    void aSlowStartGivesNoEstimateUntilItHasLasted() {
+        progress.attemptStarted();
+        nanos += TimeUnit.SECONDS.toNanos(6);
+        state = state(4_096);
+        report(50, 0, 882);
+        assertThat(now().remainingMillis()).isEmpty();
+
+        nanos += TimeUnit.SECONDS.toNanos(26);
+        report(256, 0, 4_000);
+        assertThat(now().remainingMillis()).hasValue(480_000);
     }
 }
