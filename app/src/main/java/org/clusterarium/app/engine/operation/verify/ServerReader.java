@@ -14,6 +14,7 @@ import org.clusterarium.app.engine.operation.ServerQuery;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.NodeReply;
+import org.clusterarium.model.deployment.Trouble.TroubleKind;
 import org.clusterarium.model.operation.Verification;
 import org.clusterarium.model.parse.ClusterNodesParser;
 import org.clusterarium.model.parse.FieldReader.MalformedReplyException;
@@ -34,6 +35,8 @@ import org.clusterarium.model.topology.NodeId;
 public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime time) {
     /** Commands per pipelined batch; below the capacity of the gateway's queue. */
     private static final int PIPELINE = 500;
+    /** This program itself closes the connections to a new Sentinel up to twice, while it finds the login. */
+    private static final int RETRIES = 2;
 
     /** A server has not answered a question of a check, or has refused it. */
     static final class NoAnswer extends RuntimeException {
@@ -80,6 +83,9 @@ public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime t
     /** @throws NoAnswer if a reply is an error or missing */
     List<NodeReply> require(NodeAddress server, int database, List<NodeCommand> questions) {
         List<NodeReply> replies = send(server, database, questions);
+        for (int retry = 0; retry < RETRIES && replies.stream().anyMatch(ServerReader::isCutOff); retry++) {
+            replies = send(server, database, questions);
+        }
         for (NodeReply reply : replies) {
             if (!reply.isOk()) {
                 throw new NoAnswer(server, reply);
@@ -118,5 +124,9 @@ public record ServerReader(ClusterGateway gateway, NodeRoutes routes, StepTime t
         } catch (MalformedReplyException nonsense) {
             return new Verification(Verification.Outcome.UNVERIFIED, Reason.of(nonsense));
         }
+    }
+
+    private static boolean isCutOff(NodeReply reply) {
+        return reply instanceof NodeReply.Unreachable lost && lost.kind() == TroubleKind.LOST;
     }
 }
