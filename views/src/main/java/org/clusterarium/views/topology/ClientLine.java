@@ -8,6 +8,7 @@ import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.ProbeReport;
 import org.clusterarium.model.topology.Capability;
 import org.clusterarium.model.topology.ClusterNode;
+import org.clusterarium.model.topology.SentinelReports;
 import org.clusterarium.views.words.Messages;
 import org.clusterarium.views.words.NodeNames;
 import org.clusterarium.views.words.Quantities;
@@ -83,13 +84,17 @@ public record ClientLine(List<String> wordings, boolean hasLost) {
 
     /** Whether a master accepts writes, although the latest failover of the Sentinels has made it a replica. */
     private static boolean isReplaced(ClusterNode node, DeploymentSnapshot snapshot) {
+        SentinelReports sentinels = snapshot.sentinels();
+        // ask all that know the latest failover: one that joined after it has never heard of the old master
         return node.isMaster()
                 && snapshot.acceptsWrites(node.id())
-                && snapshot.sentinels()
-                        .nameOf(node.address())
-                        .filter(name -> !snapshot.sentinels().isSwitching(name))
-                        .flatMap(snapshot.sentinels()::leading)
-                        .flatMap(opinion -> opinion.master().replica(node.address()))
-                        .isPresent();
+                && sentinels.masterNames().stream()
+                        .filter(name -> !sentinels.isSwitching(name))
+                        .flatMap(name -> sentinels.leading(name).stream())
+                        .map(SentinelReports.Opinion::master)
+                        .anyMatch(latest -> sentinels.opinions(latest.name()).stream()
+                                .map(SentinelReports.Opinion::master)
+                                .anyMatch(one -> one.configEpoch() == latest.configEpoch()
+                                        && one.replica(node.address()).isPresent()));
     }
 }

@@ -9,10 +9,12 @@ import java.util.Optional;
 import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.Fault;
+import org.clusterarium.model.deployment.NodeCommand;
 import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.health.HealthJudge;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.FailoverOutlook;
+import org.clusterarium.model.topology.NodeAddress;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.FailoverStory;
@@ -259,5 +261,31 @@ class SeveralFaultsTest {
         ClientLine line = ClientLine.of(lab.timeline().snapshotAt(lab.nowMicros()), true, 0, texts)
                 .orElseThrow();
         assertThat(line.wordings().getFirst()).startsWith("writes to A · ").endsWith("the latest ones will be lost");
+    }
+
+    @Test
+    void writesToAReplacedMasterStayDoomedWhenASentinelJoinsThatNeverKnewIt() {
+        start(LabOptions.SENTINELS, 18);
+        inject(new Fault.Partition(List.of("host01")), 15);
+        String name = lab.latest().sentinels().masterNames().getFirst();
+        NodeAddress master = lab.latest()
+                .sentinels()
+                .leading(name)
+                .orElseThrow()
+                .master()
+                .instance()
+                .address();
+        lab.startSentinel("host02")
+                .thenAccept(added -> lab.gateway()
+                        .send(added, NodeCommand.of("SENTINEL", "MONITOR", name, master.host(), master.port(), 2)));
+        lab.runFor(15_000_000);
+
+        assertThat(lab.latest().sentinels().opinions(name)).hasSize(4);
+        Messages texts = Messages.of(ClientLine.class, "Topology", Locale.ENGLISH);
+        assertThat(ClientLine.of(lab.latest(), true, 0, texts)
+                        .orElseThrow()
+                        .wordings()
+                        .getFirst())
+                .endsWith("the latest ones will be lost");
     }
 }
