@@ -187,8 +187,22 @@ public record DeploymentSnapshot(
         SlotSet left = SlotSet.union(views.values().stream().map(view -> view.slotsOf(master.id())));
         return left.isEmpty()
                 ? left
-                : left.minus(SlotSet.union(
-                        views.entrySet().stream().map(view -> view.getValue().slotsOf(view.getKey()))));
+                : left.minus(SlotSet.union(views.entrySet().stream()
+                                .map(view -> view.getValue().slotsOf(view.getKey()))))
+                        .minus(slotsOfUnconfirmedSuccessors(master));
+    }
+
+    /** The slots of newer masters that only other nodes report. Nodes are asked at different times, so a successor's own view can be older than its promotion. */
+    private SlotSet slotsOfUnconfirmedSuccessors(ClusterNode failed) {
+        return SlotSet.union(views.values().stream()
+                .flatMap(view -> view.masters().stream())
+                .filter(seen -> !seen.id().equals(failed.id())
+                        && seen.configEpoch() > failed.configEpoch()
+                        && views.getOrDefault(seen.id(), ClusterTopology.EMPTY)
+                                .node(seen.id())
+                                .filter(ClusterNode::isMaster)
+                                .isEmpty())
+                .map(ClusterNode::slots));
     }
 
     private static boolean hasReplaced(NodeId observer, ClusterTopology view, ClusterNode failed) {
