@@ -40,6 +40,7 @@ final class BarFigures {
     private final SlotBar bar;
     private final SceneWords words;
     private final List<Figure> figures = new ArrayList<>();
+    private final List<Box> frames = new ArrayList<>();
     /** The x of both sides of each frame, from left to right. */
     private final List<Double> frameSides = new ArrayList<>();
 
@@ -54,7 +55,8 @@ final class BarFigures {
                 .toList();
         Stream.concat(planned.stream(), shown(focus.slots()))
                 .map(range -> bar.part(range, 2))
-                .forEach(part -> frameSides.addAll(List.of(part.left(), part.right())));
+                .forEach(frames::add);
+        frames.forEach(part -> frameSides.addAll(List.of(part.left(), part.right())));
         frameSides.sort(Comparator.naturalOrder());
         DeploymentSnapshot snapshot = moment.snapshot();
         RivalOwners rivals = RivalOwners.of(snapshot);
@@ -137,13 +139,14 @@ final class BarFigures {
             if (side > left && side < box.right()) {
                 Optional<Figure.Text> text =
                         words.fit(label, Face.BOLD, inside(new Box(left, box.top(), side - left, box.height())), 0);
-                if (text.isPresent()) {
+                if (text.filter(one -> !isInSmallerFrame(one, box)).isPresent()) {
                     return text;
                 }
                 left = side;
             }
         }
-        return words.fit(label, Face.BOLD, inside(new Box(left, box.top(), box.right() - left, box.height())), 0);
+        return words.fit(label, Face.BOLD, inside(new Box(left, box.top(), box.right() - left, box.height())), 0)
+                .filter(one -> !isInSmallerFrame(one, box));
     }
 
     private static Box inside(Box box) {
@@ -183,5 +186,13 @@ final class BarFigures {
                 figures.add(new Rect(box, 0, Style.filled(Ink.of(Token.FAINT))));
             }
         }
+    }
+
+    /** Whether a label would seem to name a frame that holds only a part of its slots. */
+    private boolean isInSmallerFrame(Figure.Text label, Box piece) {
+        return frames.stream()
+                .anyMatch(frame -> frame.left() <= label.box().left()
+                        && label.box().right() <= frame.right()
+                        && frame.width() < piece.width());
     }
 }

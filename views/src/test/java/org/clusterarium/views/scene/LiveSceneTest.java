@@ -379,4 +379,19 @@ class LiveSceneTest {
 
         assertThat(Scenes.texts(of(busy, LastingFaults.NONE))).contains("refused: the master is busy");
     }
+
+    @Test
+    void theRangeOfAMasterIsNotWrittenIntoTheFrameOfOtherSlots() {
+        picture.selection().slots().set(SlotSet.of(new SlotRange(100, 2_900)));
+        LiveScene scene = at(KILL - 1);
+
+        assertThat(scene.figures())
+                .filteredOn(figure ->
+                        figure instanceof Figure.Text text && text.text().startsWith("0–"))
+                .singleElement()
+                .matches(label -> scene.bar()
+                                .orElseThrow()
+                                .slotAt(((Figure.Text) label).box().left())
+                        > 2_900);
+    }
 }
