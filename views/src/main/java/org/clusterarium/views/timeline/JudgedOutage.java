@@ -132,7 +132,8 @@ final class JudgedOutage {
 
     /** Whether a node fell silent well after the outage began. That neither explains the outage nor ends it. */
     private static boolean isLaterSilence(Phase phase, long outageMicros) {
-        return phase.kind() == Phase.Kind.SILENT && phase.fromMicros() > outageMicros + VERDICT_LAG_MICROS;
+        return (phase.kind() == Phase.Kind.SILENT || phase.kind() == Phase.Kind.OFF_NOTICED)
+                && phase.fromMicros() > outageMicros + VERDICT_LAG_MICROS;
     }
 
     /** Renames a phase that claims to be free of failures, although it holds an outage. */

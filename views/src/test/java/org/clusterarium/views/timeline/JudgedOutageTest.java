@@ -1,0 +1,20 @@
+package org.clusterarium.views.timeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.views.timeline.Phase.Kind;
+import org.junit.jupiter.api.Test;
+
+class JudgedOutageTest {
+    @Test
+    void aNodeThatIsSwitchedOffDoesNotEndAnOutage() {
+        JudgedOutage judged = new JudgedOutage();
+        judged.note(10_000_000, HealthState.OUTAGE, () -> 10_000_000);
+
+        assertThat(judged.overlay(List.of(
+                        new Phase(Kind.BEFORE, 0, 17_000_000), new Phase(Kind.OFF_NOTICED, 17_000_000, 23_000_000))))
+                .endsWith(new Phase(Kind.OUTAGE, 10_000_000, 23_000_000));
+    }
+}
