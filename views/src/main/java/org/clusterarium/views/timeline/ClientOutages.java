@@ -38,6 +38,25 @@ final class ClientOutages {
         for (Phase outage : merge(interruptions, phases.getFirst().toMicros(), end)) {
             all = Outages.cover(all, outage, (phase, micros) -> hides(outage, phase, micros));
         }
+        return withEarlyRefusals(all);
+    }
+
+    /** The client is refused a moment before a poll tells why. That is one outage, in which reads may be served. */
+    private static List<Phase> withEarlyRefusals(List<Phase> phases) {
+        List<Phase> all = new ArrayList<>(phases);
+        for (int i = all.size() - 2; i > 0; i--) {
+            Phase early = all.get(i);
+            if (early.kind() == Kind.UNSERVED
+                    && early.micros() < CLIENT_LAG_MICROS
+                    && all.get(i + 1).kind() == Kind.REFUSED) {
+                all.set(
+                        i,
+                        new Phase(
+                                Kind.REFUSED,
+                                early.fromMicros(),
+                                all.remove(i + 1).toMicros()));
+            }
+        }
         return all;
     }
 
