@@ -60,7 +60,7 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
         OFF_NOTICED(Token.WARN),
         /** Replicas are down, perhaps with Sentinels, while all masters serve. */
         REPLICA_DOWN(Token.WARN),
-        /** A fault that stops no node and cuts no link, so that the nodes may never notice it. */
+        /** A fault that stops no node and starts no failover, so that the nodes may never notice it. */
         IMPAIRED(Token.WARN),
         RESTARTED(Token.WARN),
         EMPTIED(Token.DANGER),
@@ -124,7 +124,9 @@ public record Phase(Kind kind, long fromMicros, long toMicros) {
                 keepsFirstStep && wasHealthy(timeline, start) && !ClientOutages.isAnyBefore(interruptions, start);
         Phase whole = new Phase(wasHealthy ? Kind.HEALTHY : Kind.BEFORE, Math.min(begin, start), endMicros);
         List<Phase> phases = of(whole, steps).stream()
-                .map(phase -> phase.kind == Kind.FAULT && steps.stream().noneMatch(PhaseSteps::takesAway)
+                .map(phase -> phase.kind == Kind.FAULT
+                                && (steps.stream().noneMatch(PhaseSteps::takesAway)
+                                        || PhaseSteps.isHarmlessCut(steps, phase, last))
                         ? new Phase(Kind.IMPAIRED, phase.fromMicros, phase.toMicros)
                         : phase.unlessNoticed(timeline, last))
                 .toList();

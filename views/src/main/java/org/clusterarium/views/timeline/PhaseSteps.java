@@ -13,6 +13,7 @@ import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.ParsedSentinelEvent;
 import org.clusterarium.model.trace.FailoverStory;
+import org.clusterarium.model.trace.SplitBrain;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
 import org.clusterarium.model.trace.Timeline;
@@ -148,5 +149,18 @@ final class PhaseSteps {
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether only links of plain replication are cut, and the client could write throughout the phase. */
+    static boolean isHarmlessCut(List<StoryStep> steps, Phase phase, DeploymentSnapshot now) {
+        return SplitBrain.isUnwatched(now)
+                && now.probe().acknowledged() > 0
+                && steps.stream()
+                        .filter(PhaseSteps::takesAway)
+                        .allMatch(step ->
+                                step.fault().filter(Fault.Cut.class::isInstance).isPresent())
+                && now.probe().outages().stream()
+                        .noneMatch(outage -> outage.fromMicros() < phase.toMicros()
+                                && outage.toMicros().orElse(Long.MAX_VALUE) > phase.fromMicros());
     }
 }

@@ -20,6 +20,7 @@ import org.clusterarium.model.topology.SlotSet;
 import org.clusterarium.model.trace.FailoverStory;
 import org.clusterarium.model.trace.StoryKind;
 import org.clusterarium.model.trace.StoryStep;
+import org.clusterarium.model.watch.NewLab;
 import org.clusterarium.simulator.lab.LabOptions;
 import org.clusterarium.simulator.twin.Scenario;
 import org.clusterarium.simulator.virtual.VirtualLab;
@@ -287,5 +288,13 @@ class SeveralFaultsTest {
                         .wordings()
                         .getFirst())
                 .endsWith("the latest ones will be lost");
+    }
+
+    @Test
+    void aCutThatCostsPlainReplicationNoWriteIsNoOutage() {
+        start(LabOptions.of(new NewLab(NewLab.Kind.REPLICATION, true, 3, 1, 2, 0, 2_000, 5)), 1);
+        inject(new Fault.Partition(List.of("host03")), 5);
+
+        assertThat(phases()).extracting(Phase::kind).containsExactly(Phase.Kind.HEALTHY, Phase.Kind.IMPAIRED);
     }
 }
