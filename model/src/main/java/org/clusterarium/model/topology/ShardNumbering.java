@@ -95,6 +95,13 @@ public final class ShardNumbering {
     private void numberOtherNodes(ClusterTopology topology, Map<NodeId, Integer> next, BitSet taken) {
         List<ClusterNode> others = new ArrayList<>(topology.nodes());
         others.removeIf(node -> next.containsKey(node.id()));
+        // a poll can show a failed master without slots, and its successor still as its replica
+        others.stream()
+                .filter(node -> node.isMaster()
+                        && !node.isUsable()
+                        && of(node.id()) != NONE
+                        && !topology.replicasOf(node.id()).isEmpty())
+                .forEach(failed -> taken.set(of(failed.id())));
         for (ClusterNode node : others) {
             int number = node.masterId()
                     .map(master -> next.getOrDefault(master, of(master)))

@@ -111,4 +111,17 @@ class ShardNumberingTest {
     private static List<Integer> numbers(ShardNumbering numbering) {
         return Stream.of(M1, M2, M3, R1, R2, R3).map(numbering::of).toList();
     }
+
+    @Test
+    void aShardKeepsItsNumberInAPollThatShowsNeitherOfItsOwners() {
+        ClusterTopology healthy = Sample.healthy();
+        ShardNumbering before = ShardNumbering.EMPTY.next(healthy);
+
+        ShardNumbering during = before.next(healthy.with(healthy.nodes().stream()
+                .map(node ->
+                        node.id().equals(Sample.M2) ? Sample.master(Sample.M2, SlotSet.EMPTY, NodeFlag.FAIL) : node)
+                .toList()));
+
+        assertThat(during.of(Sample.M2)).isEqualTo(before.of(Sample.M2)).isEqualTo(during.of(Sample.R2));
+    }
 }

@@ -295,7 +295,12 @@ public final class SlotMapView extends StackPane implements FrameView {
             readoutText = messages.get("chosen", chosen.size(), quantities.count(chosen.size()));
             none = false;
         }
-        readout.setWordings(none ? List.of(readoutText, "") : List.of(readoutText));
+        boolean canDrag = !chosen.isEmpty()
+                && viewModel.moment().live().get()
+                && viewModel.moment().operations().isPresent();
+        List<String> wordings =
+                canDrag ? List.of(messages.get("readout.drag", readoutText), readoutText) : List.of(readoutText);
+        readout.setWordings(none ? List.of(readoutText, "") : wordings);
         tooltip.setText(readoutText);
         String whole = messages.get("accessible", viewModel.ownership().served(), HashSlot.COUNT);
         // screen readers begin again with each key, so what has changed comes first

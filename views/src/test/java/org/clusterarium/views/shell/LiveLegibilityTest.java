@@ -1,4 +1,5 @@
 package org.clusterarium.views.shell;
+import javafx.scene.control.Labeled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -110,4 +111,10 @@ class LiveLegibilityTest extends LiveTabFixture {
         act(() -> window.moment().seek(SampleDeployment.START));
         assertThat(isShown(".timeline-view")).isTrue();
     }
+
+@Test void theSlotMapTellsWhatToDoWithASelection() { open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port)); press("#slot-map-toggle");
+
+act(() -> window.selection().slots().set(SlotSet.of(new SlotRange(0, 9))));
+
+assertThat(FxStage.onFx(() -> view.lookupAll(".slot-map .label").stream().map(label -> ((Labeled) label).getText()).toList())).contains("10 slots selected. Drag the selection to a master."); }
 }

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.clusterarium.app.engine.monitor.survey.HostResolver;
+import org.clusterarium.app.engine.connect.HostResolver;
 import org.clusterarium.app.engine.monitor.survey.SlotRounds;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.CommandLog;

@@ -22,6 +22,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.clusterarium.app.engine.connect.HostResolver;
 import org.clusterarium.app.engine.monitor.survey.NodeQueries.RequestPace;
 import org.clusterarium.app.engine.monitor.survey.SlotMeasurement.Figures;
 import org.clusterarium.app.engine.monitor.survey.SlotMeasurement.TrafficSample;

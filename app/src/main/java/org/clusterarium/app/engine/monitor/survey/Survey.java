@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.clusterarium.app.engine.connect.HostResolver;
 import org.clusterarium.model.deployment.AddressMap;
 import org.clusterarium.model.deployment.AddressMap.NodeRoute;
 import org.clusterarium.model.deployment.ClusterGateway;

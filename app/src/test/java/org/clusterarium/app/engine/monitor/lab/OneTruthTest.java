@@ -138,7 +138,7 @@ class OneTruthTest {
                 new MomentWriter(Locale.ENGLISH).write(lab.timeline(), now).whole();
         Optional<FailoverStory> story = FailoverStory.latest(lab.timeline(), now);
         String moment = (now - story.map(FailoverStory::startMicros).orElse(now)) / 1e6 + " s: " + sentence;
-        OwnershipMap map = OwnershipMap.of(shown, node -> 0);
+        OwnershipMap map = OwnershipMap.of(shown, List.of(), node -> 0);
         Set<SlotState> slots = EnumSet.noneOf(SlotState.class);
         map.runs().forEach(run -> slots.add(run.state()));
 
@@ -254,7 +254,7 @@ class OneTruthTest {
                     .as("the successor serves the slots, " + moment)
                     .noneMatch(SlotFinding.SlotsOfFailedOwner.class::isInstance)
                     .anyMatch(SlotFinding.SlotsClaimedTwice.class::isInstance);
-            assertThat(OwnershipMap.of(shown, node -> 0).served()).isEqualTo(HashSlot.COUNT);
+            assertThat(OwnershipMap.of(shown, List.of(), node -> 0).served()).isEqualTo(HashSlot.COUNT);
         }
         if (!isSplit(situation)) {
             assertThat(whatIf.hasMajority())

@@ -1,4 +1,4 @@
-package org.clusterarium.app.engine.monitor.survey;
+package org.clusterarium.app.engine.connect;
 
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
@@ -57,7 +57,7 @@ public final class HostResolver {
     }
 
     /** Returns the IP address of each server and Sentinel that announces an alias. */
-    Map<NodeId, String> hostsOf(ClusterTopology servers, SentinelReports sentinels) {
+    public Map<NodeId, String> hostsOf(ClusterTopology servers, SentinelReports sentinels) {
         Map<NodeId, NodeAddress> members = HostAliases.members(servers, sentinels);
         return aliases(members.values()).hostsOf(members);
     }

@@ -1,4 +1,4 @@
-package org.clusterarium.app.engine.monitor.survey;
+package org.clusterarium.app.engine.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
