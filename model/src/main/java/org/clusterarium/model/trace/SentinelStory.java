@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.clusterarium.model.deployment.NodeStatus;
 import org.clusterarium.model.topology.AddressId;
 import org.clusterarium.model.topology.MasterReport;
@@ -48,6 +49,9 @@ final class SentinelStory {
             return List.of();
         }
         ParsedSentinelEvent news = ParsedSentinelEvent.of(sentinelEvent.event(), sentinelEvent.text());
+        if (isFalseReturn(sentinelEvent, news)) {
+            return List.of();
+        }
         List<StoryStepBuilder> steps = new ArrayList<>();
         steps.add(new StoryStepBuilder(StoryKind.SENTINEL_EVENT, sentinelEvent)
                 .actor(sentinelEvent.sentinel())
@@ -69,6 +73,29 @@ final class SentinelStory {
             }
         });
         return steps;
+    }
+
+    /**
+     * Whether a -sdown says nothing about its master. A Sentinel also sends it for a dead master when {@code down-after-milliseconds} grows. Valkey 9 sends it in a planned failover, without a +sdown before it.
+     */
+    private boolean isFalseReturn(SentinelPublished sentinelEvent, ParsedSentinelEvent news) {
+        if (!news.event().equals("-sdown")
+                || !news.type().equals("master")
+                || news.subject().isEmpty()) {
+            return false;
+        }
+        NodeAddress address = news.subject().get();
+        NodeId master = AddressId.of(address);
+        long micros = sentinelEvent.timeMicros();
+        boolean staysSilent = Stream.of(micros, micros + ShownMoments.NEXT_POLL_MICROS)
+                .map(timeline::snapshotAt)
+                .allMatch(poll -> poll.nodes().containsKey(master) && !poll.answers(master));
+        boolean wasNeverDown = timeline.snapshotAt(micros - ShownMoments.NEXT_POLL_MICROS)
+                        .sentinels()
+                        .reportingDown(address)
+                        .isEmpty()
+                && !down.contains(List.of(sentinelEvent.sentinel(), address.hostAndPort()));
+        return staysSilent || wasNeverDown;
     }
 
     /** What the Sentinel knew at the moment of its event. */

@@ -269,4 +269,29 @@ class RealSentinelsTest {
         timeline.append(SampleSentinels.snapshot(AT + 3));
         assertThat(reasons.get()).containsExactly(ReplicaFitness.ReplicaComparison.PRIORITY);
     }
+
+    @Test
+    void aMasterAnswersAgainOnlyIfItWasDownAndThePollsAgree() {
+        Supplier<Long> returns = () -> FailoverStory.since(timeline, AT + 1, AT + 10_000_000).steps().stream()
+                .flatMap(step -> step.news().stream())
+                .filter(news -> news.event().equals("-sdown"))
+                .count();
+        publish(AT + 1, 1, "+try-failover", "master mail 10.0.0.9 6379");
+        publish(AT + 2, 1, "-sdown", "master mail 10.0.0.9 6379");
+        assertThat(returns.get()).as("in a planned failover").isZero();
+
+        publish(AT + 3, 1, "+sdown", MASTER);
+        publish(AT + 4, 1, "-sdown", MASTER);
+        assertThat(returns.get()).isOne();
+
+        NodeId dead = AddressId.of(new NodeAddress("10.0.0.1", 6379, 0));
+        DeploymentSnapshot well = SampleSentinels.snapshot();
+        NodeStatus silent = new NodeStatus(
+                dead, ProcessState.UNKNOWN, false, AT, 0, 0, 0, 0, OptionalLong.empty(), false, "", false);
+        timeline.append(new DeploymentSnapshot(
+                AT + 5_000_000, well.topology(), well.hosts(), Map.of(dead, silent), well.health(), well.probe()));
+        publish(AT + 6_000_000, 2, "+sdown", MASTER);
+        publish(AT + 7_000_000, 2, "-sdown", MASTER);
+        assertThat(returns.get()).as("after a longer down-after-milliseconds").isOne();
+    }
 }
