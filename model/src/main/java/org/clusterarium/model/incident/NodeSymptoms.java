@@ -62,7 +62,7 @@ final class NodeSymptoms {
     /** The masters that fell silent together with all other servers, and have not answered since. */
     private final Set<NodeId> silentWithAll = new HashSet<>();
 
-    /** The servers that the latest poll lists by their IP address in place of their host name. They have not left. */
+    /** The servers that the latest poll lists under another name. They have not left. */
     private Set<NodeId> renamed = Set.of();
 
     private KeyCounts keyCounts = new KeyCounts();

@@ -78,7 +78,7 @@ public final class RemoveNodePlanner {
                 : undo;
     }
 
-    /** Plans the removal of a dead replica outside a cluster. Its master has dropped it, so only this program and the Sentinels still know it. */
+    /** Plans the removal of a dead replica or former master outside a cluster. No server lists it, so only this program and the Sentinels still know it. */
     public static Plan forget(ClusterPicture picture, ClusterNode dead) {
         PlanBuilder plan = PlanBuilder.of(PlanKind.REMOVE_NODE, picture).absent(dead, picture);
         picture.watching()

@@ -25,19 +25,20 @@ public final class AddressId {
     }
 
     /**
-     * Finds a server outside a cluster that was known by a host name and has another address now. Replicas may follow a host name, but a master lists IP addresses.
+     * Finds a server outside a cluster that has another address now, where one of the two is a host name. Replicas may follow a host name, but a master lists IP addresses.
      *
      * @return empty unless it has left, and exactly one server with its port is new or on its machine
      */
     public static Optional<ClusterNode> renamed(ClusterNode server, ClusterTopology before, ClusterTopology now) {
         NodeAddress name = server.address();
-        if (now.has(Capability.BUS)
-                || NodeAddress.IpText.isAddress(name.host())
-                || now.node(server.id()).isPresent()) {
+        if (now.has(Capability.BUS) || now.node(server.id()).isPresent()) {
+
             return Optional.empty();
         }
         List<ClusterNode> same = now.nodes().stream()
                 .filter(node -> node.address().port() == name.port())
+                .filter(node -> !NodeAddress.IpText.isAddress(name.host())
+                        || !NodeAddress.IpText.isAddress(node.address().host()))
                 .filter(node -> before.node(node.id()).isEmpty()
                         || node.address().machine().equals(name.machine()))
                 .toList();

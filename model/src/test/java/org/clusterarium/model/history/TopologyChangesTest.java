@@ -23,5 +23,8 @@ class TopologyChangesTest {
         assertThat(TopologyChanges.between(before, 0, now, 1))
                 .singleElement()
                 .isInstanceOf(Change.MasterReplaced.class);
+        assertThat(TopologyChanges.between(now, 1, before, 2))
+                .as("nor by its name again")
+                .noneMatch(Change.NodeAdded.class::isInstance);
     }
 }

@@ -164,7 +164,7 @@ class ReplicationWindowTest {
     }
 
     @Test
-    void aDeadMasterWithTwoNamesIsReplacedForAllItsReplicas() {
+    void aDeadMasterWithTwoNamesIsReplacedForAllItsReplicasAndCanThenBeRemoved() {
         server(1).cli("REPLICAOF", "localhost", Integer.toString(server(0).port()));
         awaitFollowing(0, 1, 2);
         window.operate("localhost:" + server(0).port(), 3);
@@ -176,6 +176,12 @@ class ReplicationWindowTest {
         failOverTo(2, true);
 
         awaitFollowing(2, 1);
+
+        openRemoval(0);
+        window.awaitText("wizard", "Stop watching");
+        window.click("wizard-next");
+        apply(false);
+        awaitShown(2);
     }
 
     @Test

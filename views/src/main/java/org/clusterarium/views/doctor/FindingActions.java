@@ -87,6 +87,10 @@ final class FindingActions {
                 f.lost().stream().flatMap(master -> failOver(master).stream()).findFirst();
             case MembershipFinding.NodeFailed f when hasStrandedReplica(f.node()) -> moveReplicaOf(f.node());
             case MembershipFinding.NodeFailed f
+            when !cluster.has(Capability.BUS)
+                    && cluster.masters().stream().map(ClusterNode::id).toList().equals(List.of(f.node())) ->
+                failOver(f.node());
+            case MembershipFinding.NodeFailed f
             when cluster.slotsOf(f.node()).isEmpty() -> openWizard(WizardKind.REMOVE_NODE, Optional.of(f.node()));
             case MembershipFinding.NotAsked _ -> showPage("connection");
             case MembershipFinding.SlowNode _ -> showPage("slowlog");

@@ -50,10 +50,10 @@ public record WizardSubject(
         return shown.hosts();
     }
 
-    /** The silent replicas outside a cluster that the window still shows, although no server lists them. */
-    public List<NodeOption> lostReplicas() {
+    /** The silent replicas and former masters outside a cluster that the window still shows, although no server lists them. */
+    public List<NodeOption> lostServers() {
         return shown.topology().nodes().stream()
-                .filter(node -> !shown.topology().has(Capability.BUS) && node.isReplica() && !shown.answers(node.id()))
+                .filter(node -> !shown.topology().has(Capability.BUS) && !shown.answers(node.id()))
                 .filter(node -> picture().topology().node(node.id()).isEmpty())
                 .map(node -> option(node.with(NodeFlag.FAIL, true)))
                 .toList();

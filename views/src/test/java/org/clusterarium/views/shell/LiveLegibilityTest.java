@@ -1,10 +1,10 @@
 package org.clusterarium.views.shell;
-import javafx.scene.control.Labeled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Locale;
 import javafx.geometry.Bounds;
+import javafx.scene.control.Labeled;
 import javafx.scene.image.PixelReader;
 import org.clusterarium.model.operation.OperationEvent;
 import org.clusterarium.model.topology.SlotRange;
@@ -112,9 +112,14 @@ class LiveLegibilityTest extends LiveTabFixture {
         assertThat(isShown(".timeline-view")).isTrue();
     }
 
-@Test void theSlotMapTellsWhatToDoWithASelection() { open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port)); press("#slot-map-toggle");
+    @Test
+    void theSlotMapTellsWhatToDoWithASelection() {
+        open(1280, 720, Locale.ENGLISH, new SampleDeployment(SampleDeployment.START).offering(port));
+        press("#slot-map-toggle");
 
-act(() -> window.selection().slots().set(SlotSet.of(new SlotRange(0, 9))));
+        act(() -> window.selection().slots().set(SlotSet.of(new SlotRange(0, 9))));
 
-assertThat(FxStage.onFx(() -> view.lookupAll(".slot-map .label").stream().map(label -> ((Labeled) label).getText()).toList())).contains("10 slots selected. Drag the selection to a master."); }
+        assertThat(FxStage.onFx(() -> ((Labeled) view.lookup("#slot-readout")).getText()))
+                .isEqualTo("10 slots selected. Drag the selection to a master.");
+    }
 }

@@ -73,7 +73,7 @@ public final class RemoveNodeViewModel extends WizardRequest {
         }
         node.offerWithoutDefault(Stream.of(
                         surveyed.nodes(any -> hasBus || !any.isMaster()),
-                        surveyed.lostReplicas(),
+                        surveyed.lostServers(),
                         surveyed.labSentinels())
                 .flatMap(List::stream)
                 .toList());
@@ -89,7 +89,7 @@ public final class RemoveNodeViewModel extends WizardRequest {
         if (sentinel.isPresent()) {
             return planned(() -> SentinelPlanner.retire(surveyed.picture(), sentinel.get()));
         }
-        if (surveyed.lostReplicas().contains(chosen)) {
+        if (surveyed.lostServers().contains(chosen)) {
             ClusterNode dead = surveyed.shown().topology().node(chosen.id()).orElseThrow();
             return planned(() -> RemoveNodePlanner.forget(surveyed.picture(), dead));
         }
@@ -114,7 +114,7 @@ public final class RemoveNodeViewModel extends WizardRequest {
             return option.usable() ? Outcome.EMPTY : Outcome.DEAD;
         } else if (sentinel(option).isPresent()) {
             return Outcome.SENTINEL;
-        } else if (surveyed.lostReplicas().contains(option)) {
+        } else if (surveyed.lostServers().contains(option)) {
             return Outcome.LOST;
         }
         return isWatched(surveyed) ? Outcome.WATCHED : Outcome.MASTER;
