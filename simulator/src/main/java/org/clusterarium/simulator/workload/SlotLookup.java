@@ -15,11 +15,12 @@ interface SlotLookup {
 
     /** A lookup that sends CLUSTER SLOTS to every known node. */
     static SlotLookup inCluster() {
+        LookupThrottle throttle = new LookupThrottle(System::nanoTime);
         return (routes, connections) -> {
             for (String node : routes.known()) {
                 RedisAsyncCommands<String, String> commands = connections.to(node);
                 if (commands != null) {
-                    commands.clusterSlots().thenAccept(routes::learn);
+                    throttle.askIfDue(node, () -> commands.clusterSlots().thenAccept(routes::learn));
                 }
             }
         };
