@@ -281,6 +281,8 @@ public enum PlanObstacle {
     NOTHING_MOVES("no key has moved for several seconds"),
     OTHER_PROMOTED("the Sentinels promoted {0} instead"),
     PRIORITY_UNREAD("the Sentinels have not read the new replica-priority of {0} yet"),
+    SENTINEL_NEEDS_IP(
+            "Sentinel {0} refuses the host name: {1}. Use the IP address, or send SENTINEL CONFIG SET resolve-hostnames yes to all Sentinels and try again"),
     FAILOVER_GIVEN_UP("Sentinel {0} gave up the failover, and no replica was promoted. Its log tells why"),
     LINK_TOO_OLD(
             "Sentinel {0} refuses the replica, because it lost its master {1} s ago. To accept its data, send {2} to this Sentinel and try again. Then set it back to {3}"),

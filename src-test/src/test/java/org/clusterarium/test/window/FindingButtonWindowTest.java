@@ -62,7 +62,9 @@ class FindingButtonWindowTest {
         try (TestDeployment pair = TestDeployment.replicated(TestServer.REDIS_7, 1);
                 RedisProcess sentinel = RedisProcess.startSentinel(TestServer.REDIS_7, "");
                 ConnectedWindow window = new ConnectedWindow(folder, 1280, 720)) {
-            String master = pair.server(0).address().hostAndPort();
+            int port = pair.server(0).address().port();
+            String master = "localhost:" + port;
+            pair.server(1).send("REPLICAOF", "localhost", Integer.toString(port));
             window.operate(master, 2);
 
             pressButton(window, "Connect to Sentinels");
@@ -72,9 +74,13 @@ class FindingButtonWindowTest {
             window.click("mode-pill");
             window.click("operation-apply");
 
+            window.awaitText("running-operation", "resolve-hostnames yes");
+            sentinel.send("SENTINEL", "CONFIG", "SET", "resolve-hostnames", "yes");
+            window.click("operation-retry");
+
             Await.until(
                     "it watches",
-                    () -> sentinel.send("INFO", "sentinel").text().orElseThrow().contains("address=" + master));
+                    () -> sentinel.send("INFO", "sentinel").text().orElseThrow().contains(":" + port + ","));
         }
     }
 

@@ -70,7 +70,12 @@ record CommandStep(
             boolean isDone =
                     reply.isOk() || !alreadyDone.isEmpty() && reply.complaint().contains(alreadyDone);
             PlanObstacle what = reply.answered() ? PlanObstacle.SENTINEL_REFUSES : PlanObstacle.GIVES_NO_ANSWER;
-            return failureUnless(isDone, what, sentinel.hostAndPort(), Reason.fromReply(reply));
+            boolean isNameRefused = reply.complaint().contains("Invalid IP address");
+            return failureUnless(
+                    isDone,
+                    isNameRefused ? PlanObstacle.SENTINEL_NEEDS_IP : what,
+                    sentinel.hostAndPort(),
+                    Reason.fromReply(reply));
         });
     }
 
