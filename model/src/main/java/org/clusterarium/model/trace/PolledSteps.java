@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.topology.ClusterNode;
 import org.clusterarium.model.topology.NodeId;
 
@@ -111,6 +112,7 @@ final class PolledSteps {
     private static List<StoryStep> forgotten(
             List<StoryStep> steps, Timeline timeline, long startMicros, long nowMicros) {
         Map<NodeId, Long> silentSince = silentSince(steps);
+        killedSince(timeline, startMicros, nowMicros).forEach(silentSince::putIfAbsent);
         DeploymentSnapshot now = timeline.snapshotAt(nowMicros);
         List<Map.Entry<NodeId, Long>> removals = silentSince.entrySet().stream()
                 .filter(silent ->
@@ -154,6 +156,21 @@ final class PolledSteps {
                         .subject(master)
                         .since(startMicros))
                 .toList();
+    }
+
+    /** When each server of a lab was killed that has not started again. One that leaves at once does not count, because its removal has ended it. */
+    private static Map<NodeId, Long> killedSince(Timeline timeline, long startMicros, long nowMicros) {
+        Map<NodeId, Long> since = new HashMap<>();
+        for (TraceEvent event : timeline.events(startMicros, nowMicros)) {
+            if (event instanceof TraceEvent.ProcessChanged change) {
+                if (change.state() != ProcessState.KILLED) {
+                    since.remove(change.node());
+                } else if (!lacks(timeline.snapshotAt(change.timeMicros() + NEXT_POLL_MICROS), change.node())) {
+                    since.putIfAbsent(change.node(), change.timeMicros());
+                }
+            }
+        }
+        return since;
     }
 
     private static Map<NodeId, Long> silentSince(List<StoryStep> steps) {

@@ -93,7 +93,9 @@ final class HostControlCard extends VBox {
         obstacle = newObstacle;
         setId("host-card-" + host.name());
         name.setText(host.name());
-        state.setText(messages.get("state." + host.state().name().toLowerCase(Locale.ROOT)));
+        boolean isEmpty = host.state() == ProcessState.UNKNOWN && host.nodes().isEmpty();
+        state.setText(messages.get(
+                isEmpty ? "state.empty" : "state." + host.state().name().toLowerCase(Locale.ROOT)));
         boolean killed = host.state() == ProcessState.KILLED;
         pseudoClassStateChanged(KILLED, killed);
         boolean isWorrying = host.state() == ProcessState.PAUSED || host.isCutOff();

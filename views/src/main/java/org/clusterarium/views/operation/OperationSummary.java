@@ -188,10 +188,12 @@ public record OperationSummary(OperationProgress progress, List<Line> lines) {
                 && !(phase() == OperationPhase.DONE && isFinal(progress.state().operation()));
     }
 
-    /** Whether a completed operation is irreversible, as its preview has warned. */
+    /** Whether a completed operation is irreversible, as its preview has warned, or has nothing to take back. */
     private static boolean isFinal(Operation done) {
+        UndoPlanner.Undo undo = UndoPlanner.undo(done.plan(), done.before());
         return !done.plan().leavingSentinels().isEmpty()
-                || !UndoPlanner.undo(done.plan(), done.before()).irreversible().isEmpty();
+                || !undo.irreversible().isEmpty()
+                || undo.plan().isEmpty();
     }
 
     /** Whether a step has failed; others may still be coming to their safe points. */

@@ -167,4 +167,16 @@ class OneStoryTest {
         assertThat(lab.latest().probe().lost().orElseThrow()).isPositive();
         assertThat(story()).isNotEmpty().noneMatch(line -> line.contains("disk"));
     }
+
+    @Test
+    void aFailureEndsWhenItsKilledServerIsRemoved() {
+        start(LabOptions.of(new NewLab(NewLab.Kind.REPLICATION, true, 3, 1, 2, 0, 2_000, 5)), 1);
+        ClusterNode replica = replica();
+        play(new Fault.KillNode(replica.id()), 8);
+
+        lab.removeNode(replica.address());
+        lab.runFor(3 * SECOND);
+
+        assertThat(phases().getLast()).isEqualTo(Phase.Kind.FORGOTTEN);
+    }
 }
