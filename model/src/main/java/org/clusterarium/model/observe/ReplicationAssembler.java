@@ -98,7 +98,9 @@ public final class ReplicationAssembler {
             return answers;
         }
         learnAliases(own);
-        own.forEach(answer -> answer.view().nodes().forEach(this::rememberPeer));
+        own.forEach(answer -> answer.view().nodes().stream()
+                .filter(node -> !isMiddleOfChain(node, answer))
+                .forEach(this::rememberPeer));
         own.forEach(answer -> answer.self().ifPresent(this::remember));
         forgetHearsay(own);
         remembered.keySet().removeIf(aliases::containsKey);
@@ -212,6 +214,19 @@ public final class ReplicationAssembler {
 
     private static Set<NodeId> ids(List<NodeObservation> answers) {
         return answers.stream().flatMap(answer -> answer.id().stream()).collect(Collectors.toSet());
+    }
+
+    /** Whether a server goes on following one that is known as a replica. It calls that one its master, which must not look like a promotion when that one dies. */
+    private boolean isMiddleOfChain(ClusterNode named, NodeObservation answer) {
+        ClusterNode known = remembered.get(named.id());
+        return named.isMaster()
+                && known != null
+                && known.isReplica()
+                && answer.id()
+                        .map(remembered::get)
+                        .flatMap(ClusterNode::masterId)
+                        .filter(named.id()::equals)
+                        .isPresent();
     }
 
     private void rememberPeer(ClusterNode node) {

@@ -326,11 +326,35 @@ class ReplicationWindowTest {
         window.awaitText("wizard", "Stop watching");
         window.picture("replication-dead-wizard");
         window.click("wizard-next");
-        apply(false);
+        window.click("operation-apply");
+        window.node("operation-close");
+        assertThat(window.isShown("operation-undo"))
+                .as("there is nothing to take back")
+                .isFalse();
         awaitShown(2);
         window.picture("replication-dead-removed");
         assertThat(folder.resolve("servers.txt"))
                 .content()
                 .doesNotContain(server(2).address());
+    }
+
+    @Test
+    void theDeadMiddleOfAChainStaysAReplicaAndItsReplicaCanBeMoved() {
+        server(2).cli("REPLICAOF", "127.0.0.1", Integer.toString(server(1).port()));
+        Await.until(
+                "the chain is linked",
+                20,
+                () -> server(1).cli("INFO", "replication").contains("state=online"));
+        window.operate(server(0).address(), 3);
+
+        server(1).kill();
+        Await.until("it is silent", 20, () -> window.answering() == 2);
+        assertThat(shown(1).isReplica()).isTrue();
+
+        window.robot().clickOn(place(2));
+        window.press("wizard.replicate");
+        window.click("wizard-next");
+        apply(false);
+        awaitFollowing(0, 2);
     }
 }

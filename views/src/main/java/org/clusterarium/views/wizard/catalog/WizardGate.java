@@ -126,12 +126,20 @@ public final class WizardGate {
             return Optional.of(texts.get("obstacle.slots"));
         }
         if (kind == WizardKind.REMOVE_NODE && !topology.has(Capability.BUS)) {
-            return topology.nodes().stream().anyMatch(ClusterNode::isReplica)
+            return topology.nodes().stream()
+                            .anyMatch(node -> node.isReplica()
+                                    || topology.masters().size() > 1
+                                            && !moment.snapshot().get().answers(node.id()))
                     ? Optional.empty()
                     : Optional.of(texts.get("obstacle.replica"));
         }
         long masters = topology.masters().stream().filter(ClusterNode::isUsable).count();
-        if (masters < kind.minMasters()) {
+        // the replica of a replica can move to the only master
+        boolean shortensChain = kind == WizardKind.REPLICATE
+                && topology.nodes().stream()
+                        .anyMatch(node -> node.isReplica()
+                                && !topology.replicasOf(node.id()).isEmpty());
+        if (masters < kind.minMasters() && !shortensChain) {
             return Optional.of(texts.get("obstacle.masters", kind.minMasters()));
         }
         boolean needsReplica = kind == WizardKind.FAILOVER || kind == WizardKind.MAINTENANCE;
