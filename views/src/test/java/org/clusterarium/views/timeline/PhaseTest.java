@@ -478,4 +478,14 @@ class PhaseTest {
                         new Phase(Kind.SUSPECTED, 10 * second, 15 * second),
                         new Phase(Kind.FORGOTTEN, 15 * second, 30 * second));
     }
+
+    @Test
+    void aLongOutageIsWiderThanAShortWait() {
+        PhaseScale scale = PhaseScale.of(
+                List.of(new Phase(Kind.OFF, 0, 5_000_000), new Phase(Kind.SPLIT, 5_000_000, 70_000_000)),
+                phase -> 50,
+                600);
+
+        assertThat(scale.width(1)).isGreaterThan(scale.width(0));
+    }
 }
