@@ -127,8 +127,7 @@ public final class ReplicationAssembler {
         Comparator<NodeId> preferred = Comparator.comparing((NodeId id) -> !watched.containsKey(id))
                 .thenComparing(id -> rank(Optional.ofNullable(named.get(id))))
                 .thenComparing(id -> !remembered.containsKey(id));
-        // an alias is not polled. If it has become the better address, it must be polled again, as a fresh survey would
-        // do
+        // an alias is not polled, so one that has become the better address must be dropped
         answers.forEach(answer -> answer.id()
                 .ifPresent(id -> named.keySet().stream()
                         .filter(alias -> preferred.compare(alias, id) < 0)
@@ -175,7 +174,9 @@ public final class ReplicationAssembler {
                 if (!first.equals(server) && !watched.containsKey(server.id())) {
                     aliases.remove(first.id());
                     aliases.put(server.id(), first.id());
-                    remembered.putIfAbsent(first.id(), first);
+                    if (!remembered.containsKey(first.id())) {
+                        rememberPeer(first);
+                    }
                 }
             }
         }

@@ -84,6 +84,15 @@ class ReplicationAssemblerTest {
                 .containsExactlyInAnyOrder(MASTER, REPLICA);
     }
 
+    @Test
+    void aMistypedMasterWithTwoNamesIsForgotten() {
+        NodeAddress second = new NodeAddress("10.0.0.3", 6379, 0);
+        members(answer(second, "run_id:c role:slave master_host:db1 master_port:6379"), answer(REPLICA, FOLLOWING));
+
+        assertThat(members(answer(second, "run_id:c role:master"), answer(REPLICA, "run_id:b role:master")))
+                .containsExactlyInAnyOrder(REPLICA, second);
+    }
+
     private List<NodeAddress> members(NodeObservation... answers) {
         return assembler.assembleWithout(List.of(answers), List.of()).getFirst().view().nodes().stream()
                 .map(ClusterNode::address)
