@@ -5,11 +5,15 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.clusterarium.model.check.ConfigurationFinding;
 import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.Health.HealthState;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.clusterarium.model.check.SentinelFinding;
 import org.clusterarium.model.check.ServiceFinding;
 import org.clusterarium.model.check.SlotFinding;
 
-/** Remembers the outages that only surveys find. No snapshot shows them, so the past would look well without this record. Not thread-safe. */
+/** Remembers the outages and lasting risks that only surveys find. No snapshot shows them, so the past would look well without this record. Not thread-safe. */
 public final class PastOutages {
     private static final int MAX_CHANGES = 1_000;
 
@@ -24,10 +28,18 @@ public final class PastOutages {
                 || finding instanceof SlotFinding.MigrationTargetLost;
     }
 
+    private static boolean isRiskOfSettings(Finding finding) {
+        return finding.state() == HealthState.AT_RISK
+                && (finding instanceof ConfigurationFinding
+                        || finding instanceof ReplicationFinding.NoAutomaticFailover
+                        || finding instanceof SentinelFinding.RestartsEmpty);
+    }
+
     /** Records the findings of the present. */
     void note(long micros, List<Finding> findings) {
-        List<Finding> outages =
-                findings.stream().filter(PastOutages::needsSurvey).toList();
+        List<Finding> outages = findings.stream()
+                .filter(finding -> needsSurvey(finding) || isRiskOfSettings(finding))
+                .toList();
         if (!outages.equals(at(micros))) {
             changes.put(micros, outages);
         }

@@ -1,0 +1,24 @@
+package org.clusterarium.model.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.clusterarium.model.Sample;
+import org.clusterarium.model.check.Finding;
+import org.clusterarium.model.check.MembershipFinding;
+import org.clusterarium.model.check.ReplicationFinding;
+import org.junit.jupiter.api.Test;
+
+class PastOutagesTest {
+    @Test
+    void aMasterWithoutSentinelsIsAtRiskInThePastToo() {
+        PastOutages past = new PastOutages();
+        Finding unwatched = new ReplicationFinding.NoAutomaticFailover(Sample.M1);
+
+        past.note(10, List.of(unwatched, new MembershipFinding.NotAsked(Sample.R1)));
+        past.note(20, List.of());
+
+        assertThat(past.at(15)).containsExactly(unwatched);
+        assertThat(past.at(25)).isEmpty();
+    }
+}
