@@ -237,7 +237,7 @@ public sealed interface PlanStep {
         @Override
         public StepRule rule() {
             return by.isEmpty()
-                    ? StepRule.needsNoUndo(now -> now.remove(node))
+                    ? StepRule.irreversible(now -> now.remove(node))
                     : StepRule.irreversible(now -> now.remove(node)).needs(StepRule.withoutSlots(node));
         }
     }

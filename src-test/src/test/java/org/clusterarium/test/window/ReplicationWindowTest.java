@@ -324,6 +324,7 @@ class ReplicationWindowTest {
         Await.until("it is silent", 20, () -> window.answering() == 2);
         openRemoval(2);
         window.awaitText("wizard", "Stop watching");
+        window.awaitText("wizard", "Undo does not bring");
         window.picture("replication-dead-wizard");
         window.click("wizard-next");
         window.click("operation-apply");
