@@ -44,7 +44,7 @@ public final class OwnershipMap {
         this.ownerOf = ownerOf;
         this.stateOf = stateOf;
         this.peerOf = peerOf;
-        served = countServed(stateOf);
+        served = countServed();
     }
 
     /** @param shards shard number of a node, -1 for none */
@@ -154,10 +154,14 @@ public final class OwnershipMap {
         return served;
     }
 
-    private static int countServed(byte[] stateOf) {
+    private int countServed() {
         int count = 0;
-        for (byte state : stateOf) {
-            if (state != SlotState.HOLE.ordinal() && state != SlotState.DOWN.ordinal()) {
+        for (int slot = 0; slot < stateOf.length; slot++) {
+            // a move does not make a slot available
+            boolean isServed = state(slot) == SlotState.OPEN
+                    ? ownerOf[slot] != NO_NODE && !owners.get(ownerOf[slot]).down()
+                    : state(slot) != SlotState.HOLE && state(slot) != SlotState.DOWN;
+            if (isServed) {
                 count++;
             }
         }

@@ -64,6 +64,7 @@ class OwnershipMapTest {
         DeploymentSnapshot refusing = new DeploymentSnapshot(
                 0, well.topology(), List.of(), Map.of(), new ClusterHealth(false, SlotSet.EMPTY, 3), ProbeReport.NONE);
         assertThat(OwnershipMap.of(refusing, List.of(), id -> 0).state(0)).isEqualTo(SlotState.DOWN);
+        assertThat(OwnershipMap.of(refusing, List.of(), id -> 0).served()).isZero();
     }
 
     @Test
