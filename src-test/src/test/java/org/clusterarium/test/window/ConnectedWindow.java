@@ -26,6 +26,7 @@ import org.clusterarium.app.window.RemoteConnections;
 import org.clusterarium.model.deployment.ConnectionMode;
 import org.clusterarium.model.deployment.ConnectionSettings.AlarmSuppression;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.testservers.Await;
 import org.clusterarium.views.shell.WindowSettings;
 import org.clusterarium.views.shell.WindowView;
@@ -100,6 +101,14 @@ final class ConnectedWindow implements AutoCloseable {
     /** Runs an action as the command palette does. */
     void press(String action) {
         onFx(() -> view.run(action));
+    }
+
+    /** Selects a node and runs an action in the same frame, because a new risk clears the selection. */
+    void pressFor(NodeId node, String action) {
+        onFx(() -> {
+            window.selection().node().set(Optional.of(node));
+            view.run(action);
+        });
     }
 
     void click(String id) {

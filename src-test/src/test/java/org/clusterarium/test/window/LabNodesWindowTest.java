@@ -154,8 +154,7 @@ class LabNodesWindowTest {
                         () -> now(window).sentinels().answering().size() == answering);
             }
 
-            window.onFx(() -> window.window().selection().node().set(Optional.of(added)));
-            window.press("wizard.remove-node");
+            window.pressFor(added, "wizard.remove-node");
             apply(window);
             await(
                     window,
@@ -393,8 +392,7 @@ class LabNodesWindowTest {
             window.awaitText("story", "Sentinel S3");
             inject(window, new Fault.BootNode(last));
             window.awaitText("health-state", "Healthy");
-            window.onFx(() -> window.window().selection().node().set(Optional.of(last)));
-            window.press("wizard.remove-node");
+            window.pressFor(last, "wizard.remove-node");
             apply(window);
             await(window, "it is gone", () -> now(window).sentinels().all().size() == 2);
 
