@@ -318,7 +318,8 @@
             <execution>
               <!-- the jar plugin reads module descriptors with the JDK that runs Maven, which may be 17 -->
               <id>module-descriptor</id>
-              <phase>process-classes</phase>
+              <!-- not later: after a plain "mvn compile", the descriptor of Java 25 would count as up to date -->
+              <phase>compile</phase>
               <goals>
                 <goal>compile</goal>
               </goals>
