@@ -85,6 +85,11 @@ final class OperationWords {
         return range.first() == range.last() ? "" + range.first() : range.first() + "–" + range.last();
     }
 
+    /** At least in whole seconds: tenths would suggest more precision than an estimate has. */
+    String timeLeft(long millis) {
+        return millis < 10_000 ? Math.max(1, Math.round(millis / 1e3)) + " s" : duration(millis);
+    }
+
     String duration(long millis) {
         return quantities.duration(millis);
     }

@@ -178,7 +178,7 @@ final class RunningView extends VBox {
         } else if (progress.remainingMillis().isPresent()
                 && !operation.needsLostMaster(context.moment().snapshot().get())) {
             parts.add(words.get(
-                    "running.left", words.duration(progress.remainingMillis().getAsLong())));
+                    "running.left", words.timeLeft(progress.remainingMillis().getAsLong())));
         }
 
         if (progress.movedKeys() > 0) {

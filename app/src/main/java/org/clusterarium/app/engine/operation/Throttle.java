@@ -55,10 +55,13 @@ public final class Throttle {
 
     /** Returns the first of these slots, as many as may begin to move together, and counts them. */
     public SlotSet takeSlots(SlotSet left, long nowNanos) {
-        lastPartNanos = nowNanos;
         int slots = pace.slotsPerStep(left.size());
+        // each part has a fixed cost, so a busy machine keeps the pace only with larger parts
+        double lateSeconds = Math.clamp(-slotWaitNanos(nowNanos) / NANOS_PER_SECOND, 0, MAX_LATE_SECONDS);
+        long overdue = Math.round(lateSeconds * pace.slotsPerSecond());
+        lastPartNanos = nowNanos;
         lastPartSlots = pace.slotsPerSecond() == 0 ? 0 : slots;
-        return SlotSet.ofSlots(left.stream().limit(slots).boxed().toList());
+        return SlotSet.ofSlots(left.stream().limit(slots + overdue).boxed().toList());
     }
 
     /** Maximum number of keys in one batch, at least 1. */

@@ -3,7 +3,10 @@ package org.clusterarium.app.engine.operation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.clusterarium.model.operation.OperationPace;
+import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ThrottleTest {
     private static final long SECOND = 1_000_000_000L;
@@ -62,5 +65,22 @@ class ThrottleTest {
         assertThat(throttle.waitNanos(now + 60 * SECOND))
                 .as("no more than half a second is made up for")
                 .isGreaterThanOrEqualTo(SECOND / 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {10, 300, 500})
+    void slotsKeepTheirPaceWhenEachPartTakesThisManyMilliseconds(long millis) {
+        Throttle throttle = new Throttle();
+        throttle.pace(OperationPace.CLASSROOM, 0);
+        long now = 0;
+        int moved = 0;
+
+        while (now < 10 * SECOND) {
+            moved += throttle.takeSlots(SlotSet.ALL, now).size();
+            now += millis * SECOND / 1_000;
+            now += Math.max(0, throttle.slotWaitNanos(now));
+        }
+
+        assertThat(moved).isBetween(1_700, 1_850);
     }
 }

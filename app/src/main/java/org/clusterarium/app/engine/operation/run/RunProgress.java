@@ -26,7 +26,6 @@ final class RunProgress implements OperationListener {
     /** After this time without a moved key or slot, an estimate of the rest would be a guess. */
     private static final long STALL_NANOS = 5_000_000_000L;
 
-    private static final long MIN_OVERDUE_NANOS = 1_000_000_000L;
     /** Slots arrive in batches, so a new pace shows only after this time. */
     private static final long NEW_PACE_NANOS = 1_000_000_000L;
     /** At first, many slots are open and few have arrived. An early estimate needs this share of the rest. */
@@ -204,18 +203,23 @@ final class RunProgress implements OperationListener {
                 problem);
     }
 
-    /** Estimates by the slots since the baseline. Empty if the present slot has already taken longer than that: it holds far more keys. */
+    /**
+     * Estimates by the slots since the baseline. Slots arrive in waves, so the time since the last wave counts as work on the rest. Empty if the open slots have
+     * already taken longer than all slots before them, or than the estimate: they hold far more keys.
+     */
     private OptionalLong remaining(Progress last, int left) {
         Baseline since = baseline;
-        long runsForNanos = clock.getAsLong() - since.nanos();
+        long lastWaveNanos = lastSlotNanos;
+        long runsForNanos = lastWaveNanos - since.nanos();
         double moved = last.slots() + last.travelling() - since.slots();
         boolean isPaceNew = since.slots() > 0 && runsForNanos < NEW_PACE_NANOS;
         boolean isStarting = moved < left * MIN_SAMPLE_SHARE && runsForNanos < MIN_SAMPLE_NANOS;
         if (moved <= 0 || isPaceNew || isStarting || last.waitsForPerson()) {
             return OptionalLong.empty();
         }
-        double nanos = runsForNanos / moved * (left - last.travelling());
-        return clock.getAsLong() - lastSlotNanos > Math.max(nanos, MIN_OVERDUE_NANOS)
+        long openForNanos = clock.getAsLong() - lastWaveNanos;
+        double nanos = runsForNanos / moved * (left - last.travelling()) - openForNanos;
+        return nanos < 0 || openForNanos > runsForNanos
                 ? OptionalLong.empty()
                 : OptionalLong.of(Math.round(nanos / NANOS_PER_MILLI));
     }

@@ -75,9 +75,10 @@ class RunProgressTest {
     @Test
     void aMoveThatStandsStillSaysSoAndEstimatesNoEnd() {
         progress.attemptStarted();
+        nanos += TimeUnit.SECONDS.toNanos(8);
         report(4, 0, 100);
         nanos += TimeUnit.SECONDS.toNanos(4);
-        assertThat(now().remainingMillis()).hasValue(6_000);
+        assertThat(now().remainingMillis()).hasValue(8_000);
 
         report(4, 0, 100);
         nanos += TimeUnit.SECONDS.toNanos(2);
@@ -180,5 +181,22 @@ class RunProgressTest {
         nanos += TimeUnit.SECONDS.toNanos(26);
         report(256, 0, 4_000);
         assertThat(now().remainingMillis()).hasValue(480_000);
+    }
+
+    @Test
+    void theTimeLeftFallsWhileAWaveIsUnderWay() {
+        progress.attemptStarted();
+        nanos += TimeUnit.SECONDS.toNanos(2);
+        report(2, 0, 10);
+        assertThat(now().remainingMillis()).hasValue(8_000);
+
+        nanos += TimeUnit.SECONDS.toNanos(2);
+        report(2, 0, 20);
+        assertThat(now().remainingMillis()).hasValue(6_000);
+
+        nanos += TimeUnit.SECONDS.toNanos(1);
+        assertThat(now().remainingMillis())
+                .as("this wave is not like the first")
+                .isEmpty();
     }
 }
