@@ -36,13 +36,17 @@ public record Curve(double fromX, double fromY, double controlX, double controlY
                 .anyMatch(t -> Math.hypot(xAt(t) - x, yAt(t) - y) <= distance);
     }
 
+    /** Whether the curve can reach a box at all. It stays between its three points. */
+    boolean isNear(Box box) {
+        return box.right() >= Math.min(controlX, Math.min(fromX, toX))
+                && box.left() <= Math.max(controlX, Math.max(fromX, toX))
+                && box.bottom() >= Math.min(controlY, Math.min(fromY, toY))
+                && box.top() <= Math.max(controlY, Math.max(fromY, toY));
+    }
+
     /** Whether the curve runs through a box. */
     boolean crosses(Box box) {
-        // most boxes are far away, and a curve stays between its three points
-        if (box.right() < Math.min(controlX, Math.min(fromX, toX))
-                || box.left() > Math.max(controlX, Math.max(fromX, toX))
-                || box.bottom() < Math.min(controlY, Math.min(fromY, toY))
-                || box.top() > Math.max(controlY, Math.max(fromY, toY))) {
+        if (!isNear(box)) {
             return false;
         }
         double samples = Math.ceil(Math.hypot(toX - fromX, toY - fromY) / 3) + 1;

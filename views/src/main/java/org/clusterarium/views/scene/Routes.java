@@ -65,21 +65,52 @@ final class Routes {
         return best;
     }
 
+    /** Only what is near the curve is sampled: a scene of 30 nodes tries thousands of curves. */
     private double cost(Curve curve, Spot from, Spot to, List<Box> avoided) {
-        double cost = 0;
-        for (int step = 1; step < STEPS; step++) {
-            double x = curve.xAt(step / (double) STEPS);
-            double y = curve.yAt(step / (double) STEPS);
-            cost += area.contains(x, y) ? 0 : NODE_WEIGHT;
-            for (Spot other : layout.byId().values()) {
-                double reach = other.radius() + Math.min(CLEARANCE, other.radius() / 4);
-                boolean isEnd = other.id().equals(from.id()) || other.id().equals(to.id());
-                boolean crossesNode =
-                        !isEnd && Math.abs(other.x() - x) < reach && Math.hypot(other.x() - x, other.y() - y) < reach;
-                cost += crossesNode ? NODE_WEIGHT : 0;
+        Samples points = new Samples(curve);
+        double cost = NODE_WEIGHT * (points.x.length - points.in(area));
+        for (Spot other : layout.byId().values()) {
+            double reach = other.radius() + Math.min(CLEARANCE, other.radius() / 4);
+            if (curve.isNear(Box.around(other.x(), other.y(), 2 * reach, 2 * reach))
+                    && !other.id().equals(from.id())
+                    && !other.id().equals(to.id())) {
+                cost += NODE_WEIGHT * points.around(other, reach);
             }
-            cost += 4 * avoided.stream().filter(box -> box.contains(x, y)).count();
+        }
+        for (Box label : avoided) {
+            cost += curve.isNear(label) ? 4 * points.in(label) : 0;
         }
         return cost;
+    }
+
+    /** Points along a curve, without its ends. */
+    private static final class Samples {
+        final double[] x = new double[STEPS - 1];
+        final double[] y = new double[STEPS - 1];
+
+        Samples(Curve curve) {
+            for (int i = 0; i < x.length; i++) {
+                x[i] = curve.xAt((i + 1.0) / STEPS);
+                y[i] = curve.yAt((i + 1.0) / STEPS);
+            }
+        }
+
+        int in(Box box) {
+            int count = 0;
+            for (int i = 0; i < x.length; i++) {
+                count += box.contains(x[i], y[i]) ? 1 : 0;
+            }
+            return count;
+        }
+
+        int around(Spot node, double reach) {
+            int count = 0;
+            for (int i = 0; i < x.length; i++) {
+                double dx = x[i] - node.x();
+                double dy = y[i] - node.y();
+                count += dx * dx + dy * dy < reach * reach ? 1 : 0;
+            }
+            return count;
+        }
     }
 }
