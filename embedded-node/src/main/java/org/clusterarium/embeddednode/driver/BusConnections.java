@@ -46,7 +46,7 @@ final class BusConnections {
 
     void open(Effect.OpenBusLink open) {
         InetSocketAddress peer = new InetSocketAddress(open.ip(), open.busPort());
-        if (!driver.mayConnectTo(peer)) {
+        if (!driver.mayConnectTo(peer) || driver.isClosed(peer)) {
             driver.handle(new Input.BusClosed(open.link()));
             return;
         }

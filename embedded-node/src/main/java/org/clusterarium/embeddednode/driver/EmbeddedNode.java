@@ -233,6 +233,11 @@ public final class EmbeddedNode implements AutoCloseable {
         });
     }
 
+    /** Makes the node process and send nothing more, and returns at once. Its sockets stay open until {@link #kill}. */
+    public void halt() {
+        driver.requestKill();
+    }
+
     /** Ends the node as SIGKILL does: peers see their connections reset, nothing more is written anywhere. Returns when that is done. */
     public void kill() {
         if (!driver.exit.isDone()) {

@@ -106,6 +106,11 @@ final class NodeDriver {
         return mayTalkTo(server) && network.allowsConnectionTo(Sockets.ip(server), server.getPort());
     }
 
+    /** Whether a connection to the server is sure to be refused. */
+    boolean isClosed(InetSocketAddress server) {
+        return network.isClosed(server);
+    }
+
     /** A bootstrap for a connection to another server. With an empty source IP, the system chooses one. */
     Bootstrap outbound(ChannelHandler handler, Directive<Boolean> usesTls, String sourceIp) {
         return new Bootstrap()

@@ -40,4 +40,9 @@ public interface NodeNetwork {
     default boolean allowsConnectionTo(String ip, int port) {
         return true;
     }
+
+    /** Whether the network knows that nothing listens at this address. The bus then opens no socket: each node would try that ten times per second. */
+    default boolean isClosed(InetSocketAddress server) {
+        return false;
+    }
 }

@@ -101,6 +101,25 @@ public record NodeStatus(
                 : !runId.equals(earlier.runId);
     }
 
+    /** Returns the status of this node once it no longer answers. It keeps its last figures. */
+    public NodeStatus silent(ProcessState state) {
+        return new NodeStatus(
+                id,
+                state,
+                false,
+                asOfMicros,
+                keys,
+                usedMemoryBytes,
+                0,
+                replicationOffset,
+                lagBytes,
+                false,
+                version,
+                false,
+                Set.of(),
+                runId);
+    }
+
     /** Returns a copy with one more obstacle. */
     public NodeStatus with(WriteObstacle obstacle) {
         Set<WriteObstacle> all = new HashSet<>(obstacles);

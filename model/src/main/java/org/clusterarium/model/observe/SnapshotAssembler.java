@@ -54,9 +54,9 @@ public final class SnapshotAssembler {
             Surroundings around,
             long timeMicros,
             OwnViews views) {
-        // drop the answers of paused nodes: a poller keeps the last one until its next request times out
+        // drop the answers of halted nodes: a poller keeps the last one until its next request times out
         List<NodeObservation> running = answered.stream()
-                .filter(observation -> !isPaused(observation, around))
+                .filter(observation -> !isHalted(observation, around))
                 .toList();
         Map<NodeId, NodeObservation> byId = new LinkedHashMap<>();
         running.forEach(observation -> observation.id().ifPresent(id -> byId.put(id, observation)));
@@ -76,11 +76,11 @@ public final class SnapshotAssembler {
                 views.of(byId));
     }
 
-    private static boolean isPaused(NodeObservation observation, Surroundings around) {
+    private static boolean isHalted(NodeObservation observation, Surroundings around) {
         return observation
                 .id()
                 .map(around.processes()::get)
-                .filter(node -> node.state() == ProcessState.PAUSED)
+                .filter(node -> node.state().isHalted())
                 .isPresent();
     }
 
@@ -179,21 +179,7 @@ public final class SnapshotAssembler {
         if (before == null) {
             return new NodeStatus(id, process, false, 0, 0, 0, 0, 0, OptionalLong.empty(), false, "", false);
         }
-        return new NodeStatus(
-                id,
-                process,
-                false,
-                before.asOfMicros(),
-                before.keys(),
-                before.usedMemoryBytes(),
-                0,
-                before.replicationOffset(),
-                before.lagBytes(),
-                false,
-                before.version(),
-                false,
-                Set.of(),
-                before.runId());
+        return before.silent(process);
     }
 
     private static OptionalLong lag(ClusterNode node, NodeInfo info, Map<NodeId, NodeObservation> byId) {

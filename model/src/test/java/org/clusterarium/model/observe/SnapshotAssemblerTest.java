@@ -23,6 +23,8 @@ import org.clusterarium.model.topology.NodeFlag;
 import org.clusterarium.model.topology.NodeId;
 import org.clusterarium.model.topology.SlotSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SnapshotAssemblerTest {
     private static final NodeId A = id('a');
@@ -73,19 +75,16 @@ class SnapshotAssemblerTest {
                 .isSameAs(after.views().get(B).node(C).orElseThrow());
     }
 
-    @Test
-    void theLastAnswerOfAPausedMasterCoversNoSlots() {
-        Surroundings paused = Surroundings.ofLab(
-                HOSTS,
-                List.of(process(A, 0, 7000, ProcessState.PAUSED, 1_500)),
-                List.of(),
-                Optional.of(Map.of()),
-                ProbeReport.NONE);
+    @ParameterizedTest
+    @EnumSource(names = {"PAUSED", "KILLED"})
+    void theLastAnswerOfAHaltedMasterCoversNoSlots(ProcessState state) {
+        Surroundings halted = Surroundings.ofLab(
+                HOSTS, List.of(process(A, 0, 7000, state, 1_500)), List.of(), Optional.of(Map.of()), ProbeReport.NONE);
         List<NodeObservation> answered = List.of(
                 observation("127.0.0.11", 7000, view(WHOLE, A), 3, true, 100),
                 observation("127.0.0.12", 7000, view(WHOLE, B), 3, true, 100));
 
-        DeploymentSnapshot snapshot = SnapshotAssembler.assemble(whole(), answered, paused, 2_000);
+        DeploymentSnapshot snapshot = SnapshotAssembler.assemble(whole(), answered, halted, 2_000);
 
         assertThat(snapshot.health().coveredSlots())
                 .isEqualTo(snapshot.topology().slotsOf(B));

@@ -355,6 +355,11 @@ public final class EmbeddedLab implements Lab, AutoCloseable {
             hosts.forEach(host -> host.disk().change(HostDisk.GOOD));
         } else if (ofProcesses instanceof Fault.MoveHost move) {
             move(host(move.host()), targets);
+        } else if (ofProcesses.change() == Fault.Change.KILL) {
+            // the nodes of a host die together, although each takes a while to end
+            targets.forEach(LabProcess::halt);
+            targets.forEach(LabProcess::end);
+            return;
         }
         for (LabProcess target : targets) {
             ProcessFaults.carryOut(ofProcesses.change(), target);

@@ -3,6 +3,7 @@ package org.clusterarium.simulator.lab;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.clusterarium.embeddednode.core.NodeRandom;
@@ -102,6 +103,12 @@ final class LabNetwork {
                                 || waiting.server().getPort() == node.busPort()));
     }
 
+    private Optional<LabHost> ownerOf(InetSocketAddress server) {
+        return hosts.stream()
+                .filter(host -> host.owns(server.getPort()) && host.address().equals(ip(server)))
+                .findFirst();
+    }
+
     private static String ip(InetSocketAddress address) {
         return address.getAddress().getHostAddress();
     }
@@ -111,13 +118,12 @@ final class LabNetwork {
         return new NodeNetwork() {
             @Override
             public Route connects(InetSocketAddress local, InetSocketAddress server) {
-                for (LabHost other : hosts) {
-                    if (other.address().equals(ip(server)) && other.owns(server.getPort())) {
-                        openers.put(new Connection(local, server), own);
-                        return new Line(other.name(), own.name());
-                    }
+                Optional<LabHost> other = ownerOf(server);
+                if (other.isEmpty()) {
+                    return Route.DIRECT;
                 }
-                return Route.DIRECT;
+                openers.put(new Connection(local, server), own);
+                return new Line(other.get().name(), own.name());
             }
 
             @Override
@@ -134,6 +140,13 @@ final class LabNetwork {
             @Override
             public boolean allowsConnectionTo(String ip, int port) {
                 return LabNetwork.this.leadsTo(ip, port);
+            }
+
+            @Override
+            public boolean isClosed(InetSocketAddress server) {
+                return ownerOf(server)
+                        .filter(host -> !host.listensAt(server.getPort()))
+                        .isPresent();
             }
         };
     }

@@ -44,8 +44,10 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     /** If the node exits on its own before this time, it is started again. */
     private OptionalLong restartUntilNanos = OptionalLong.empty();
 
-    private ProcessState state = ProcessState.KILLED;
-    private long sinceMicros;
+    /** Polls read it without the lock, which a start or a kill holds for long. */
+    private volatile ProcessState state = ProcessState.KILLED;
+
+    private volatile long sinceMicros;
 
     /**
      * A process that is not started yet.
@@ -99,7 +101,7 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     }
 
     /** The node's current description. Call it only after the node was identified. */
-    synchronized LabNode describe() {
+    LabNode describe() {
         NodeId identity = id;
         if (identity == null) {
             throw new IllegalStateException("Node " + address().hostAndPort() + " has no id yet");
@@ -129,6 +131,15 @@ final class LabProcess implements FaultTarget<NodeStartException> {
             closePorts();
             node.kill();
             markKilled();
+        }
+    }
+
+    /** Begins a kill without waiting for the node's thread. {@link #end} completes it. */
+    synchronized void halt() {
+        restartUntilNanos = OptionalLong.empty();
+        if (running != null) {
+            running.halt();
+            setState(ProcessState.KILLED);
         }
     }
 
@@ -181,7 +192,9 @@ final class LabProcess implements FaultTarget<NodeStartException> {
         if (identity != null) {
             lab.bus().died(identity);
         }
-        setState(ProcessState.KILLED);
+        if (state != ProcessState.KILLED) {
+            setState(ProcessState.KILLED);
+        }
     }
 
     @Override
@@ -226,8 +239,8 @@ final class LabProcess implements FaultTarget<NodeStartException> {
     }
 
     private void setState(ProcessState now) {
-        state = now;
         sinceMicros = lab.nowMicros().getAsLong();
+        state = now;
         NodeId identity = id;
         if (identity != null) {
             lab.timeline().append(new TraceEvent.ProcessChanged(sinceMicros, identity, now));

@@ -3,6 +3,7 @@ package org.clusterarium.simulator.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.clusterarium.embeddednode.config.ConfigException;
 import org.clusterarium.embeddednode.config.ConfigFile;
 import org.clusterarium.embeddednode.config.ConfigStore;
 import org.clusterarium.embeddednode.driver.EmbeddedNode;
+import org.clusterarium.embeddednode.driver.NodeNetwork;
 import org.clusterarium.embeddednode.driver.NodeStartException;
 import org.clusterarium.embeddednode.driver.NodeTap;
 import org.clusterarium.embeddednode.node.ServerKind;
@@ -52,6 +54,20 @@ class LabProcessTest {
         } finally {
             process.kill();
         }
+    }
+
+    @Test
+    void onlyThePortsOfALabsDeadNodesCountAsClosed() {
+        LabHost host = new LabHost(new Host("host01", "127.0.0.1"));
+        NodeNetwork network = new LabNetwork(List.of(host)).of(host);
+        InetSocketAddress bus = new InetSocketAddress("127.0.0.1", 17000);
+        assertThat(network.isClosed(bus)).as("another program may listen").isFalse();
+
+        host.reserve(new NodeAddress("127.0.0.1", 7000, 17000));
+        assertThat(network.isClosed(bus)).isTrue();
+
+        host.opened(17000);
+        assertThat(network.isClosed(bus)).isFalse();
     }
 
     private static EmbeddedNode.Start sentinel(Path file, NodeTap tap) throws NodeStartException {

@@ -46,8 +46,19 @@ public record PollPlan(
                 Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofMillis(250), Duration.ofMillis(400));
 
         static final int NODES_AT_FULL_PACE = 60;
+        private static final int SMALL_LAB_NODES = 12;
 
         private static final Duration LARGE_CLUSTER_INTERVAL = Duration.ofSeconds(1);
+
+        /**
+         * The shortest pause between two rounds if so many nodes run in this process. Each event of a lab asks for a round, whose cost grows with the square of the
+         * nodes. Without a pause, a failover of 30 nodes leaves the window no time to draw.
+         */
+        static Duration minPause(long labNodes) {
+            return labNodes <= SMALL_LAB_NODES
+                    ? Duration.ZERO
+                    : Duration.ofMillis(Math.min(labNodes * labNodes / 2, LARGE_CLUSTER_INTERVAL.toMillis()));
+        }
 
         /** The pause after a round. {@link PollTurns} chooses the nodes of a round. */
         Duration interval(boolean alarmed, boolean isResting, int nodes) {

@@ -24,6 +24,7 @@ import org.clusterarium.model.check.RivalOwners;
 import org.clusterarium.model.deployment.ClusterGateway;
 import org.clusterarium.model.deployment.DeploymentSnapshot;
 import org.clusterarium.model.deployment.NodeStatus;
+import org.clusterarium.model.deployment.ProcessState;
 import org.clusterarium.model.health.SurveyResult;
 import org.clusterarium.model.observe.NodeObservation;
 import org.clusterarium.model.observe.NodeReader;
@@ -160,11 +161,24 @@ public final class TopologyPoller implements AutoCloseable {
         while (!closed) {
             try {
                 tryRound(isRefreshRequested);
-                isRefreshRequested = wakeUps.poll(interval().toMillis(), TimeUnit.MILLISECONDS) != null;
+                isRefreshRequested = awaitNextRound();
             } catch (InterruptedException e) {
                 closed = true;
             }
         }
+    }
+
+    /** Returns whether a refresh was requested. A request ends the pause, but not before the nodes of a lab have had their rest. */
+    private boolean awaitNextRound() throws InterruptedException {
+        long labNodes = snapshot.nodes().values().stream()
+                .filter(node -> node.process() != ProcessState.UNKNOWN)
+                .count();
+        long restEndNanos = System.nanoTime() + PollRhythm.minPause(labNodes).toNanos();
+        boolean isRequested = wakeUps.poll(interval().toMillis(), TimeUnit.MILLISECONDS) != null;
+        while (!closed && restEndNanos - System.nanoTime() > 0 && !hasNewHalt()) {
+            isRequested |= wakeUps.poll(restEndNanos - System.nanoTime(), TimeUnit.NANOSECONDS) != null;
+        }
+        return isRequested;
     }
 
     /** Runs a round and logs any failure. The usual pause then follows, so that a recurring failure does not flood the servers. */
@@ -204,6 +218,7 @@ public final class TopologyPoller implements AutoCloseable {
             sink.accept(snapshot);
         }
         DeploymentSnapshot before = snapshot;
+        publishHalts();
         Set<NodeAddress> asked = targets();
         pollNodes(plan.rhythm().timeout());
         // a node that was only just found is asked before it counts as silent. In a chain, it names the next one
@@ -223,6 +238,19 @@ public final class TopologyPoller implements AutoCloseable {
         if (!closed) {
             sink.accept(snapshot);
         }
+    }
+
+    /** A lab knows which nodes it has halted. On a busy machine, the answers of the others can take seconds. */
+    private void publishHalts() {
+        if (!closed && hasNewHalt()) {
+            assemble(nowMicros.getAsLong());
+            sink.accept(snapshot);
+        }
+    }
+
+    private boolean hasNewHalt() {
+        return surroundings.get().processes().values().stream()
+                .anyMatch(node -> node.state().isHalted() && snapshot.answers(node.id()));
     }
 
     private static boolean hasRivals(DeploymentSnapshot poll) {
